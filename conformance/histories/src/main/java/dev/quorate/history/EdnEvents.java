@@ -41,7 +41,12 @@ final class EdnEvents {
         }
         while (first != Parseable.END_OF_INPUT && !(vector && first == end)) {
             int line = text.line;
-            event(line, value(line));
+            try {
+                event(line, value(line));
+            } catch (StackOverflowError e) {
+                // The parser is recursive, and has no limit.
+                throw events.wrong(line, "expected an EDN map, found a value that is nested too deeply");
+            }
             first = text.skipToValue();
         }
         if (vector && first != end) {

@@ -12,14 +12,12 @@ public enum Format {
     /** Detects the format from the first characters, which must not all be blank. */
     static Format of(String beginning) {
         String text = beginning.stripLeading();
-        char first = text.charAt(0);
-        if (first == '{') {
-            String inside = text.substring(1).stripLeading();
+        // A list of events has the format of its first event.
+        String event = text.startsWith("[") ? text.substring(1).stripLeading() : text;
+        if (event.startsWith("{")) {
+            String inside = event.substring(1).stripLeading();
             return inside.startsWith("\"") || inside.startsWith("}") ? JSON : EDN;
         }
-        if (first == '[' && of(text.substring(1).isBlank() ? ";" : text.substring(1)) == JSON) {
-            return JSON;
-        }
-        return "[(#;".indexOf(first) >= 0 ? EDN : LOG;
+        return "[(#;".indexOf(text.charAt(0)) >= 0 ? EDN : LOG;
     }
 }

@@ -55,7 +55,14 @@ public final class HistoryReader {
         switch (given.orElseGet(() -> Format.of(beginning))) {
             case EDN -> new EdnEvents(reader, events).read();
             case LOG -> new LogEvents(reader, events).read();
-            case JSON -> new JsonEvents(reader, events).read();
+            case JSON -> {
+                JsonEvents json = new JsonEvents(reader, events);
+                if (beginning.stripLeading().startsWith("[")) {
+                    json.readArray();
+                } else {
+                    json.readLines();
+                }
+            }
         }
         return events.history();
     }

@@ -42,6 +42,11 @@ public final class HistoryWriter implements AutoCloseable {
             }
             Files.move(partial, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | UncheckedIOException e) {
+            try {
+                Files.deleteIfExists(partial);
+            } catch (IOException stays) {
+                e.addSuppressed(stays);
+            }
             throw new UncheckedIOException(
                     file + ": cannot write the history: " + e.getMessage(),
                     e instanceof IOException io ? io : ((UncheckedIOException) e).getCause());

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Reads a history from JSON lines, one object per event. {@link HistoryWriter} writes this format. */
+/** Reads a history in JSON, one object per event. {@link HistoryWriter} writes one in each line. */
 final class JsonEvents {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -34,14 +34,8 @@ final class JsonEvents {
         this.events = events;
     }
 
-    void read() throws IOException {
-        reader.mark(2);
-        if (reader.read() == '[') {
-            reader.reset();
-            array();
-            return;
-        }
-        reader.reset();
+    /** Reads one object from each line. */
+    void readLines() throws IOException {
         int number = 0;
         String line = reader.readLine();
         while (line != null) {
@@ -54,7 +48,8 @@ final class JsonEvents {
         }
     }
 
-    private void array() throws IOException {
+    /** Reads one array of objects. */
+    void readArray() throws IOException {
         int line = 1;
         try (JsonParser parser = JSON.createParser(reader)) {
             parser.nextToken();
@@ -65,6 +60,11 @@ final class JsonEvents {
                     throw events.wrong(line, "expected a JSON object, found " + Events.shortened(event));
                 }
                 event(line, event);
+            }
+            if (parser.nextToken() != null) {
+                throw events.wrong(
+                        parser.currentTokenLocation().getLineNr(),
+                        "expected the end of the file after the array, found more text");
             }
         } catch (JsonProcessingException e) {
             throw events.wrong(line, "expected an array of JSON objects: " + e.getOriginalMessage());

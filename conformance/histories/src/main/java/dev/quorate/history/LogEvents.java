@@ -100,7 +100,7 @@ final class LogEvents {
         }
         try {
             return Edn.datum(parser.nextValue(Edn.parseable(text)));
-        } catch (EdnException | IllegalArgumentException e) {
+        } catch (EdnException | IllegalArgumentException | StackOverflowError e) {
             throw events.wrong(
                     number, "expected a value, found " + Events.shortened(text) + (last ? ": incomplete line" : ""));
         }

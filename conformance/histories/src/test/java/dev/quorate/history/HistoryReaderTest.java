@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +45,7 @@ class HistoryReaderTest {
             {"process":2,"type":"invoke","f":"read"}
             {"process":2,"type":"ok","f":"read","value":null}
             """;
+    private static final String READ = "{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}";
 
     @TempDir
     private Path folder;
@@ -274,8 +276,7 @@ class HistoryReaderTest {
     @Test
     void aListOfEventsMayHaveAnyBrackets() {
         String event = "{:process 0, :type :invoke, :f :read, :value nil}";
-        String json = "{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}";
-        for (String text : List.of("(" + event + ")", "[" + event + "]", "[" + json + "]", "[\n  " + json + "\n]")) {
+        for (String text : List.of("(" + event + ")", "[" + event + "]", "[" + READ + "]", "[\n  " + READ + "\n]")) {
             assertEquals(
                     1,
                     HistoryReader.parse(text, "h", Optional.empty())
@@ -283,5 +284,35 @@ class HistoryReaderTest {
                             .size(),
                     text);
         }
+    }
+
+    @Test
+    void anArrayMayFollowBlankLines() {
+        History history = read("\n [" + READ + "]\n");
+        assertEquals("line 2", history.operations().get(0).lines());
+    }
+
+    /** If the second array were ignored, a violation in it would pass. */
+    @Test
+    void nothingMayFollowAnArray() {
+        assertRefused("[" + READ + "]\n[" + READ + "]", "h:2: expected the end of the file after the array");
+    }
+
+    @Test
+    void aValueThatIsNestedTooDeeplyIsRejected() {
+        String nested = "[".repeat(100_000);
+        assertRefused("{:process 0, :type :invoke, :f :write, :value " + nested, "h:1: ");
+        assertRefused("INFO  jepsen.util - 0 :invoke :write " + nested, "h:1: expected a value");
+        assertRefused("{\"value\":" + nested, "h:1: expected a JSON object");
+        assertRefused(nested, "h:1: ");
+    }
+
+    @Test
+    void aHistoryThatCannotBeWrittenLeavesNoFile() throws Exception {
+        Path taken = Files.createDirectories(folder.resolve("taken/inside")).getParent();
+        String message = assertThrows(UncheckedIOException.class, () -> HistoryWriter.write(read(JSON), taken))
+                .getMessage();
+        assertTrue(message.startsWith(taken + ": cannot write the history: "), message);
+        assertEquals(List.of("taken"), List.of(folder.toFile().list()));
     }
 }
