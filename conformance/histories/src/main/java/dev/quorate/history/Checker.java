@@ -44,7 +44,7 @@ public record Checker(
         ObjectModel<?> known = model.isPresent() ? model.get() : Objects.modelFor(history);
         ObjectModel<?> of = initial.isPresent() ? known.startingWith(initial.get()) : known;
         if (consistency == Consistency.SEQUENTIAL) {
-            return Sequential.check(history, of);
+            return Sequential.check(history, of, limits);
         }
         Optional<Transactions> transactions = Transactions.of(history, of, consistency);
         if (transactions.isPresent()) {
@@ -53,7 +53,9 @@ public record Checker(
             throw new InvalidHistoryException(history.name() + ": only transactions that append to lists and read them"
                     + " can be checked to be " + consistency.adjective());
         }
-        return check(history, of);
+        long start = System.nanoTime();
+        List<ObjectReport> reports = search(history, of, Objects.split(history, of, failedCasCompared), limits);
+        return new HistoryReport(history, of, reports, Duration.ofNanos(System.nanoTime() - start));
     }
 
     /** A small part of a history that is still not linearizable. */
@@ -63,28 +65,19 @@ public record Checker(
                 .orElseGet(() -> Window.of(report.history(), report.model(), object));
     }
 
-    private <S> HistoryReport check(History history, ObjectModel<S> of) {
-        long start = System.nanoTime();
-        Map<Optional<Datum>, List<RecordedOperation>> objects = Objects.split(history, of, failedCasCompared);
-        // Validate all objects before searching any, so that invalid input is reported at once.
-        List<Layout<S>> layouts = objects.entrySet().stream()
-                .map(object ->
-                        new Layout<>(object.getKey(), object.getValue(), Timeline.of(history, of, object.getValue())))
-                .toList();
-        List<ObjectReport> reports = search(history, layouts, new Budget(limits));
-        return new HistoryReport(history, of, reports, Duration.ofNanos(System.nanoTime() - start));
-    }
-
-    /** One object, ready to be searched. */
-    private record Layout<S>(Optional<Datum> key, List<RecordedOperation> operations, Timeline<S> timeline) {}
-
     /**
      * Searches all objects in rounds. In each round, an undecided object gets more time than in the last one. So a hard
      * object does not keep the others waiting. After a violation, further rounds would change nothing.
      */
-    private static <S> List<ObjectReport> search(History history, List<Layout<S>> layouts, Budget budget) {
-        List<ObjectSearch<S>> searches = layouts.stream()
-                .map(layout -> new ObjectSearch<>(history, layout, budget))
+    static <S> List<ObjectReport> search(
+            History history,
+            ObjectModel<S> model,
+            Map<Optional<Datum>, List<RecordedOperation>> objects,
+            SearchLimits limits) {
+        Budget budget = new Budget(limits);
+        // This validates all objects before any is searched, so that invalid input is reported at once.
+        List<ObjectSearch<S>> searches = objects.entrySet().stream()
+                .map(object -> new ObjectSearch<>(history, model, object.getKey(), object.getValue(), budget))
                 .toList();
         searches.parallelStream().forEach(search -> search.go(FIRST_SLICE));
         for (long slice = FIRST_SLICE * GROWTH; !budget.isSpent(); slice *= GROWTH) {
@@ -106,23 +99,32 @@ public record Checker(
     /** The search of one object. Its memory is released as soon as there is an answer. */
     private static final class ObjectSearch<S> {
         private final History history;
-        private final Layout<S> layout;
+        private final Optional<Datum> key;
+        private final List<RecordedOperation> operations;
+        private final Timeline<S> timeline;
         private final Budget budget;
         private final Budget slice;
         private LinearizationSearch<S> search;
         private Verdict verdict = Verdict.UNKNOWN;
         private ObjectReport report;
 
-        ObjectSearch(History history, Layout<S> layout, Budget budget) {
+        ObjectSearch(
+                History history,
+                ObjectModel<S> model,
+                Optional<Datum> key,
+                List<RecordedOperation> operations,
+                Budget budget) {
             this.history = history;
-            this.layout = layout;
+            this.key = key;
+            this.operations = operations;
+            timeline = Timeline.of(history, model, operations);
             this.budget = budget;
             slice = budget.slice(0);
         }
 
         void go(long configurations) {
             if (search == null) {
-                search = new LinearizationSearch<>(layout.timeline, slice);
+                search = new LinearizationSearch<>(timeline, slice);
             }
             slice.extend(configurations);
             decide(search.run());
@@ -131,7 +133,7 @@ public record Checker(
         /** Looks for a short proof of a violation. */
         void prove() {
             int at = search.furthest().orElseThrow().at();
-            if (Cut.isWrong(history, layout.timeline, at, budget)) {
+            if (Cut.isWrong(history, timeline, at, budget)) {
                 decide(Verdict.NO);
             }
         }
@@ -144,16 +146,18 @@ public record Checker(
         }
 
         private void finish() {
-            Optional<Finding> finding = search.furthest()
-                    .filter(dead -> verdict != Verdict.YES)
-                    .map(dead -> Explanation.of(
-                            layout.timeline,
-                            dead,
-                            search.order(),
-                            verdict == Verdict.NO ? Optional.empty() : Optional.of(budget.exceeded())));
-            report = new ObjectReport(
-                    layout.key, layout.operations, verdict, search.configurations(), finding, search.order());
+            Optional<String> limit = verdict == Verdict.UNKNOWN ? Optional.of(budget.exceeded()) : Optional.empty();
             budget.giveBack(search.configurations());
+            List<RecordedOperation> order = search.order();
+            Optional<Finding> finding = Optional.empty();
+            if (verdict == Verdict.NO && search.hasLookedAhead()) {
+                FirstViolation<S> first = FirstViolation.of(history, timeline, budget);
+                order = first.order();
+                finding = Optional.of(Explanation.of(timeline, first.dead(), order, limit));
+            } else if (verdict != Verdict.YES) {
+                finding = Optional.of(Explanation.of(timeline, search.furthest().orElseThrow(), order, limit));
+            }
+            report = new ObjectReport(key, operations, verdict, search.configurations(), finding, order);
             search = null;
         }
 

@@ -3,6 +3,7 @@ package dev.quorate.history;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Explains in words why an operation fits nowhere: who wrote what it read, and what replaced that value before.
@@ -85,11 +86,35 @@ final class Explanation<S> {
             }
         }
         if (effect.apply(model.initial()).isEmpty()) {
-            return List.of("no operation that could have taken effect before explains this result");
+            return unexplained(updates);
         }
         List<String> why = new ArrayList<>(List.of("this was right at the start"));
         if (!updates.isEmpty()) {
             replaced(updates.get(0), states.get(0), order, why);
+        }
+        return why;
+    }
+
+    /** Explains a result that fits no state that the object has had. */
+    private List<String> unexplained(List<RecordedOperation> updates) {
+        if (timeline.model().collectsElements() && stuck.result() instanceof Datum.Items read) {
+            Set<Datum> elements = Set.copyOf(read.items());
+            for (RecordedOperation update : updates) {
+                if (update.returnedAt() < stuck.invokedAt() && !elements.contains(update.argument())) {
+                    involved.add(update);
+                    return List.of(
+                            named(update) + " had ended before this operation began, but its element is missing");
+                }
+            }
+        }
+        List<String> why =
+                new ArrayList<>(List.of("no operation that could have taken effect before explains this result"));
+        for (RecordedOperation update : updates) {
+            if (update.argument().equals(stuck.result()) && !stuck.result().equals(Datum.nil())) {
+                involved.add(update);
+                why.add("the value comes from " + named(update));
+                break;
+            }
         }
         return why;
     }

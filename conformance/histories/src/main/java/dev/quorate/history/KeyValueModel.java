@@ -77,21 +77,29 @@ final class KeyValueModel implements ObjectModel<Datum> {
         });
     }
 
-    /** A state can be seen only if some operation read, or compared with, a string that starts with it. */
+    /**
+     * A string can be seen only if some operation read, or compared with, one that starts with it. There are two
+     * exceptions: a failed comparison sees every other value, and an append sees that the value is a string.
+     */
     @Override
     public Predicate<Datum> seen(List<RecordedOperation> operations) {
         TreeSet<String> read = new TreeSet<>();
+        boolean appends = false;
+        boolean onlyStrings = isString(initial);
         for (RecordedOperation operation : operations) {
             Effect<Datum> effect = effect(operation);
-            if (operation.outcome() == Outcome.OK
-                    && effect.observes()
-                    && effect.needs().isEmpty()) {
+            if (effect.observes() && effect.needs().isEmpty()) {
                 return state -> true;
-            }
-            boolean counts = operation.outcome() == Outcome.OK || !effect.observes();
-            if (counts && effect.needs().orElse(Datum.nil()) instanceof Datum.Text text) {
+            } else if (effect.needs().orElse(Datum.nil()) instanceof Datum.Text text) {
                 read.add(text.value());
             }
+            appends |= operation.function().equals("append");
+            onlyStrings &= effect.apply(effect.needs().orElse(Datum.nil()))
+                    .map(KeyValueModel::isString)
+                    .orElseThrow();
+        }
+        if (appends && !onlyStrings) {
+            return state -> true;
         }
         return state -> {
             if (!(state instanceof Datum.Text text)) {
@@ -100,6 +108,10 @@ final class KeyValueModel implements ObjectModel<Datum> {
             String next = read.ceiling(text.value());
             return next != null && next.startsWith(text.value());
         };
+    }
+
+    private static boolean isString(Datum value) {
+        return value instanceof Datum.Text || value.equals(Datum.nil());
     }
 
     @Override

@@ -58,6 +58,7 @@ final class LinearizationSearch<S> {
 
     private long configurations;
     private long steps;
+    private boolean hasLookedAhead;
     private Optional<Dead<S>> furthest = Optional.empty();
 
     /** A configuration on the current path, with the continuation that was tried last. */
@@ -85,9 +86,7 @@ final class LinearizationSearch<S> {
     /**
      * A configuration in which no operation could be placed. {@code open} lists the operations that were open there.
      */
-    record Dead<S>(int at, int placed, List<RecordedOperation> tail, S state, List<Integer> open) {}
-
-    private static final int TAIL = 8;
+    record Dead<S>(int at, int placed, S state, List<Integer> open) {}
 
     /** A search that starts in the model's initial state. */
     LinearizationSearch(Timeline<S> timeline, Budget budget) {
@@ -146,6 +145,7 @@ final class LinearizationSearch<S> {
             if (after.isEmpty() && state != null) {
                 continue;
             } else if (after.isPresent() && !effect.observes() && !timeline.isPossible(after.get())) {
+                hasLookedAhead = true;
                 continue;
             }
             if (effect.kind() == Effect.Kind.REPLACES) {
@@ -169,6 +169,11 @@ final class LinearizationSearch<S> {
     /** How many configurations are remembered. */
     long configurations() {
         return configurations;
+    }
+
+    /** Whether the model has ruled out a state because of what later operations return. */
+    boolean hasLookedAhead() {
+        return hasLookedAhead;
     }
 
     /** The dead end that the search reached latest in the history. */
@@ -402,14 +407,11 @@ final class LinearizationSearch<S> {
         shared = Math.min(shared, placed);
         System.arraycopy(order, shared, furthestOrder, shared, placed - shared);
         shared = placed;
-        List<RecordedOperation> tail = Arrays.stream(order, Math.max(0, placed - TAIL), placed)
-                .mapToObj(timeline::operation)
-                .toList();
         List<Integer> open = Arrays.stream(occupant)
                 .filter(operation -> operation >= 0 && !Bits.has(done, timeline.slotOf(operation)))
                 .boxed()
                 .toList();
-        furthest = Optional.of(new Dead<>(at, placed, tail, state, open));
+        furthest = Optional.of(new Dead<>(at, placed, state, open));
     }
 
     private boolean isFurtherThan(Dead<S> dead) {

@@ -129,6 +129,11 @@ final class ListModel implements ObjectModel<ListModel.Grown> {
     }
 
     @Override
+    public boolean collectsElements() {
+        return true;
+    }
+
+    @Override
     public String describe(Grown state) {
         List<Datum> tail = state.tail(SHOWN);
         return "holds " + (state.size > SHOWN ? state.size + " elements, at the end " : "") + new Datum.Items(tail);

@@ -55,6 +55,11 @@ public interface ObjectModel<S> {
         return state -> true;
     }
 
+    /** Whether each update adds its argument as an element, and {@code read} returns all elements. */
+    default boolean collectsElements() {
+        return false;
+    }
+
     /** Describes a state. The text follows the words "the object". */
     String describe(S state);
 

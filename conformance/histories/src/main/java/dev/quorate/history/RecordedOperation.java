@@ -106,6 +106,12 @@ public record RecordedOperation(
                 returnedLine);
     }
 
+    /** This operation at other positions among the events. */
+    RecordedOperation between(int call, int response) {
+        return new RecordedOperation(
+                process, function, key, argument, outcome, result, version, call, response, invokedLine, returnedLine);
+    }
+
     /** This operation as if it had succeeded with the given result. */
     RecordedOperation returning(Datum newResult) {
         return new RecordedOperation(

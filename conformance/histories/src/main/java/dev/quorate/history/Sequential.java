@@ -4,17 +4,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Checks a history for sequential consistency, using the versions in its responses.
  *
  * <p>This is weaker than linearizability: a read may return an old value. Sequential consistency (Lamport 1979) asks
  * for some order of all operations that explains the results and keeps each process's operations in order. Here the
- * versions already give that order, so the check only takes the time to sort.
+ * versions already give that order.
  *
  * <p>A version is the number of updates that the store had made, over all keys, such as a zxid, a revision or a log
  * index. Any increasing numbers will do. An update carries the version that it created, a read the version that it saw.
@@ -30,29 +30,30 @@ import java.util.TreeMap;
  *
  * <p>Real time between processes does not matter.
  *
- * <p>An update with an unknown outcome has no version. It is placed where the next operation would not fit without it,
- * and after all versions that its process has seen. If several such updates would fit, the first is taken. If a later
- * operation then does not fit, the verdict is {@link Verdict#UNKNOWN}, because another choice might have worked. The
- * same holds if only a combination of such updates might work.
+ * <p>An update with an unknown outcome has no version. It may take effect anywhere after the last version that its
+ * process has seen. So the third rule asks whether another history is linearizable: one in which the operations run one
+ * after the other in the order of their versions, and such an update is called at that point and never returns.
  *
  * @param <S> the states of an object
  */
 final class Sequential<S> {
     private final History history;
     private final ObjectModel<S> model;
-    private final Map<Optional<Datum>, S> states = new HashMap<>();
-    private final Map<Optional<Datum>, List<Pending<S>>> pending = new HashMap<>();
-    private boolean guessed;
+    private final List<RecordedOperation> operations = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
 
-    /** An update with an unknown outcome, and the highest version that its process had seen before it. */
-    private record Pending<S>(RecordedOperation operation, Effect<S> effect, long after) {}
-
-    /** An operation that took effect, and its version. */
-    private record Step<S>(RecordedOperation operation, Effect<S> effect, long version) {}
+    /** An operation and its version. If its outcome is unknown, this is the last version that its process had seen. */
+    private record Step(RecordedOperation operation, boolean isRead, long version) {
+        static final Comparator<Step> ORDER = Comparator.comparingLong(Step::version)
+                .thenComparing(step -> step.operation.outcome() != Outcome.OK)
+                .thenComparing(Step::isRead);
+    }
 
     private Sequential(History history, ObjectModel<S> model) {
         this.history = history;
         this.model = model;
+        Objects.split(history, model, false).values().forEach(operations::addAll);
+        operations.sort(Comparator.comparingInt(RecordedOperation::invokedAt));
     }
 
     /**
@@ -60,140 +61,119 @@ final class Sequential<S> {
      *
      * @throws InvalidHistoryException if a response has no version
      */
-    static HistoryReport check(History history, ObjectModel<?> model) {
-        return new Sequential<>(history, model).check();
-    }
-
-    private HistoryReport check() {
+    static HistoryReport check(History history, ObjectModel<?> model, SearchLimits limits) {
         long start = System.nanoTime();
-        List<RecordedOperation> all = new ArrayList<>();
-        Objects.split(history, model, false).values().forEach(all::addAll);
-        List<Step<S>> steps = new ArrayList<>();
-        Optional<Finding> wrong = readVersions(all, steps);
-        Verdict verdict = Verdict.YES;
-        if (wrong.isEmpty()) {
-            steps.sort(Comparator.<Step<S>>comparingLong(Step::version)
-                    .thenComparing(step -> step.effect.observes())
-                    .thenComparing(step -> step.operation.invokedAt()));
-            wrong = replay(steps);
-            verdict = wrong.isEmpty() ? Verdict.YES : guessed ? Verdict.UNKNOWN : Verdict.NO;
-        } else {
-            verdict = Verdict.NO;
-        }
-        ObjectReport report = new ObjectReport(Optional.empty(), all, verdict, 0, wrong, List.of());
+        Sequential<?> check = new Sequential<>(history, model);
+        ObjectReport report = check.readVersions()
+                .map(finding -> check.report(Verdict.NO, Optional.of(finding)))
+                .orElseGet(() -> check.replay(limits));
         return new HistoryReport(history, model, List.of(report), Duration.ofNanos(System.nanoTime() - start));
     }
 
-    /** Collects the operations that took effect. Returns the first violation of rules 1 and 2, if there is one. */
-    private Optional<Finding> readVersions(List<RecordedOperation> all, List<Step<S>> steps) {
-        all.sort(Comparator.comparingInt(RecordedOperation::invokedAt));
-        Map<Long, RecordedOperation> lastOf = new HashMap<>();
+    /** Collects the steps. Returns the first violation of rules 1 and 2, if there is one. */
+    private Optional<Finding> readVersions() {
+        Map<Long, Step> lastOf = new HashMap<>();
         Map<Long, RecordedOperation> updateAt = new HashMap<>();
-        for (RecordedOperation operation : all) {
-            Effect<S> effect = Timeline.effect(history, model, operation);
-            Optional<RecordedOperation> before = Optional.ofNullable(lastOf.get(operation.process()));
-            long seen = before.map(last -> last.version().getAsLong()).orElse(Long.MIN_VALUE);
+        for (RecordedOperation operation : operations) {
+            boolean isRead = Timeline.effect(history, model, operation).observes();
+            Step before = lastOf.get(operation.process());
             if (operation.outcome() != Outcome.OK) {
-                if (!effect.observes()) {
-                    pending.computeIfAbsent(operation.key(), key -> new ArrayList<>())
-                            .add(new Pending<>(operation, effect, seen));
-                }
+                steps.add(new Step(operation, isRead, before == null ? Long.MIN_VALUE : before.version));
                 continue;
             }
             long version = operation
                     .version()
                     .orElseThrow(() -> Objects.wrong(
                             history, operation.returnedLine(), "expected a version in the response, found none"));
-            if (before.isPresent() && (effect.observes() ? version < seen : version <= seen)) {
+            if (before != null && (isRead ? version < before.version : version <= before.version)) {
                 return Optional.of(finding(
                         steps.size(),
-                        all.size(),
                         operation,
-                        "%s: %s has version %d, but the process had already seen version %d: this violates %s"
-                                .formatted(
-                                        operation.lines(), operation, version, seen, guarantee(before.get(), effect)),
-                        "    %s: %s".formatted(before.get().lines(), before.get())));
+                        "%s has version %d, but the process had already seen version %d: this violates %s"
+                                .formatted(named(operation), version, before.version, guarantee(before.isRead, isRead)),
+                        "    " + named(before.operation)));
             }
-            RecordedOperation other = effect.observes() ? null : updateAt.put(version, operation);
+            RecordedOperation other = isRead ? null : updateAt.put(version, operation);
             if (other != null) {
                 return Optional.of(finding(
                         steps.size(),
-                        all.size(),
                         operation,
-                        "%s: %s has version %d, like another update".formatted(operation.lines(), operation, version),
-                        "    %s: %s".formatted(other.lines(), other)));
+                        "%s has version %d, like another update".formatted(named(operation), version),
+                        "    " + named(other)));
             }
-            lastOf.put(operation.process(), operation);
-            steps.add(new Step<>(operation, effect, version));
+            Step step = new Step(operation, isRead, version);
+            lastOf.put(operation.process(), step);
+            steps.add(step);
         }
         return Optional.empty();
     }
 
-    private Optional<Finding> replay(List<Step<S>> steps) {
-        Map<Optional<Datum>, RecordedOperation> lastUpdate = new HashMap<>();
+    /** Checks rule 3. If several objects violate it, reports the earliest violation. */
+    private ObjectReport replay(SearchLimits limits) {
+        steps.sort(Step.ORDER);
+        Map<Optional<Datum>, List<RecordedOperation>> objects = new LinkedHashMap<>();
         for (int i = 0; i < steps.size(); i++) {
-            Step<S> step = steps.get(i);
-            Optional<Datum> key = step.operation.key();
-            S state = states.getOrDefault(key, model.initial());
-            Optional<S> after = step.effect.apply(state).or(() -> withPending(step, state));
-            if (after.isEmpty()) {
-                Optional<RecordedOperation> update = Optional.ofNullable(lastUpdate.get(key));
-                return Optional.of(finding(
-                        i,
-                        steps.size(),
-                        step.operation,
-                        "%s: %s at version %d is wrong: at that version the object %s"
-                                .formatted(step.operation.lines(), step.operation, step.version, model.describe(state)),
-                        update.map(last -> "    since %s: %s at version %d"
-                                        .formatted(
-                                                last.lines(),
-                                                last,
-                                                last.version().getAsLong()))
-                                .orElse("    since the start")));
-            }
-            states.put(key, after.get());
-            if (!step.effect.observes()) {
-                lastUpdate.put(key, step.operation);
-            }
+            RecordedOperation operation = steps.get(i).operation;
+            objects.computeIfAbsent(operation.key(), key -> new ArrayList<>())
+                    .add(operation.between(
+                            2 * i, operation.outcome() == Outcome.OK ? 2 * i + 1 : RecordedOperation.NEVER));
         }
-        return Optional.empty();
+        return Checker.search(history, model, objects, limits).stream()
+                .filter(object -> object.verdict() != Verdict.YES)
+                .min(Comparator.comparing(ObjectReport::verdict).thenComparing(Sequential::stuck))
+                .map(object -> report(object.verdict(), Optional.of(explain(object))))
+                .orElseGet(() -> report(Verdict.YES, Optional.empty()));
     }
 
-    /** The state after an operation, if an update with an unknown outcome is placed before it. */
-    private Optional<S> withPending(Step<S> step, S state) {
-        List<Pending<S>> usable = pending.getOrDefault(step.operation.key(), List.of()).stream()
-                .filter(update -> update.after < step.version)
-                .toList();
-        Map<String, Pending<S>> kinds = new TreeMap<>();
-        for (Pending<S> update : usable) {
-            Optional<S> between = update.effect.apply(state);
-            if (between.flatMap(step.effect::apply).isPresent()) {
-                kinds.putIfAbsent(update.operation.call(), update);
-            }
+    /** The step that the search could not place. */
+    private static int stuck(ObjectReport object) {
+        return object.finding().orElseThrow().stuck().invokedAt() / 2;
+    }
+
+    private Finding explain(ObjectReport object) {
+        RecordedOperation stuck = steps.get(stuck(object)).operation;
+        if (object.verdict() == Verdict.UNKNOWN) {
+            return finding(
+                    stuck(object), stuck, object.finding().orElseThrow().story().get(0));
         }
-        if (kinds.isEmpty()) {
-            // A combination of pending updates might work where no single one does, but only if one depends on
-            // another's result.
-            guessed |= usable.size() > 1
-                    && usable.stream().anyMatch(update -> update.effect.kind() == Effect.Kind.CHANGES);
-            return Optional.empty();
+        S state = model.initial();
+        String since = "the start";
+        for (RecordedOperation operation : object.order()) {
+            Effect<S> effect = model.effect(operation);
+            state = effect.apply(state).orElseThrow();
+            since = effect.observes() ? since : namedWithVersion(operation);
         }
-        guessed |= kinds.size() > 1;
-        Pending<S> chosen = kinds.values().iterator().next();
-        pending.get(step.operation.key()).remove(chosen);
-        return chosen.effect.apply(state).flatMap(step.effect::apply);
+        return finding(
+                stuck(object),
+                stuck,
+                "%s is wrong: at that version the object %s".formatted(namedWithVersion(stuck), model.describe(state)),
+                "    since " + since);
     }
 
     /** The session guarantee that relates an operation to an earlier one of the same process (Terry et al. 1994). */
-    private String guarantee(RecordedOperation before, Effect<S> effect) {
-        boolean hasRead = Timeline.effect(history, model, before).observes();
-        if (effect.observes()) {
+    private static String guarantee(boolean hasRead, boolean reads) {
+        if (reads) {
             return hasRead ? "monotonic reads" : "read your writes";
         }
         return hasRead ? "writes follow reads" : "monotonic writes";
     }
 
-    private static Finding finding(int placed, int total, RecordedOperation operation, String... story) {
-        return new Finding(placed, total, operation, List.of(), List.of(), List.of(story));
+    private static String named(RecordedOperation operation) {
+        return operation.lines() + ": " + operation;
+    }
+
+    private static String namedWithVersion(RecordedOperation operation) {
+        return named(operation)
+                + (operation.outcome() == Outcome.OK
+                        ? " at version " + operation.version().getAsLong()
+                        : "");
+    }
+
+    private Finding finding(int placed, RecordedOperation operation, String... story) {
+        return new Finding(placed, operations.size(), operation, List.of(), List.of(), List.of(story));
+    }
+
+    private ObjectReport report(Verdict verdict, Optional<Finding> finding) {
+        return new ObjectReport(Optional.empty(), operations, verdict, 0, finding, List.of());
     }
 }

@@ -61,6 +61,11 @@ final class SetModel implements ObjectModel<Set<Datum>> {
     }
 
     @Override
+    public boolean collectsElements() {
+        return true;
+    }
+
+    @Override
     public String describe(Set<Datum> state) {
         return state.stream().map(Datum::toString).sorted().collect(Collectors.joining(" ", "contains {", "}"));
     }

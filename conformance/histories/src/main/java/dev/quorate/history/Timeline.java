@@ -41,17 +41,19 @@ final class Timeline<S> {
     private final boolean[] unread;
     private final int[] changing;
 
-    private Timeline(ObjectModel<S> model, List<RecordedOperation> operations, List<Effect<S>> effects) {
+    private Timeline(ObjectModel<S> model, List<RecordedOperation> operations, List<Effect<S>> effects, int last) {
         this.model = model;
         this.operations = operations;
         this.effects = effects;
-        possible = model.possible(operations);
+        possible = model.possible(operations.stream()
+                .filter(operation -> operation.returnedAt() <= last)
+                .toList());
         seen = model.seen(operations);
         long[] order = new long[2 * operations.size()];
         int count = 0;
         for (int i = 0; i < operations.size(); i++) {
             order[count++] = ((long) operations.get(i).invokedAt() << 32) | i;
-            if (returns(i)) {
+            if (returns(i) && operations.get(i).returnedAt() <= last) {
                 order[count++] = ((long) operations.get(i).returnedAt() << 32) | (~i & 0xffff_ffffL);
             }
         }
@@ -80,16 +82,24 @@ final class Timeline<S> {
      * @throws InvalidHistoryException if the model does not support an argument or a result
      */
     static <S> Timeline<S> of(History history, ObjectModel<S> model, List<RecordedOperation> operations) {
+        return until(RecordedOperation.NEVER, history, model, operations);
+    }
+
+    /**
+     * The timeline up to the event at position {@code last} of the history. An operation that is open there need not
+     * take effect. If it does, it must give its recorded result.
+     */
+    static <S> Timeline<S> until(int last, History history, ObjectModel<S> model, List<RecordedOperation> operations) {
         List<RecordedOperation> kept = new ArrayList<>();
         List<Effect<S>> effects = new ArrayList<>();
         for (RecordedOperation operation : operations) {
             Effect<S> effect = effect(history, model, operation);
-            if (operation.outcome() == Outcome.OK || !effect.observes()) {
+            if (operation.invokedAt() <= last && (operation.outcome() == Outcome.OK || !effect.observes())) {
                 kept.add(operation);
                 effects.add(effect);
             }
         }
-        return new Timeline<>(model, kept, effects);
+        return new Timeline<>(model, kept, effects, last);
     }
 
     /**

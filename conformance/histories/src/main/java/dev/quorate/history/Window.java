@@ -3,94 +3,183 @@ package dev.quorate.history;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Shrinks a history that is not linearizable to a small one that is easy to read.
+ * Shrinks a history that is not linearizable to a small one that shows the same fault.
  *
- * <p>First it cuts off everything after the response that the search could not reach. Then it removes operations as
+ * <p>First it cuts off the calls after the response that the search could not reach. Then it removes operations as
  * long as the rest stays wrong, at the same response. A removed operation must not matter: the rest has to be wrong
  * <em>whether or not</em> the operation took effect. So the result never lacks a write that would make a read correct.
  * The operations that explain the violation always stay.
  *
- * <p>A read of a long list needs all appends before it. Then a small part can only show some violation, not the same.
+ * <p>A read of a list or a set depends on all earlier updates. So an element is removed from all reads, together with
+ * its updates. This cannot make a correct history wrong.
+ *
+ * @param <S> the states of the object
  */
-final class Window {
-    private static final Duration EACH = Duration.ofSeconds(1);
-    private static final int READABLE = 50;
-    private static final long CONFIGURATIONS = 20_000;
-    private static final Duration TOTAL = Duration.ofSeconds(5);
+final class Window<S> {
+    private static final Duration TIME = Duration.ofSeconds(10);
+
+    /** One attempt may remember this many configurations for each operation, and a few more for short histories. */
+    private static final long CONFIGURATIONS = 10;
+
+    private static final long SPARE_CONFIGURATIONS = 20_000;
 
     private final History history;
-    private final ObjectModel<?> model;
-    private final Finding finding;
-    private final boolean mustBeTheSame;
-    private final long end = System.nanoTime() + TOTAL.toNanos();
+    private final ObjectModel<S> model;
+    private final int last;
+    private final Budget budget = new Budget(new SearchLimits(TIME, Long.MAX_VALUE));
 
-    private Window(History history, ObjectModel<?> model, Finding finding, boolean mustBeTheSame) {
-        this.mustBeTheSame = mustBeTheSame;
+    /** The calls of the operations that explain the violation. */
+    private final Set<Integer> explaining;
+
+    private List<RecordedOperation> kept;
+
+    /** The updates that were removed. Reads never matter to the others. */
+    private List<RecordedOperation> removed = List.of();
+
+    private Window(History history, ObjectModel<S> model, ObjectReport report) {
         this.history = history;
         this.model = model;
-        this.finding = finding;
+        Finding finding = report.finding().orElseThrow();
+        last = finding.stuck().returnedAt();
+        explaining = calls(Stream.concat(Stream.of(finding.stuck()), finding.involved().stream()));
+        kept = report.operations().stream()
+                .filter(operation -> operation.invokedAt() < last)
+                .toList();
     }
 
     /** A small history of an object that is not linearizable. */
     static History of(History history, ObjectModel<?> model, ObjectReport report) {
-        int last = report.finding().orElseThrow().stuck().returnedAt();
-        List<RecordedOperation> operations = report.operations().stream()
-                .filter(operation -> operation.invokedAt() < last)
-                .map(operation -> operation.returnedAt() > last ? operation.neverReturning() : operation)
-                .toList();
-        Finding finding = report.finding().orElseThrow();
-        List<RecordedOperation> same = new Window(history, model, finding, true).reduce(operations);
-        return new History(
-                history.name(),
-                same.size() <= READABLE ? same : new Window(history, model, finding, false).reduce(operations));
+        return new History(history.name(), new Window<>(history, model, report).shrink(report.order()));
     }
 
-    private List<RecordedOperation> reduce(List<RecordedOperation> operations) {
-        List<RecordedOperation> kept = new ArrayList<>(operations);
-        List<RecordedOperation> loose = new ArrayList<>();
-        for (int chunk = Math.max(1, kept.size() / 2); chunk >= 1; chunk /= 2) {
-            for (int from = kept.size() - chunk; from > -chunk && System.nanoTime() < end; from -= chunk) {
-                int start = Math.max(0, from);
-                List<RecordedOperation> rest = new ArrayList<>(kept);
-                List<RecordedOperation> out = rest.subList(start, Math.min(rest.size(), from + chunk));
-                List<RecordedOperation> looser = new ArrayList<>(loose);
-                boolean isNeeded = out.stream().anyMatch(this::explains);
-                out.forEach(operation -> looser.add(operation.neverReturning()));
-                out.clear();
-                if (!isNeeded && isWrong(rest, looser) && (!mustBeTheSame || isWrong(model, rest))) {
-                    kept = rest;
-                    loose = looser;
-                }
-            }
+    private List<RecordedOperation> shrink(List<RecordedOperation> order) {
+        removeBeginning(order);
+        if (model.collectsElements()) {
+            List<Datum> elements = new ArrayList<>(elements(kept.stream()));
+            elements.removeAll(elements(kept.stream().filter(this::explains)));
+            inChunks(elements, this::removeElements);
         }
+        inChunks(kept.stream().filter(operation -> !explains(operation)).toList(), this::remove);
         return kept;
     }
 
+    /** Removes most of a long history at once: what took effect before a write that precedes the fault. */
+    private void removeBeginning(List<RecordedOperation> order) {
+        int fault = (int) order.stream().takeWhile(each -> !explains(each)).count();
+        for (int i = Math.min(fault, order.size() - 1); i > 0 && !budget.isSpent(); i--) {
+            if (model.effect(order.get(i)).kind() == Effect.Kind.REPLACES && remove(order.subList(0, i))) {
+                return;
+            }
+        }
+    }
+
+    /** Tries to remove all candidates, then each half, each quarter and so on (Zeller and Hildebrandt 2002). */
+    private <T> void inChunks(List<T> candidates, Predicate<List<T>> remove) {
+        List<T> left = new ArrayList<>(candidates);
+        for (int size = left.size(); size > 0; size /= 2) {
+            for (int end = left.size(); end > 0 && !budget.isSpent(); end -= size) {
+                List<T> chunk = left.subList(Math.max(0, end - size), end);
+                if (remove.test(chunk)) {
+                    chunk.clear();
+                }
+            }
+        }
+    }
+
+    /** Removes operations if they do not matter. Returns whether it did. */
+    private boolean remove(List<RecordedOperation> operations) {
+        Set<Integer> calls = calls(operations.stream());
+        List<RecordedOperation> rest = kept.stream()
+                .filter(operation -> !calls.contains(operation.invokedAt()))
+                .toList();
+        List<RecordedOperation> gone = Stream.concat(
+                        removed.stream(), operations.stream().filter(this::isUpdate))
+                .toList();
+        if (!hasTheSameFault(rest) || !isWrongAnyway(rest, gone)) {
+            return false;
+        }
+        kept = rest;
+        removed = gone;
+        return true;
+    }
+
+    /** Removes elements if they do not matter. Returns whether it did. */
+    private boolean removeElements(List<Datum> elements) {
+        Set<Datum> gone = new HashSet<>(elements);
+        List<RecordedOperation> rest = kept.stream()
+                .filter(operation -> !isUpdate(operation) || !gone.contains(operation.argument()))
+                .map(operation -> operation.with(operation.argument(), without(gone, operation.result())))
+                .toList();
+        if (!hasTheSameFault(rest)) {
+            return false;
+        }
+        kept = rest;
+        return true;
+    }
+
+    private static Datum without(Set<Datum> elements, Datum result) {
+        return result instanceof Datum.Items read
+                ? new Datum.Items(read.items().stream()
+                        .filter(element -> !elements.contains(element))
+                        .toList())
+                : result;
+    }
+
+    /** Whether operations are wrong at the response of the finding, and not before. */
+    private boolean hasTheSameFault(List<RecordedOperation> operations) {
+        Optional<S> initial = Optional.of(model.initial());
+        return verdict(last, operations, initial) == Verdict.NO
+                && verdict(last - 1, operations, initial) == Verdict.YES;
+    }
+
+    /**
+     * Whether operations are wrong whatever the removed ones did. Those that had ended before the first call can only
+     * have chosen the first state.
+     */
+    private boolean isWrongAnyway(List<RecordedOperation> operations, List<RecordedOperation> gone) {
+        int first = operations.get(0).invokedAt();
+        return isWrong(operations, gone.stream().filter(each -> each.returnedAt() > first), Optional.empty())
+                || isWrong(operations, gone.stream(), Optional.of(model.initial()));
+    }
+
+    private boolean isWrong(List<RecordedOperation> operations, Stream<RecordedOperation> maybe, Optional<S> first) {
+        List<RecordedOperation> all = Stream.concat(operations.stream(), maybe.map(RecordedOperation::neverReturning))
+                .sorted(Comparator.comparingInt(RecordedOperation::invokedAt))
+                .toList();
+        return verdict(last, all, first) == Verdict.NO;
+    }
+
+    private Verdict verdict(int until, List<RecordedOperation> operations, Optional<S> first) {
+        Budget slice = budget.slice(SPARE_CONFIGURATIONS + CONFIGURATIONS * operations.size());
+        return new LinearizationSearch<>(Timeline.until(until, history, model, operations), slice, first).run();
+    }
+
     private boolean explains(RecordedOperation operation) {
-        return mustBeTheSame
-                && (operation.invokedAt() == finding.stuck().invokedAt()
-                        || finding.involved().stream().anyMatch(each -> each.invokedAt() == operation.invokedAt()));
+        return explaining.contains(operation.invokedAt());
     }
 
-    private boolean isWrong(List<RecordedOperation> kept, List<RecordedOperation> loose) {
-        List<RecordedOperation> all = new ArrayList<>(kept);
-        all.addAll(loose);
-        all.sort(Comparator.comparingInt(RecordedOperation::invokedAt));
-        return isWrong(model, all);
+    private boolean isUpdate(RecordedOperation operation) {
+        return !model.effect(operation).observes();
     }
 
-    private <S> boolean isWrong(ObjectModel<S> of, List<RecordedOperation> operations) {
-        Timeline<S> timeline = Timeline.of(history, of, operations);
-        LinearizationSearch<S> search =
-                new LinearizationSearch<>(timeline, new Budget(new SearchLimits(EACH, CONFIGURATIONS)));
-        return search.run() == Verdict.NO
-                && (!mustBeTheSame
-                        || search.furthest().stream()
-                                .map(dead -> timeline.operation(~timeline.event(dead.at())))
-                                .anyMatch(stuck ->
-                                        stuck.invokedAt() == finding.stuck().invokedAt()));
+    private List<Datum> elements(Stream<RecordedOperation> operations) {
+        return operations
+                .filter(this::isUpdate)
+                .map(RecordedOperation::argument)
+                .distinct()
+                .toList();
+    }
+
+    private static Set<Integer> calls(Stream<RecordedOperation> operations) {
+        return operations.map(RecordedOperation::invokedAt).collect(Collectors.toSet());
     }
 }

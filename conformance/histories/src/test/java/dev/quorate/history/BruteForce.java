@@ -9,14 +9,21 @@ final class BruteForce {
 
     /** Whether the operations on one object have a linearization. Operations that failed must be left out. */
     static <S> boolean isLinearizable(ObjectModel<S> model, List<RecordedOperation> operations) {
-        return canPlace(model, operations, new boolean[operations.size()], model.initial());
+        return isLinearizable(model, operations, RecordedOperation.NEVER - 1);
+    }
+
+    /** The same for the events up to a position. Operations that are open there need not take effect. */
+    static <S> boolean isLinearizable(ObjectModel<S> model, List<RecordedOperation> operations, int last) {
+        List<RecordedOperation> called =
+                operations.stream().filter(each -> each.invokedAt() <= last).toList();
+        return canPlace(model, called, last, new boolean[called.size()], model.initial());
     }
 
     private static <S> boolean canPlace(
-            ObjectModel<S> model, List<RecordedOperation> operations, boolean[] placed, S state) {
+            ObjectModel<S> model, List<RecordedOperation> operations, int last, boolean[] placed, S state) {
         boolean complete = true;
         for (int i = 0; i < placed.length; i++) {
-            complete &= placed[i] || operations.get(i).outcome() == Outcome.INFO;
+            complete &= placed[i] || operations.get(i).returnedAt() > last;
         }
         if (complete) {
             return true;
@@ -32,7 +39,7 @@ final class BruteForce {
                             ? Optional.of(state)
                             : model.effect(next).apply(state);
             placed[i] = true;
-            boolean found = after.isPresent() && canPlace(model, operations, placed, after.get());
+            boolean found = after.isPresent() && canPlace(model, operations, last, placed, after.get());
             placed[i] = false;
             if (found) {
                 return true;

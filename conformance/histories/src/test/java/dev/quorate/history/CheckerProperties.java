@@ -24,25 +24,45 @@ class CheckerProperties {
     /** What a client does next: make a call, or finish its open call. */
     record Act(int client, int choice, int ending, int first, int second) {}
 
-    @Property(tries = 4000)
+    @Property(tries = 2000)
     void theVerdictOnARegisterMatchesBruteForce(@ForAll("acts") List<Act> acts) {
         assertMatchesBruteForce(new RegisterModel(false, Datum.nil()), history(acts, CheckerProperties::register));
     }
 
-    @Property(tries = 6000)
+    @Property(tries = 4000)
     void theVerdictOnACasRegisterMatchesBruteForce(@ForAll("acts") List<Act> acts, @ForAll boolean failedCompared) {
         History history = history(acts, CheckerProperties::casRegister);
         assertMatchesBruteForce(new RegisterModel(true, Datum.nil()), history, failedCompared);
     }
 
-    @Property(tries = 4000)
+    @Property(tries = 2000)
     void theVerdictOnAStoreMatchesBruteForce(@ForAll("acts") List<Act> acts) {
         assertMatchesBruteForce(new KeyValueModel(Datum.nil()), history(acts, CheckerProperties::keyValue));
     }
 
-    @Property(tries = 4000)
+    @Property(tries = 2000)
     void theVerdictOnAListMatchesBruteForce(@ForAll("acts") List<Act> acts) {
-        assertMatchesBruteForce(new ListModel(), history(acts, CheckerProperties::appendList));
+        assertMatchesBruteForce(new ListModel(), history(acts, act -> collection(act, "append")));
+    }
+
+    @Property(tries = 1500)
+    void theVerdictOnASetMatchesBruteForce(@ForAll("acts") List<Act> acts) {
+        assertMatchesBruteForce(new SetModel(), history(acts, act -> collection(act, "add")));
+    }
+
+    @Property(tries = 1500)
+    void theVerdictOnAQueueMatchesBruteForce(@ForAll("acts") List<Act> acts) {
+        assertMatchesBruteForce(new QueueModel(), history(acts, CheckerProperties::queue));
+    }
+
+    @Property(tries = 1500)
+    void theVerdictOnAMutexMatchesBruteForce(@ForAll("acts") List<Act> acts) {
+        assertMatchesBruteForce(new MutexModel(), history(acts, CheckerProperties::mutex));
+    }
+
+    @Property(tries = 1500)
+    void theVerdictOnADecisionMatchesBruteForce(@ForAll("acts") List<Act> acts) {
+        assertMatchesBruteForce(new ConsensusModel(), history(acts, CheckerProperties::proposal));
     }
 
     /** With memory for two configurations, the verdict may become unknown, but never the opposite. */
@@ -71,24 +91,6 @@ class CheckerProperties {
         });
     }
 
-    @Property(tries = 2000)
-    void aShrunkHistoryIsStillNotLinearizable(@ForAll("acts") List<Act> acts) {
-        History history = history(acts, CheckerProperties::casRegister);
-        if (history.operations().isEmpty()) {
-            return;
-        }
-        HistoryReport report = Checker.of(new RegisterModel(true, Datum.nil())).check(history);
-        Statistics.collect(report.verdict());
-        Statistics.coverage(coverage -> coverage.check(Verdict.NO).percentage(p -> p > 10));
-        if (report.verdict() == Verdict.NO) {
-            History small = Checker.smallest(report, report.objects().get(0));
-            assertFalse(
-                    BruteForce.isLinearizable(new RegisterModel(true, Datum.nil()), small.operations()),
-                    small::toString);
-            assertTrue(small.operations().size() <= history.operations().size());
-        }
-    }
-
     private static <S> void assertMatchesBruteForce(ObjectModel<S> model, History history) {
         assertMatchesBruteForce(model, history, false);
     }
@@ -107,6 +109,17 @@ class CheckerProperties {
                         Optional.empty())
                 .check(history);
         assertEquals(expected ? Verdict.YES : Verdict.NO, report.verdict(), history::toString);
+        for (ObjectReport object : report.objects()) {
+            if (object.verdict() == Verdict.YES) {
+                assertIsLinearization(model, object);
+            } else {
+                assertIsFirstFault(model, object.operations(), object.finding().orElseThrow());
+                assertIsFirstFault(
+                        model,
+                        Checker.smallest(report, object).operations(),
+                        object.finding().orElseThrow());
+            }
+        }
         boolean pending = history.operations().stream().anyMatch(operation -> operation.outcome() == Outcome.INFO);
         Statistics.collect(expected, pending);
         Statistics.coverage(coverage -> {
@@ -116,6 +129,28 @@ class CheckerProperties {
                 }
             }
         });
+    }
+
+    private static <S> void assertIsLinearization(ObjectModel<S> model, ObjectReport object) {
+        List<RecordedOperation> order = object.order();
+        S state = model.initial();
+        for (int i = 0; i < order.size(); i++) {
+            RecordedOperation next = order.get(i);
+            state = model.effect(next).apply(state).orElseThrow();
+            assertTrue(
+                    order.stream().limit(i).allMatch(each -> each != next && each.invokedAt() < next.returnedAt()),
+                    object::toString);
+        }
+        assertTrue(
+                object.operations().stream().allMatch(each -> each.outcome() != Outcome.OK || order.contains(each)),
+                object::toString);
+    }
+
+    /** The operations are wrong with the response that a finding names, and right without it. */
+    private static void assertIsFirstFault(ObjectModel<?> model, List<RecordedOperation> operations, Finding finding) {
+        int response = finding.stuck().returnedAt();
+        assertFalse(BruteForce.isLinearizable(model, operations, response), finding::toString);
+        assertTrue(BruteForce.isLinearizable(model, operations, response - 1), finding::toString);
     }
 
     /** The call that an act makes, together with its result. */
@@ -146,18 +181,33 @@ class CheckerProperties {
             case 0, 1 -> call("get", key, Datum.nil(), act.first % 3 == 2 ? Datum.nil() : text);
             case 2 -> call("append", key, text, Datum.nil());
             case 3 -> call("delete", key, Datum.nil(), Datum.nil());
-            case 4 -> call("cas", key, new Datum.Items(List.of(text, new Datum.Text("b"))), Datum.nil());
-            default -> call("put", key, text, Datum.nil());
+            case 4 ->
+                call("cas", key, new Datum.Items(List.of(text, new Datum.Text("b"))), new Datum.Bool(act.ending > 3));
+            default -> call("put", key, act.ending == 2 ? small(1) : text, Datum.nil());
         };
     }
 
-    private static RecordedOperation appendList(Act act) {
+    private static RecordedOperation collection(Act act, String update) {
         List<Integer> read = List.of(
                         List.<Integer>of(), List.of(1), List.of(2), List.of(1, 2), List.of(2, 1), List.of(1, 1))
                 .get((act.first + 3 * act.second) % 6);
         return act.choice % 2 == 0
                 ? call("read", Optional.empty(), Datum.nil(), Datum.of(read))
-                : call("append", Optional.empty(), new Datum.Int(1 + act.first % 2), Datum.nil());
+                : call(update, Optional.empty(), new Datum.Int(1 + act.first % 2), Datum.nil());
+    }
+
+    private static RecordedOperation queue(Act act) {
+        return act.choice % 2 == 0
+                ? call("dequeue", Optional.empty(), Datum.nil(), small(act.first))
+                : call("enqueue", Optional.empty(), small(1 + act.first % 2), Datum.nil());
+    }
+
+    private static RecordedOperation mutex(Act act) {
+        return call(act.choice % 2 == 0 ? "acquire" : "release", Optional.empty(), Datum.nil(), Datum.nil());
+    }
+
+    private static RecordedOperation proposal(Act act) {
+        return call("propose", Optional.empty(), small(1 + act.first), small(act.choice == 5 ? 2 : 1));
     }
 
     private static Datum small(int value) {

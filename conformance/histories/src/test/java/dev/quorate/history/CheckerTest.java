@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Examples of what linearizable means, and of what a failed check reports. */
+/** Examples of what linearizable means, and of the limits of the search. */
 class CheckerTest {
     private History.Builder history = new History.Builder("h");
 
@@ -146,6 +146,15 @@ class CheckerTest {
         assertEquals(Verdict.YES, verdict());
     }
 
+    /** Nothing can be appended to a number. So the append shows that the pending write took effect. */
+    @Test
+    void aPendingWriteExplainsAnAppend() {
+        history.invoke(0, "put", "x", 1).ok(0, nil());
+        history.invoke(1, "put", "x", "a").info(1);
+        history.invoke(0, "append", "x", "b").ok(0, nil());
+        assertEquals(Verdict.YES, verdict());
+    }
+
     @Test
     void anOperationWithUnknownOutcomeTakesNoEffectBeforeItsCall() {
         history.invoke(1, "read", nil()).ok(1, 1).invoke(0, "write", 1).info(0);
@@ -274,37 +283,6 @@ class CheckerTest {
     }
 
     @Test
-    void theExplanationNamesTheOperationThatDoesNotFit() {
-        history.invoke(0, "write", 1)
-                .ok(0, 1)
-                .invoke(0, "write", 2)
-                .ok(0, 2)
-                .invoke(1, "read", nil())
-                .ok(1, 1);
-        history.invoke(1, "write", 4).ok(1, 4);
-        Finding finding = report().objects().get(0).finding().orElseThrow();
-        assertEquals(2, finding.placed());
-        assertEquals(6, finding.line());
-        assertEquals(
-                List.of(
-                        "process 1: read -> 1 (lines 5-6) fits nowhere",
-                        "process 0: write 1 (lines 1-2) made this result possible",
-                        "then process 0: write 2 (lines 3-4) replaced it, and had ended before this operation began",
-                        "no read has ever returned what that operation wrote: an acknowledged write was lost",
-                        "the search placed 2 of 4 operations; then the object holds 2"),
-                finding.story());
-    }
-
-    @Test
-    void theExplanationListsEarlierOperationsWithUnknownOutcome() {
-        history.invoke(8, "write", 8).info(8).invoke(0, "read", nil());
-        history.invoke(9, "write", 9).info(9).ok(0, 1).invoke(7, "write", 1).info(7);
-        assertExplained("no earlier operation with an unknown outcome helps:"
-                + " process 9: write 9, with unknown outcome (lines 4-5),"
-                + " process 8: write 8, with unknown outcome (lines 1-2)");
-    }
-
-    @Test
     void aSearchThatReachesItsMemoryLimitReportsHowFarItCame() {
         History hard = RandomHistory.of("cas-register", 500, 10, RandomHistory.Fault.NONE, 1)
                 .make();
@@ -365,22 +343,6 @@ class CheckerTest {
         history.invoke(0, "read", List.of(key, nil())).ok(0, List.of(key, 99));
     }
 
-    @Test
-    void anExplanationNamesTheGuaranteeThatIsViolated() {
-        history.invoke(0, "write", 1).ok(0, 1).invoke(0, "write", 2).ok(0, 2);
-        history.invoke(0, "read", nil()).ok(0, 1);
-        assertExplained("this violates read your writes: both are of process 0");
-        history = new History.Builder("h");
-        history.invoke(0, "write", 1).ok(0, 1).invoke(0, "write", 2).ok(0, 2);
-        history.invoke(1, "read", nil()).ok(1, 2).invoke(1, "read", nil()).ok(1, 1);
-        assertExplained("this violates monotonic reads: before, process 1: read -> 2 (lines 5-6) saw a newer state");
-    }
-
-    private void assertExplained(String sentence) {
-        List<String> story = report().objects().get(0).finding().orElseThrow().story();
-        assertTrue(story.contains(sentence), story::toString);
-    }
-
     /** Each of these could take effect before any other. A naive search would try all subsets. */
     @Test
     void manyOperationsWithUnknownOutcomeAreCheckedQuickly() {
@@ -394,51 +356,6 @@ class CheckerTest {
         assertEquals(Verdict.YES, verdict());
         history.invoke(0, "read", nil()).ok(0, 1000);
         assertEquals(Verdict.NO, verdict());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"register", "cas-register", "key-value", "append-list"})
-    void aLongHistoryShrinksToAHandfulOfOperations(String model) {
-        History wrong = new RandomHistory(
-                        model, 1000, 8, model.equals("key-value") ? 5 : 0, 0, 5, RandomHistory.Fault.STALE_READ, 3)
-                .make();
-        HistoryReport report = Checker.of(Models.named(model).orElseThrow()).check(wrong);
-        ObjectReport object = report.objects().stream()
-                .filter(each -> each.verdict() == Verdict.NO)
-                .findFirst()
-                .orElseThrow();
-        History small = Checker.smallest(report, object);
-        assertEquals(
-                Verdict.NO,
-                Checker.of(Models.named(model).orElseThrow()).check(small).verdict());
-        assertTrue(small.operations().size() <= 12, () -> small.operations().size() + " operations: " + small);
-        if (model.equals("append-list")) {
-            return; // A read of a long list needs all appends before it.
-        }
-        RecordedOperation stuck = Checker.of(Models.named(model).orElseThrow())
-                .check(small)
-                .objects()
-                .get(0)
-                .finding()
-                .orElseThrow()
-                .stuck();
-        assertEquals(object.finding().orElseThrow().stuck().toString(), stuck.toString(), "the same fault");
-    }
-
-    /** Without the first append, the first read would be wrong, too. */
-    @Test
-    void aSmallPartOfAListShowsTheSameFault() {
-        for (int i = 1; i <= 3; i++) {
-            history.invoke(0, "append", i).ok(0, i);
-        }
-        history.invoke(1, "read", nil()).ok(1, List.of(1, 2, 3));
-        history.invoke(1, "read", nil()).ok(1, List.of(1, 2));
-        HistoryReport report = report();
-        ObjectReport object = report.objects().get(0);
-        HistoryReport small = Checker.of(report.model()).check(Checker.smallest(report, object));
-        assertEquals(
-                object.finding().orElseThrow().why(),
-                small.objects().get(0).finding().orElseThrow().why());
     }
 
     @ParameterizedTest

@@ -51,6 +51,7 @@ record RandomHistory(
         boolean done;
         boolean refused;
         Object result;
+        long version;
     }
 
     private final class Run {
@@ -58,6 +59,7 @@ record RandomHistory(
         private final History.Builder builder = new History.Builder(model + "-" + seed);
         private final Map<Object, List<Object>> pasts = new HashMap<>();
         private final List<Client> lingering = new ArrayList<>();
+        private long version;
         private int written;
         private int called;
         private long processes;
@@ -99,7 +101,7 @@ record RandomHistory(
                 if (client.refused) {
                     builder.fail(client.process);
                 } else {
-                    builder.ok(client.process, client.result);
+                    builder.ok(client.process, client.result, client.version);
                 }
             }
         }
@@ -151,12 +153,14 @@ record RandomHistory(
             Object now = past.get(past.size() - 1);
             client.done = true;
             client.result = Datum.nil();
+            client.version = version;
             if (client.function.equals("read") || client.function.equals("get")) {
                 client.result = faulty(Fault.STALE_READ) ? past.get(Math.max(0, past.size() - STALENESS)) : now;
                 return;
             }
             Object after = after(client, now);
             client.refused = after == null;
+            client.version = ++version;
             if (after != null && !faulty(Fault.LOST_UPDATE)) {
                 past.add(after);
                 if (past.size() > STALENESS) {

@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which versions and which results are sequentially consistent. */
 class SequentialTest {
@@ -125,14 +128,67 @@ class SequentialTest {
     }
 
     @Test
-    void theVerdictIsUnknownIfOnlyACombinationMightHaveWorked() {
+    void severalUpdatesWithUnknownOutcomeMayLeadToAResult() {
         history.invoke(0, "write", 1).ok(0, 1, 1);
         history.invoke(1, "cas", List.of(1, 2))
                 .info(1)
                 .invoke(2, "cas", List.of(2, 3))
                 .info(2);
         history.invoke(0, "read", nil()).ok(0, 3, 3);
-        assertEquals(Verdict.UNKNOWN, verdict());
+        assertEquals(Verdict.YES, verdict());
+    }
+
+    /** The second append fits without the first one. Only the read shows that the first one came before it. */
+    @Test
+    void anUpdateWithUnknownOutcomeMayBeSeenOnlyAfterTheNextUpdate() {
+        history.invoke(1, "append", 1).info(1).invoke(0, "append", 2).ok(0, 2, 2);
+        history.invoke(0, "read", nil()).ok(0, List.of(1, 2), 2);
+        assertEquals(Verdict.YES, verdict());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"register", "cas-register", "key-value", "append-list"})
+    void aCorrectStoreIsConsistentAndOneThatLosesUpdatesIsNot(String model) {
+        int keys = model.equals("key-value") ? 3 : 0;
+        for (int seed = 0; seed < 10; seed++) {
+            History right = new RandomHistory(model, 200, 4, keys, 0, 20, RandomHistory.Fault.NONE, seed).make();
+            assertEquals(Verdict.YES, check(right, SearchLimits.standard()).verdict(), right::name);
+        }
+        History wrong = new RandomHistory(model, 200, 4, keys, 0, 20, RandomHistory.Fault.LOST_UPDATE, 1).make();
+        assertEquals(Verdict.NO, check(wrong, SearchLimits.standard()).verdict());
+    }
+
+    @Test
+    void theViolationWithTheLowestVersionIsReported() {
+        history.invoke(0, "put", "x", "1").ok(0, nil(), 1);
+        history.invoke(0, "get", "x", nil()).ok(0, "1", 1);
+        history.invoke(0, "get", "x", nil()).ok(0, "2", 3);
+        history.invoke(1, "get", "y", nil()).ok(1, "2", 2);
+        assertEquals(
+                List.of(
+                        "lines 7-8: process 1: get \"y\" -> \"2\" at version 2 is wrong: at that version the object has no value",
+                        "    since the start"),
+                story());
+        Finding finding = report().objects().get(0).finding().orElseThrow();
+        assertEquals(history.build().operations().get(3), finding.stuck());
+        assertEquals(List.of(2, 4), List.of(finding.placed(), finding.total()));
+    }
+
+    @Test
+    void aValueMayComeFromAnUpdateWithUnknownOutcome() {
+        history.invoke(1, "write", 7).info(1);
+        history.invoke(0, "read", nil()).ok(0, 7, 1).invoke(0, "read", nil()).ok(0, nil(), 1);
+        assertEquals("    since lines 1-2: process 1: write 7, with unknown outcome", story().get(1));
+    }
+
+    @Test
+    void aSearchThatReachesItsLimitIsUndecided() {
+        history.invoke(0, "write", 1).ok(0, 1, 1).invoke(0, "write", 2).ok(0, 2, 2);
+        HistoryReport report = check(history.build(), new SearchLimits(Duration.ofMinutes(1), 1));
+        assertEquals(Verdict.UNKNOWN, report.verdict());
+        assertEquals(
+                "the search reached the limit of 1 configurations at line 4",
+                report.objects().get(0).finding().orElseThrow().story().get(0));
     }
 
     @Test
@@ -152,13 +208,16 @@ class SequentialTest {
         assertEquals(Verdict.NO, verdict());
     }
 
+    /** Both explain the first read, but only the write can explain the second one. */
     @Test
-    void theVerdictIsUnknownIfAnotherChoiceMightHaveWorked() {
+    void anUpdateWithUnknownOutcomeIsKeptForWhereOnlyItHelps() {
         history.invoke(0, "write", 1).ok(0, 1, 1);
         history.invoke(1, "write", 7).info(1).invoke(2, "cas", List.of(1, 7)).info(2);
         history.invoke(0, "read", nil()).ok(0, 7, 2).invoke(0, "write", 2).ok(0, 2, 3);
+        history.invoke(0, "read", nil()).ok(0, 7, 4);
+        assertEquals(Verdict.YES, verdict());
         history.invoke(0, "read", nil()).ok(0, 9, 4);
-        assertEquals(Verdict.UNKNOWN, verdict());
+        assertEquals(Verdict.NO, verdict());
     }
 
     @Test
@@ -173,9 +232,12 @@ class SequentialTest {
         return Datum.nil();
     }
 
+    private static HistoryReport check(History history, SearchLimits limits) {
+        return new Checker(Optional.empty(), Consistency.SEQUENTIAL, limits, false, Optional.empty()).check(history);
+    }
+
     private HistoryReport report() {
-        return new Checker(Optional.empty(), Consistency.SEQUENTIAL, SearchLimits.standard(), false, Optional.empty())
-                .check(history.build());
+        return check(history.build(), SearchLimits.standard());
     }
 
     private Verdict verdict() {

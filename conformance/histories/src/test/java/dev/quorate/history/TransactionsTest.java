@@ -300,7 +300,7 @@ class TransactionsTest {
                 operation.result(),
                 OptionalLong.empty(),
                 0,
-                RecordedOperation.NEVER,
+                operation.outcome() == Outcome.OK ? 1 : RecordedOperation.NEVER,
                 operation.invokedLine(),
                 operation.returnedLine());
     }

@@ -1,0 +1,197 @@
+package dev.quorate.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The whole story that a violation tells. An explanation must claim nothing that the history does not show. */
+class ExplanationTest {
+    private static final Datum NIL = Datum.nil();
+
+    private final History.Builder history = new History.Builder("h");
+
+    @Test
+    void aStaleReadNamesTheWriteAndWhatReplacedIt() {
+        write(0, 1).write(0, 2).read(1, 1).write(1, 4);
+        assertStory("""
+                process 1: read -> 1 (lines 5-6) fits nowhere
+                process 0: write 1 (lines 1-2) made this result possible
+                then process 0: write 2 (lines 3-4) replaced it, and had ended before this operation began
+                no read has ever returned what that operation wrote: an acknowledged write was lost
+                the search placed 2 of 4 operations; then the object holds 2""");
+        assertInvolved(1, 3);
+        assertEquals(
+                List.of(2, 4, 6),
+                List.of(finding().placed(), finding().total(), finding().line()));
+    }
+
+    @Test
+    void aWriteThatAnotherProcessHasReadIsNotLost() {
+        write(0, 1).write(0, 2).read(2, 2).read(1, 1);
+        assertWhy("""
+                process 0: write 1 (lines 1-2) made this result possible
+                then process 0: write 2 (lines 3-4) replaced it, and had ended before this operation began""");
+    }
+
+    /** The first read returned the same value, but before the write. The others are no reads, or have no result. */
+    @Test
+    void onlyALaterReadShowsThatAWriteWasNotLost() {
+        write(0, 2).read(1, 2).write(0, 1).write(0, 2).read(1, 1).write(1, 3);
+        history.invoke(2, "read", NIL).info(2);
+        assertWhy("""
+                process 0: write 1 (lines 5-6) made this result possible
+                then process 0: write 2 (lines 7-8) replaced it, and had ended before this operation began
+                no read has ever returned what that operation wrote: an acknowledged write was lost""");
+    }
+
+    @Test
+    void aProcessMissesItsOwnWrite() {
+        write(0, 1).read(0, NIL);
+        assertWhy("""
+                this was right at the start
+                then process 0: write 1 (lines 1-2) replaced it, and had ended before this operation began
+                this violates read your writes: both are of process 0""");
+        assertInvolved(1);
+    }
+
+    @Test
+    void aProcessReadsAnOlderValueThanBefore() {
+        write(0, 1).read(1, 1);
+        history.invoke(0, "write", 2);
+        read(2, 2).read(1, 2).read(1, 1);
+        assertWhy("""
+                process 0: write 1 (lines 1-2) made this result possible
+                then process 0: write 2, with unknown outcome (line 5) replaced it
+                this violates monotonic reads: before, process 1: read -> 2 (lines 8-9) saw a newer state""");
+        assertInvolved(1, 5, 8);
+    }
+
+    @Test
+    void anUpdateViolatesNoGuaranteeOfReads() {
+        write(0, 1).write(0, 2);
+        history.invoke(0, "cas", List.of(1, 3)).ok(0, true);
+        assertWhy("""
+                process 0: write 1 (lines 1-2) made this result possible
+                then process 0: write 2 (lines 3-4) replaced it, and had ended before this operation began""");
+    }
+
+    @Test
+    void anOwnWriteAfterTheReplacementIsNoRead() {
+        write(0, 1).write(0, 2).write(1, 3).read(1, 1);
+        assertWhy("""
+                process 0: write 1 (lines 1-2) made this result possible
+                then process 0: write 2 (lines 3-4) replaced it, and had ended before this operation began
+                no read has ever returned what that operation wrote: an acknowledged write was lost""");
+    }
+
+    @Test
+    void theOperationsAtTheSameTimeAreListed() {
+        write(0, 1);
+        for (int process = 1; process <= 4; process++) {
+            history.invoke(process, "read", NIL);
+        }
+        history.invoke(0, "read", NIL).ok(0, 7);
+        for (int process = 1; process <= 4; process++) {
+            history.ok(process, 8);
+        }
+        assertStory("""
+                process 0: read -> 7 (lines 7-8) fits nowhere
+                no operation that could have taken effect before explains this result
+                the search placed 1 of 6 operations; then the object holds 1
+                at the same time, these do not fit either: process 1: read -> 8 (lines 3-9), \
+                process 2: read -> 8 (lines 4-10), process 3: read -> 8 (lines 5-11) and 1 more""");
+        assertInvolved();
+    }
+
+    @Test
+    void theLatestOperationsWithUnknownOutcomeAreListed() {
+        history.invoke(7, "write", 7).info(7).invoke(8, "write", 8).info(8).invoke(0, "read", NIL);
+        history.invoke(9, "write", 9).info(9).ok(0, 1).invoke(1, "write", 1).info(1);
+        assertStory("""
+                process 0: read -> 1 (lines 5-8) fits nowhere
+                no operation that could have taken effect before explains this result
+                the search placed 0 of 5 operations; then the object holds nil
+                no earlier operation with an unknown outcome helps: \
+                process 9: write 9, with unknown outcome (lines 6-7), \
+                process 8: write 8, with unknown outcome (lines 3-4), \
+                process 7: write 7, with unknown outcome (lines 1-2)""");
+    }
+
+    /** The search knows from the reads that 2 cannot follow 1, and so it gets stuck at the append. */
+    @Test
+    void theFirstReadThatLacksAnElementIsBlamed() {
+        for (int i = 1; i <= 3; i++) {
+            history.invoke(0, "append", i).ok(0, i);
+        }
+        read(1, List.of(1, 3));
+        history.invoke(0, "append", 4).ok(0, 4);
+        read(1, List.of(1, 3, 4));
+        assertStory("""
+                process 1: read -> [1 3] (lines 7-8) fits nowhere
+                process 0: append 2 (lines 3-4) had ended before this operation began, but its element is missing
+                the search placed 3 of 6 operations; then the object holds [1 2 3]""");
+        assertInvolved(3);
+    }
+
+    @Test
+    void anElementIsNotMissingWhileItIsAdded() {
+        history.invoke(1, "read", NIL).invoke(0, "add", 1).ok(0, 1).ok(1, List.of(9));
+        assertWhy("no operation that could have taken effect before explains this result");
+    }
+
+    @Test
+    void aValueOutOfOrderNamesItsOrigin() {
+        history.invoke(0, "enqueue", 1).ok(0, 1).invoke(0, "enqueue", 2).ok(0, 2);
+        history.invoke(1, "dequeue", NIL).ok(1, 2);
+        assertWhy("""
+                no operation that could have taken effect before explains this result
+                the value comes from process 0: enqueue 2 (lines 3-4)""");
+        assertInvolved(3);
+    }
+
+    @Test
+    void nilHasNoOrigin() {
+        history.invoke(0, "write", NIL)
+                .ok(0, NIL)
+                .invoke(0, "cas", List.of(1, 2))
+                .ok(0, NIL);
+        assertWhy("no operation that could have taken effect before explains this result");
+    }
+
+    private ExplanationTest write(int process, int value) {
+        history.invoke(process, "write", value).ok(process, value);
+        return this;
+    }
+
+    private ExplanationTest read(int process, Object value) {
+        history.invoke(process, "read", NIL).ok(process, value);
+        return this;
+    }
+
+    private Finding finding() {
+        History whole = history.build();
+        return Checker.of(Objects.modelFor(whole))
+                .check(whole)
+                .wrong()
+                .get(0)
+                .finding()
+                .orElseThrow();
+    }
+
+    private void assertStory(String story) {
+        assertEquals(story, String.join("\n", finding().story()));
+    }
+
+    private void assertWhy(String why) {
+        assertEquals(why, String.join("\n", finding().why()));
+    }
+
+    private void assertInvolved(Integer... lines) {
+        assertEquals(
+                List.of(lines),
+                finding().involved().stream()
+                        .map(RecordedOperation::invokedLine)
+                        .toList());
+    }
+}
