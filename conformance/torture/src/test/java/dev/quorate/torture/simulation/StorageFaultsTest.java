@@ -89,10 +89,12 @@ class StorageFaultsTest {
         sync(storage, "1");
         long used = disk.usedBytes();
         disk.limitTo(used + 100);
+        assertThrows(DiskFullException.class, () -> sync(storage, "2", "3"));
+        assertEquals(used, disk.usedBytes(), "the zeros before a short batch are removed again");
         for (int i = 0; i < 3; i++) {
             assertThrows(DiskFullException.class, () -> sync(storage, "2", "3", "4", "5"));
             assertThrows(DiskFullException.class, () -> storage.saveCheckpoint(1, checkpoint()));
-            assertTrue(disk.usedBytes() <= used, "what was written in vain takes no room");
+            assertTrue(disk.usedBytes() <= used, "a failed write leaves nothing behind");
         }
         disk.limitTo(Long.MAX_VALUE);
         sync(storage, "9");

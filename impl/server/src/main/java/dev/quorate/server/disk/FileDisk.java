@@ -129,7 +129,7 @@ public final class FileDisk implements Disk {
     }
 
     /** Java reports no error number, and the message may be in another language. Then the free space decides. */
-    private static boolean lacksSpace(IOException failure, Path file, long wanted) {
+    static boolean lacksSpace(IOException failure, Path file, long wanted) {
         String message = String.valueOf(failure.getMessage());
         if (message.contains("No space left")
                 || message.contains("quota exceeded")
@@ -138,7 +138,7 @@ public final class FileDisk implements Disk {
             return true;
         }
         try {
-            return wanted > 0 && Files.getFileStore(file).getUsableSpace() < wanted;
+            return Files.getFileStore(file).getUsableSpace() < wanted;
         } catch (IOException unknown) {
             return false;
         }

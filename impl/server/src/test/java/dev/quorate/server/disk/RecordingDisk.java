@@ -5,18 +5,30 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
 
-/**
- * A disk that records the operations on it.
- *
- * @param open the number of open files
- */
-record RecordingDisk(Disk disk, List<String> done, AtomicInteger open) implements Disk {
-    RecordingDisk() {
-        this(new FileDisk(), new ArrayList<>(), new AtomicInteger());
+/** This machine's disk, with a record of what was done to it. */
+final class RecordingDisk implements Disk {
+    /** The changes, such as {@code force identity.tmp}. */
+    final List<String> done = new ArrayList<>();
+
+    /** The changes that fail. */
+    final Set<String> failing = new HashSet<>();
+
+    int openFiles;
+    int reads;
+    long writtenBytes;
+
+    private final Disk disk = new FileDisk();
+
+    private void record(String change) throws IOException {
+        if (failing.contains(change)) {
+            throw new IOException("cannot " + change);
+        }
+        done.add(change);
     }
 
     @Override
@@ -31,25 +43,25 @@ record RecordingDisk(Disk disk, List<String> done, AtomicInteger open) implement
 
     @Override
     public DiskFile open(Path file) throws IOException {
-        open.incrementAndGet();
-        return new RecordingFile(disk.open(file), file.getFileName().toString(), done, open);
+        openFiles++;
+        return new RecordingFile(disk.open(file), file.getFileName().toString());
     }
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        done.add("rename to " + to.getFileName());
+        record("rename to " + to.getFileName());
         disk.rename(from, to);
     }
 
     @Override
     public void delete(Path file) throws IOException {
-        done.add("delete " + file.getFileName());
+        record("delete " + file.getFileName());
         disk.delete(file);
     }
 
     @Override
     public void forceFolder(Path folder) throws IOException {
-        done.add("force folder");
+        record("force folder");
         disk.forceFolder(folder);
     }
 
@@ -58,39 +70,51 @@ record RecordingDisk(Disk disk, List<String> done, AtomicInteger open) implement
         return disk.lock(file);
     }
 
-    private record RecordingFile(DiskFile file, String name, List<String> done, AtomicInteger open)
-            implements DiskFile {
+    private final class RecordingFile implements DiskFile {
+        private final DiskFile file;
+        private final String name;
+
+        RecordingFile(DiskFile file, String name) {
+            this.file = file;
+            this.name = name;
+        }
+
         @Override
         public long size() throws IOException {
+            if (failing.contains("measure " + name)) {
+                throw new IOException("cannot measure " + name);
+            }
             return file.size();
         }
 
         @Override
         public int read(ByteBuffer into, long position) throws IOException {
+            reads++;
             return file.read(into, position);
         }
 
         @Override
         public void write(ByteBuffer from, long position) throws IOException {
-            done.add("write " + name);
+            record("write " + name);
+            writtenBytes += from.remaining();
             file.write(from, position);
         }
 
         @Override
         public void force() throws IOException {
-            done.add("force " + name);
+            record("force " + name);
             file.force();
         }
 
         @Override
         public void truncate(long size) throws IOException {
-            done.add("truncate " + name);
+            record("truncate " + name);
             file.truncate(size);
         }
 
         @Override
         public void close() throws IOException {
-            open.decrementAndGet();
+            openFiles--;
             file.close();
         }
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +16,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the tests of {@link Storage} with small logs do not reach. */
+/** How segments are written and read, at the sizes and boundaries that other tests of {@link Storage} miss. */
 class SegmentReaderTest {
     private static final Options LARGE = new Options(16 << 20, 1 << 16, 4 << 20, () -> 1);
     private static final Options SMALL = new Options(1000, 400, 5000, () -> 1);
+    private static final Options APPENDED = new Options(1000, 400, 0, 5000, () -> 1);
+    private static final String LOG = "log-0000000000000000001";
 
     /** Where the first record of a segment starts. */
     private static final int FIRST = FileHeader.SEGMENT.bytes();
@@ -59,11 +63,13 @@ class SegmentReaderTest {
         }
         try (Storage storage = open(LARGE)) {
             List<Integer> found = new ArrayList<>();
+            disk.reads = 0;
             storage.replay(record -> {
                 found.add(record.remaining());
                 assertTrue(!record.hasRemaining() || record.get(record.limit() - 1) == (byte) record.remaining());
             });
             assertEquals(lengths, found);
+            assertTrue(disk.reads < 10, disk.reads + " reads for 6 MB");
         }
     }
 
@@ -81,7 +87,7 @@ class SegmentReaderTest {
         change("log-0000000000000000051", FIRST);
         String message = assertThrows(DiskException.class, () -> open(SMALL)).getMessage();
         assertTrue(message.contains("record 51 is damaged, although it was synced"), message);
-        assertEquals(0, disk.open().get(), "open files");
+        assertEquals(0, disk.openFiles, "open files");
     }
 
     @Test
@@ -91,7 +97,7 @@ class SegmentReaderTest {
             storage.roll();
             sync(storage, 1);
         }
-        change("log-0000000000000000001", FIRST);
+        change(LOG, FIRST);
         String message = assertThrows(DiskException.class, () -> open(SMALL)).getMessage();
         assertTrue(message.contains("record 1 was synced, but is damaged or missing"), message);
     }
@@ -101,13 +107,92 @@ class SegmentReaderTest {
         try (Storage storage = open(SMALL)) {
             sync(storage, 1);
         }
-        change("log-0000000000000000001", FIRST + RecordHeader.BYTES + 1);
+        change(LOG, FIRST + RecordHeader.BYTES + 1);
         try (Storage storage = open(SMALL)) {
             assertEquals(new Recovered(0, 1, 1, 1), storage.recovered());
         }
         try (Storage storage = open(SMALL)) {
             assertEquals(new Recovered(0, 1, 1, 0), storage.recovered());
         }
-        assertEquals(0, disk.open().get(), "open files");
+        assertEquals(0, disk.openFiles, "open files");
+    }
+
+    /** Nothing follows the header that proves the damage, not even zeros. */
+    @Test
+    void theLastBytesOfASegmentCanProveDamage() throws IOException {
+        try (Storage storage = open(APPENDED)) {
+            sync(storage, 1);
+            sync(storage, 0);
+        }
+        change(LOG, FIRST);
+        String message = assertThrows(DiskException.class, () -> open(APPENDED)).getMessage();
+        assertTrue(message.contains("record 1 is damaged, although it was synced"), message);
+    }
+
+    @Test
+    void aLogThatShrinksWhileItIsReplayedIsRefused() {
+        try (Storage storage = open(LARGE)) {
+            sync(storage, 1, 2 << 20);
+        }
+        try (Storage storage = open(LARGE)) {
+            String message = assertThrows(DiskException.class, () -> storage.replay(record -> truncate(1 << 20)))
+                    .getMessage();
+            assertTrue(message.contains("record 2 was intact when the folder was opened, but is not now"), message);
+        }
+    }
+
+    private void truncate(long size) {
+        try (RandomAccessFile file = new RandomAccessFile(folder.resolve(LOG).toFile(), "rw")) {
+            file.setLength(size);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void onlyTheLastBatchIsWrittenAgainAtTheStart() {
+        try (Storage storage = open(SMALL)) {
+            sync(storage, 100);
+            sync(storage, 1, 2);
+        }
+        disk.writtenBytes = 0;
+        open(SMALL).close();
+        assertEquals(2 * RecordHeader.BYTES + 3, disk.writtenBytes);
+    }
+
+    @Test
+    void aShortBatchIsWrittenOverZerosAndALongOneIsAppended() throws IOException {
+        try (Storage storage = open(SMALL)) {
+            sync(storage, SMALL.filledBytes() - RecordHeader.BYTES + 1);
+            assertEquals(FIRST + SMALL.filledBytes() + 1, Files.size(folder.resolve(LOG)));
+            sync(storage, SMALL.filledBytes() - RecordHeader.BYTES);
+            assertEquals(3 * SMALL.chunkBytes(), Files.size(folder.resolve(LOG)));
+        }
+    }
+
+    @Test
+    void aSegmentIsFilledToTheLastByte() throws IOException {
+        try (Storage storage = open(APPENDED)) {
+            sync(storage, 1);
+            sync(storage, (int) APPENDED.segmentBytes() - FIRST - 2 * RecordHeader.BYTES - 1);
+            sync(storage, 0);
+        }
+        assertEquals(APPENDED.segmentBytes(), Files.size(folder.resolve(LOG)));
+        assertTrue(Files.exists(folder.resolve("log-0000000000000000003")));
+    }
+
+    @Test
+    void noFileStaysOpenAfterAFailure() {
+        try (Storage storage = open(SMALL)) {
+            sync(storage, 1);
+            disk.failing.add("measure log-0000000000000000002");
+            assertThrows(DiskException.class, storage::roll);
+        }
+        for (String failing : List.of("measure", "force")) {
+            disk.failing.clear();
+            disk.failing.add(failing + " log-0000000000000000002");
+            assertThrows(DiskException.class, () -> open(SMALL));
+        }
+        assertEquals(0, disk.openFiles);
     }
 }

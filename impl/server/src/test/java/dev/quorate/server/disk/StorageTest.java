@@ -162,7 +162,7 @@ class StorageTest {
         RecordingDisk disk = new RecordingDisk();
         try (Storage storage = Storage.open(disk, folder(), IDENTITY)) {
             sync(storage, "the first record fills the segment with zeros");
-            disk.done().clear();
+            disk.done.clear();
             long before = storage.fsyncs();
             for (int i = 0; i < 64; i++) {
                 storage.append(bytes("x".repeat(200)));
@@ -170,7 +170,7 @@ class StorageTest {
             assertEquals(64 * 232, storage.pendingBytes());
             storage.sync();
             storage.sync();
-            assertEquals(List.of("write log-0000000000000000001", "force log-0000000000000000001"), disk.done());
+            assertEquals(List.of("write log-0000000000000000001", "force log-0000000000000000001"), disk.done);
             assertEquals(1, storage.fsyncs() - before);
         }
     }
@@ -180,7 +180,7 @@ class StorageTest {
         RecordingDisk disk = new RecordingDisk();
         try (Storage storage = Storage.open(disk, folder(), IDENTITY)) {
             sync(storage, "a");
-            disk.done().clear();
+            disk.done.clear();
             storage.roll();
             sync(storage, "b");
         }
@@ -190,9 +190,8 @@ class StorageTest {
                         "force log-0000000000000000002.tmp",
                         "rename to log-0000000000000000002",
                         "force folder"),
-                disk.done().subList(0, 4));
-        assertEquals(
-                "force log-0000000000000000002", disk.done().get(disk.done().size() - 1));
+                disk.done.subList(0, 4));
+        assertEquals("force log-0000000000000000002", disk.done.get(disk.done.size() - 1));
     }
 
     @Test
@@ -236,7 +235,44 @@ class StorageTest {
                             + " of cluster " + other.cluster() + " (" + other.protocol() + ")"),
                     message);
         }
+    }
+
+    @Test
+    void aNameMustFitIntoOneLineOfTheIdentity() {
+        Storage.open(new FileDisk(), folder(), new FolderIdentity("c".repeat(200), "n1", "raft"))
+                .close();
+        assertThrows(IllegalArgumentException.class, () -> new FolderIdentity("c".repeat(201), "n1", "raft"));
         assertThrows(IllegalArgumentException.class, () -> new FolderIdentity("cluster", "n1\nnode n2", "raft"));
+        assertThrows(IllegalArgumentException.class, () -> new FolderIdentity("cluster", "n1", ""));
+    }
+
+    @Test
+    void theLongestRecordFitsIntoABatch() {
+        assertEquals(1, new Options(1, 1, 1, () -> 0).recordBytes());
+        assertEquals((1L << 30) + RecordHeader.BYTES, new Options(1, 1, 1 << 30, () -> 0).batchBytes());
+        assertThrows(IllegalArgumentException.class, () -> new Options(1, 1, (1 << 30) + 1, () -> 0));
+    }
+
+    @Test
+    void damagedMembersAreRefused() throws IOException {
+        try (Storage storage = open()) {
+            storage.saveMembers("n1 n2".getBytes(UTF_8));
+            damage(folder().resolve("members"), FileHeader.MEMBERS.bytes() + 4);
+            String message = assertThrows(DiskException.class, storage::members).getMessage();
+            assertTrue(message.contains("the members do not match their checksum"), message);
+        }
+    }
+
+    @Test
+    void aFolderThatHasLostALogIsRefused() throws IOException {
+        try (Storage storage = open()) {
+            sync(storage, "a");
+            storage.roll();
+        }
+        Files.delete(folder().resolve("log-0000000000000000001"));
+        assertTrue(refused(IDENTITY).contains("the log starts at record 2, but the"), () -> refused(IDENTITY));
+        Files.delete(folder().resolve("log-0000000000000000002"));
+        assertTrue(refused(IDENTITY).contains("the log is missing"), () -> refused(IDENTITY));
     }
 
     @Test
@@ -369,7 +405,8 @@ class StorageTest {
         for (String name : List.of("log-0000000000000000002", "checkpoint-0000000000000000001")) {
             Path file = folder().resolve(name);
             byte[] bytes = Files.readAllBytes(file);
-            ByteBuffer later = ByteBuffer.wrap(bytes.clone()).putInt(8, 7);
+            // All versions share only the first 16 bytes.
+            ByteBuffer later = ByteBuffer.wrap(Arrays.copyOf(bytes, 16)).putInt(8, 7);
             Files.write(file, later.putInt(12, new Checksum(0).of(later, 0, 12)).array());
             assertTrue(
                     refused(IDENTITY).startsWith(file + " has format 7, but this release reads format 3; start the"));
