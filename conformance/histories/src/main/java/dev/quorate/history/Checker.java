@@ -108,6 +108,9 @@ public record Checker(
         private Verdict verdict = Verdict.UNKNOWN;
         private ObjectReport report;
 
+        /** Whether the response at which the search is stuck may be correct; see {@link FirstViolation}. */
+        private boolean isStuckEarly;
+
         ObjectSearch(
                 History history,
                 ObjectModel<S> model,
@@ -127,7 +130,9 @@ public record Checker(
                 search = new LinearizationSearch<>(timeline, slice);
             }
             slice.extend(configurations);
-            decide(search.run());
+            Verdict found = search.run();
+            isStuckEarly = found == Verdict.NO && search.hasLookedAhead();
+            decide(found);
         }
 
         /** Looks for a short proof of a violation. */
@@ -150,7 +155,7 @@ public record Checker(
             budget.giveBack(search.configurations());
             List<RecordedOperation> order = search.order();
             Optional<Finding> finding = Optional.empty();
-            if (verdict == Verdict.NO && search.hasLookedAhead()) {
+            if (isStuckEarly) {
                 FirstViolation<S> first = FirstViolation.of(history, timeline, budget);
                 order = first.order();
                 finding = Optional.of(Explanation.of(timeline, first.dead(), order, limit));

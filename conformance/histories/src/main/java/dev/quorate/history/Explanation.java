@@ -158,16 +158,15 @@ final class Explanation<S> {
     }
 
     private void stillOpen() {
-        List<String> fitting = new ArrayList<>();
-        List<String> others = new ArrayList<>();
-        for (int operation : dead.open()) {
-            boolean fits = timeline.effect(operation).apply(dead.state()).isPresent();
-            if (fits || !timeline.operation(operation).equals(stuck)) {
-                (fits ? fitting : others).add(named(timeline.operation(operation)));
-            }
-        }
-        list("at the same time, these would fit but lead to a dead end", fitting);
-        list("at the same time, these do not fit either", others);
+        list(
+                "at the same time, these do not fit either",
+                dead.open().stream()
+                        .filter(operation ->
+                                timeline.effect(operation).apply(dead.state()).isEmpty())
+                        .map(timeline::operation)
+                        .filter(operation -> !operation.equals(stuck))
+                        .map(Explanation::named)
+                        .toList());
         List<String> pending = new ArrayList<>();
         for (int i = timeline.pendingCount() - 1; i >= 0; i--) {
             if (timeline.calledAt(timeline.pending(i)) < dead.at()) {

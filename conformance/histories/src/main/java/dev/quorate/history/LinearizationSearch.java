@@ -156,9 +156,7 @@ final class LinearizationSearch<S> {
             settle();
             if (at == timeline.events()) {
                 return Verdict.YES;
-            } else if (!memory.add(at, done.clone(), Optional.ofNullable(state), pendingDone)) {
-                back(frame);
-            } else if (!enter()) {
+            } else if (memory.add(at, done.clone(), Optional.ofNullable(state), pendingDone) && !enter()) {
                 noteDeadEnd();
                 return Verdict.UNKNOWN;
             }

@@ -70,7 +70,7 @@ final class LogEvents {
                     number,
                     fault.group(1) == null ? "fault" : fault.group(1),
                     fault.group(2).strip());
-        } else if (BEGUN.matcher(line).find() || (last && PREFIX.stripTrailing().startsWith(line.stripTrailing()))) {
+        } else if (BEGUN.matcher(line).find() || (last && PREFIX.startsWith(line))) {
             if (last) {
                 throw torn(number, line);
             }

@@ -272,15 +272,16 @@ final class Transactions {
         kinds.add(Kind.WRITE_READ);
         findCycle(graph, kinds, Kind.WRITE_READ, false);
         kinds.add(Kind.READ_WRITE);
-        if (consistency != Consistency.READ_COMMITTED
-                && !findCycle(graph, kinds, Kind.READ_WRITE, true)
-                && consistency != Consistency.SNAPSHOT_ISOLATION) {
-            findCycle(graph, kinds, Kind.READ_WRITE, false);
+        if (consistency != Consistency.READ_COMMITTED) {
+            findCycle(graph, kinds, Kind.READ_WRITE, true);
+            if (consistency != Consistency.SNAPSHOT_ISOLATION) {
+                findCycle(graph, kinds, Kind.READ_WRITE, false);
+            }
         }
     }
 
     /** Looks for a cycle, if possible one that does not depend on real time. */
-    private boolean findCycle(DependencyGraph graph, Set<Kind> kinds, Kind needed, boolean apart) {
+    private void findCycle(DependencyGraph graph, Set<Kind> kinds, Kind needed, boolean apart) {
         Optional<List<Edge>> cycle = graph.cycle(kinds, needed, apart);
         if (cycle.isEmpty() && consistency == Consistency.LINEARIZABLE) {
             Set<Kind> withTime = EnumSet.copyOf(kinds);
@@ -288,7 +289,6 @@ final class Transactions {
             cycle = graph.cycle(withTime, needed, apart);
         }
         cycle.ifPresent(this::found);
-        return cycle.isPresent();
     }
 
     private void found(List<Edge> cycle) {

@@ -19,18 +19,14 @@ import java.util.stream.Stream;
  * <em>whether or not</em> the operation took effect. So the result never lacks a write that would make a read correct.
  * The operations that explain the violation always stay.
  *
- * <p>A read of a list or a set depends on all earlier updates. So an element is removed from all reads, together with
- * its updates. This cannot make a correct history wrong.
+ * <p>A read of a list or a set depends on all earlier updates. So when such an update is removed, its element is
+ * removed from all reads. This cannot make a correct history wrong.
  *
  * @param <S> the states of the object
  */
 final class Window<S> {
     private static final Duration TIME = Duration.ofSeconds(10);
-
-    /** One attempt may remember this many configurations for each operation, and a few more for short histories. */
-    private static final long CONFIGURATIONS = 10;
-
-    private static final long SPARE_CONFIGURATIONS = 20_000;
+    private static final long CONFIGURATIONS = 20_000;
 
     private final History history;
     private final ObjectModel<S> model;
@@ -68,7 +64,11 @@ final class Window<S> {
             elements.removeAll(elements(kept.stream().filter(this::explains)));
             inChunks(elements, this::removeElements);
         }
-        inChunks(kept.stream().filter(operation -> !explains(operation)).toList(), this::remove);
+        inChunks(
+                kept.stream()
+                        .filter(operation -> !explains(operation) && !(model.collectsElements() && isUpdate(operation)))
+                        .toList(),
+                this::remove);
         return kept;
     }
 
@@ -159,8 +159,8 @@ final class Window<S> {
     }
 
     private Verdict verdict(int until, List<RecordedOperation> operations, Optional<S> first) {
-        Budget slice = budget.slice(SPARE_CONFIGURATIONS + CONFIGURATIONS * operations.size());
-        return new LinearizationSearch<>(Timeline.until(until, history, model, operations), slice, first).run();
+        Timeline<S> timeline = Timeline.until(until, history, model, operations);
+        return new LinearizationSearch<>(timeline, budget.slice(CONFIGURATIONS), first).run();
     }
 
     private boolean explains(RecordedOperation operation) {

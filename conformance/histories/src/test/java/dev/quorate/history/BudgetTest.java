@@ -39,4 +39,16 @@ class BudgetTest {
         assertTrue(budget.isSpent());
         assertEquals("the limit of 0.0 s", budget.exceeded());
     }
+
+    @Test
+    void theLimitThatWasExceededIsNamed() {
+        Budget budget = new Budget(new SearchLimits(Duration.ofMillis(-1500), 0));
+        assertEquals("the limit of -1.5 s", budget.exceeded());
+    }
+
+    @Test
+    void theStandardLimitFitsIntoTheHeap() {
+        assertTrue(
+                SearchLimits.standard().configurations() < Runtime.getRuntime().maxMemory() / 150);
+    }
 }

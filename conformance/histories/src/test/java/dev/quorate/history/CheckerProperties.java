@@ -138,7 +138,9 @@ class CheckerProperties {
             RecordedOperation next = order.get(i);
             state = model.effect(next).apply(state).orElseThrow();
             assertTrue(
-                    order.stream().limit(i).allMatch(each -> each != next && each.invokedAt() < next.returnedAt()),
+                    order.stream()
+                            .limit(i)
+                            .allMatch(each -> !each.equals(next) && each.invokedAt() < next.returnedAt()),
                     object::toString);
         }
         assertTrue(

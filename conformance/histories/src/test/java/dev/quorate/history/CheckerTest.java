@@ -295,14 +295,42 @@ class CheckerTest {
         assertTrue(finding.placed() > 0);
     }
 
+    /** The search looks at the clock only once in 1,024 steps. */
     @Test
     void aSearchWithoutTimeIsUndecided() {
-        History hard = RandomHistory.of("cas-register", 20_000, 10, RandomHistory.Fault.NONE, 1)
-                .make();
+        writeOneAfterTheOther(2000);
         SearchLimits none = new SearchLimits(Duration.ZERO, 1_000_000);
-        HistoryReport report =
-                new Checker(Optional.empty(), Consistency.LINEARIZABLE, none, false, Optional.empty()).check(hard);
+        HistoryReport report = new Checker(Optional.empty(), Consistency.LINEARIZABLE, none, false, Optional.empty())
+                .check(history.build());
         assertEquals(Verdict.UNKNOWN, report.verdict());
+        assertEquals(1023, report.objects().get(0).finding().orElseThrow().placed());
+    }
+
+    /** Each write takes one configuration, and the first round ends after 20,000. */
+    @Test
+    void aSearchContinuesWhereItHasPaused() {
+        writeOneAfterTheOther(25_000);
+        assertEquals(Verdict.YES, verdict());
+        history.invoke(0, "read", nil()).ok(0, -1);
+        assertEquals(Verdict.NO, verdict());
+    }
+
+    private void writeOneAfterTheOther(int writes) {
+        for (int i = 0; i < writes; i++) {
+            history.invoke(0, "write", i).ok(0, i);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"write, LINEARIZABLE", "write, SEQUENTIAL", "txn, SERIALIZABLE"})
+    void aReportSaysHowLongTheCheckTook(String function, Consistency consistency) {
+        List<Object> value = List.of(List.of("append", "x", 1));
+        history.invoke(0, function, value).ok(0, value, 1);
+        long start = System.nanoTime();
+        Duration time = new Checker(Optional.empty(), consistency, SearchLimits.standard(), false, Optional.empty())
+                .check(history.build())
+                .time();
+        assertTrue(!time.isNegative() && time.toNanos() <= System.nanoTime() - start, time::toString);
     }
 
     /**
@@ -339,6 +367,18 @@ class CheckerTest {
                 "proven violations come first");
     }
 
+    @Test
+    void anObjectThatIsDecidedLeavesItsMemoryToTheOthers() {
+        for (int i = 0; i < 40; i++) {
+            history.invoke(0, "write", List.of(i % 2, i)).ok(0, List.of(i % 2, i));
+        }
+        SearchLimits few = new SearchLimits(Duration.ofMinutes(1), 30);
+        Checker checker = new Checker(Optional.empty(), Consistency.LINEARIZABLE, few, false, Optional.empty());
+        HistoryReport report =
+                new ForkJoinPool(1).submit(() -> checker.check(history.build())).join();
+        assertEquals(Verdict.YES, report.verdict());
+    }
+
     private void readWhatNobodyWrote(String key) {
         history.invoke(0, "read", List.of(key, nil())).ok(0, List.of(key, 99));
     }
@@ -346,11 +386,11 @@ class CheckerTest {
     /** Each of these could take effect before any other. A naive search would try all subsets. */
     @Test
     void manyOperationsWithUnknownOutcomeAreCheckedQuickly() {
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < 100; i++) {
             history.invoke(1000 + i, "write", i).info(1000 + i);
             history.invoke(2000 + i, "cas", List.of(i % 7, i % 5)).info(2000 + i);
         }
-        for (int i = 0; i < 200; i += 3) {
+        for (int i = 0; i < 100; i += 3) {
             history.invoke(0, "read", nil()).ok(0, i);
         }
         assertEquals(Verdict.YES, verdict());

@@ -63,4 +63,17 @@ class CutTest {
         }
         assertTrue(proved >= 5, "proved in " + proved + " of 20 histories");
     }
+
+    @Test
+    void aViolationInTheMiddleIsProved() {
+        History.Builder builder = new History.Builder("h");
+        builder.invoke(0, "write", 1).ok(0, 1).invoke(0, "write", 2).ok(0, 2);
+        builder.invoke(1, "read", Datum.nil()).ok(1, 1);
+        for (int i = 0; i < 2000; i++) {
+            builder.invoke(0, "write", i).ok(0, i);
+        }
+        History history = builder.build();
+        Timeline<Datum> timeline = Timeline.of(history, new RegisterModel(false, Datum.nil()), history.operations());
+        assertTrue(Cut.isWrong(history, timeline, 5, new Budget(SearchLimits.standard())));
+    }
 }

@@ -2,7 +2,9 @@ package dev.quorate.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The whole story that a violation tells. An explanation must claim nothing that the history does not show. */
@@ -102,6 +104,55 @@ class ExplanationTest {
                 at the same time, these do not fit either: process 1: read -> 8 (lines 3-9), \
                 process 2: read -> 8 (lines 4-10), process 3: read -> 8 (lines 5-11) and 1 more""");
         assertInvolved();
+    }
+
+    @Test
+    void theOrderThatPlacesTheMostOperationsIsShown() {
+        history.invoke(3, "read", NIL).invoke(1, "write", 1).invoke(2, "write", 2);
+        read(0, 9).history.ok(1, 1).ok(2, 2).ok(3, 8);
+        read(0, 1).read(0, 2);
+        assertStory("""
+                process 0: read -> 9 (lines 4-5) fits nowhere
+                no operation that could have taken effect before explains this result
+                the search placed 2 of 6 operations; then the object holds 2
+                at the same time, these do not fit either: process 3: read -> 8 (lines 1-8)""");
+    }
+
+    /** A short proof may end the search before it has tried the write. */
+    @Test
+    void anOperationThatWouldFitIsNotListed() {
+        history.invoke(1, "write", 1);
+        History whole = read(0, 9).history.ok(1, 1).build();
+        Timeline<Datum> timeline = Timeline.of(whole, new RegisterModel(false, NIL), whole.operations());
+        LinearizationSearch.Dead<Datum> dead = new LinearizationSearch.Dead<>(2, 0, NIL, List.of(0, 1));
+        List<String> story =
+                Explanation.of(timeline, dead, List.of(), Optional.empty()).story();
+        assertEquals("the search placed 0 of 2 operations; then the object holds nil", story.get(story.size() - 1));
+    }
+
+    @Test
+    void aFaultTakesALine() {
+        write(0, 1).history.fault("kill", "server 1").invoke(1, "read", NIL).ok(1, 2);
+        assertEquals(5, finding().line());
+    }
+
+    /** The search for the first violation has run out of memory, and the order ends too early. */
+    @Test
+    void anIncompleteOrderIsExplainedWithCare() {
+        history.invoke(0, "append", 1).ok(0, 1).invoke(0, "append", 2).ok(0, 2);
+        History whole = read(1, List.of(1)).history.build();
+        assertEquals(
+                List.of(
+                        "process 0: append 1 (lines 1-2) made this result possible",
+                        "but then an operation that had to come first would not fit"),
+                explainedWithOneConfiguration(whole, new ListModel()).why());
+    }
+
+    private static <S> Finding explainedWithOneConfiguration(History history, ObjectModel<S> model) {
+        Timeline<S> timeline = Timeline.of(history, model, history.operations());
+        FirstViolation<S> first =
+                FirstViolation.of(history, timeline, new Budget(new SearchLimits(Duration.ofMinutes(1), 1)));
+        return Explanation.of(timeline, first.dead(), first.order(), Optional.empty());
     }
 
     @Test

@@ -61,6 +61,8 @@ class HistoryReaderTest {
                 operations.stream().map(RecordedOperation::lines).toList());
         assertEquals(operations, read(LOG).operations());
         assertEquals(operations, read(JSON).operations());
+        assertEquals(operations, read(LOG.replace(":read  nil", ":read")).operations());
+        assertEquals("start", read(LOG).faults().get(0).function());
     }
 
     @Test
@@ -126,6 +128,7 @@ class HistoryReaderTest {
                 HistoryReader.read(file, Optional.empty()).operations().stream()
                         .map(RecordedOperation::toString)
                         .toList());
+        assertTrue(Files.readString(file).endsWith("\"type\":\"info\",\"f\":\"put\",\"value\":null}\n"));
     }
 
     @Test
@@ -142,7 +145,9 @@ class HistoryReaderTest {
         History history = HistoryReader.read(file, Optional.empty());
         Path copy = folder.resolve("b.jsonl");
         HistoryWriter.write(history, copy);
-        assertEquals(6, Files.readAllLines(file).size());
+        assertEquals(
+                List.of(new History.Fault("kill", "server 1", 1), new History.Fault("start", "server 1", 5)),
+                history.faults());
         assertEquals(Files.readString(file), Files.readString(copy));
     }
 
@@ -176,6 +181,8 @@ class HistoryReaderTest {
     @Test
     void invalidEdnIsRejectedWithItsLine() {
         assertRefused(EDN + "{:process 2, :type :inv", "h:9: expected an EDN map, found the end of the file");
+        assertRefused("{:process 0\n:type :invoke\n:f :read}\n7", "h:4: expected an EDN map such as");
+        assertRefused(EDN + "\0", "h:9: expected an EDN map");
         assertRefused("[" + EDN, "h:9: expected ] to end the list of line 1, found the end");
         assertRefused("[]" + EDN, "expected the end of the file after the list");
         assertRefused(EDN + "{:process 2, :type}", "h:9: expected an EDN map");
@@ -191,6 +198,8 @@ class HistoryReaderTest {
     @Test
     void invalidLogLinesAreRejectedWithTheirLine() {
         assertRefused(LOG + "INFO  jepsen.util - 3\t:invo", "h:9: expected PROCESS :TYPE :FUNCTION VALUE, found an");
+        assertRefused(LOG + "INFO  jepsen.util -", "h:9: expected PROCESS :TYPE :FUNCTION VALUE, found an incomplete");
+        assertEquals(3, read(LOG + "INFO  jepsen.util - Waiting").operations().size());
         assertRefused(LOG + "INFO  jepsen.ut", "h:9: expected PROCESS :TYPE :FUNCTION VALUE, found an incomplete line");
         assertRefused(
                 LOG + "INFO  jepsen.util - 3\t:invoke\t:cas\t[3 ", "h:9: expected a value, found [3: incomplete line");
@@ -205,6 +214,8 @@ class HistoryReaderTest {
         assertRefused(
                 JSON + "{\"process\":3,\"ty",
                 "h:9: expected a JSON object, found {\"process\":3,\"ty: the line is incomplete");
+        assertRefused(JSON + "7".repeat(61), "found " + "7".repeat(60) + "…");
+        assertEquals("7".repeat(60), Events.shortened("7".repeat(60)));
         assertRefused(JSON + "[]\n", "h:9: expected a JSON object, found []");
         assertRefused("{\"type\":\"invoke\",\"f\":\"read\"}", "h:1: expected a field \"process\"");
         assertRefused("{\"process\":1.5,\"type\":\"invoke\",\"f\":\"read\"}", "\"process\": expected an integer");
@@ -235,7 +246,7 @@ class HistoryReaderTest {
                 "h:3: expected an operation of the model cas-register (cas, read, write), found enqueue");
         assertTrue(assertThrows(InvalidHistoryException.class, () -> Objects.modelFor(enqueue))
                 .getMessage()
-                .startsWith("h:3: no model supports all operations up to here"));
+                .endsWith("h:3: no model supports all operations up to here; the closest, register, lacks enqueue"));
         History cas = new History.Builder("h").invoke(0, "cas", 1).build();
         assertRefused(cas, new RegisterModel(true, Datum.nil()), "h:1: cas 1: expected [old new], found 1");
         History put = new History.Builder("h").invoke(0, "put", 1).build();

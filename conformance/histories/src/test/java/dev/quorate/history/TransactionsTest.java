@@ -182,7 +182,7 @@ class TransactionsTest {
         assertTrue(assertThrows(
                         InvalidHistoryException.class, () -> check(register.build(), Consistency.SNAPSHOT_ISOLATION))
                 .getMessage()
-                .contains("only transactions"));
+                .endsWith("can be checked to be consistent with snapshot isolation"));
     }
 
     /** The transactions read from a store that is sometimes behind. */

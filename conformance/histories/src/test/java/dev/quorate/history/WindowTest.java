@@ -64,6 +64,15 @@ class WindowTest {
     }
 
     @Test
+    void twoElementsShowAWrongOrder() {
+        for (int i = 1; i <= 5; i++) {
+            history.invoke(0, "append", i).ok(0, i);
+        }
+        history.invoke(1, "read", NIL).ok(1, List.of(1, 3, 2, 4, 5));
+        assertPart("process 0: append 2", "process 0: append 3", "process 1: read -> [3 2]");
+    }
+
+    @Test
     void aSetKeepsTheElementThatWasLost() {
         for (int i = 1; i <= 5; i++) {
             history.invoke(0, "add", i).ok(0, i);
@@ -78,9 +87,18 @@ class WindowTest {
         assertPart("process 1: read -> [9]");
     }
 
-    /** The read alone would be wrong, too, but only because its value was never written. */
+    /** The read alone would be wrong, too, but only because the other appends are missing. */
     @Test
-    void anUpdateStaysIfItCouldHaveMadeTheReadCorrect() {
+    void whatIsLeftIsWrongWhateverTheRemovedUpdatesDid() {
+        for (String suffix : List.of("a", "b", "c")) {
+            history.invoke(0, "append", "x", suffix).ok(0, NIL);
+        }
+        history.invoke(1, "get", "x", NIL).ok(1, "bc");
+        assertPart("process 0: append \"x\" \"a\"", "process 1: get \"x\" -> \"bc\"");
+    }
+
+    @Test
+    void theUpdateWhoseValueWasReadStays() {
         history.invoke(0, "enqueue", 1).ok(0, 1).invoke(0, "enqueue", 2).ok(0, 2);
         history.invoke(1, "dequeue", NIL).ok(1, 2);
         assertPart("process 0: enqueue 1", "process 0: enqueue 2", "process 1: dequeue -> 2");
