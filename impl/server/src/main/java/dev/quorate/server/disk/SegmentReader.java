@@ -112,11 +112,16 @@ final class SegmentReader implements Closeable {
     /** How many bytes after the last record must be cut off: up to the last one that is not zero, as all should be. */
     long tornBytes() throws IOException {
         long torn = 0;
-        for (long at = offset; at < size; at++) {
-            fetch(at, 1);
-            if (buffer.get(at(at)) != 0) {
-                torn = at + 1 - offset;
+        for (long at = offset; fetch(at, 1); at = bufferStart + buffer.limit()) {
+            int start = at(at);
+            int end = buffer.limit();
+            while (end - start >= Long.BYTES && buffer.getLong(end - Long.BYTES) == 0) {
+                end -= Long.BYTES;
             }
+            while (end > start && buffer.get(end - 1) == 0) {
+                end--;
+            }
+            torn = end > start ? bufferStart + end - offset : torn;
         }
         return torn;
     }

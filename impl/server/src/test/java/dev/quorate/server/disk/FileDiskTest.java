@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
@@ -65,14 +66,19 @@ class FileDiskTest {
         assertEquals(".cd...", Files.readString(path));
     }
 
+    /** Each thread keeps its own copy, so the test needs a new one. */
     @Test
-    void aLongWriteLeavesNoLargeCopyBehind() throws IOException {
-        long before = directBytes();
-        try (DiskFile file = disk.open(folder.resolve("file"))) {
-            file.write(ByteBuffer.allocate(16 << 20), 0);
-            assertEquals(16 << 20, file.size());
-        }
-        assertTrue(directBytes() - before < 8 << 20);
+    void aLongWriteLeavesNoLargeCopyBehind() throws Exception {
+        FutureTask<Long> growth = new FutureTask<>(() -> {
+            long before = directBytes();
+            try (DiskFile file = disk.open(folder.resolve("file"))) {
+                file.write(ByteBuffer.allocate(16 << 20), 0);
+            }
+            return directBytes() - before;
+        });
+        new Thread(growth).start();
+        assertTrue(growth.get() < 8 << 20);
+        assertEquals(16 << 20, Files.size(folder.resolve("file")));
     }
 
     private static long directBytes() {
@@ -106,5 +112,6 @@ class FileDiskTest {
         IOException translated = new IOException("Kein Speicherplatz");
         assertTrue(FileDisk.lacksSpace(translated, folder, Long.MAX_VALUE));
         assertFalse(FileDisk.lacksSpace(translated, folder, 1));
+        assertFalse(FileDisk.lacksSpace(translated, folder.resolve("gone"), Long.MAX_VALUE), "the space is unknown");
     }
 }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.file.Path;
@@ -73,6 +75,15 @@ class RecordReaderTest {
         assertRefused("a record is incomplete", block(0, 0, 0));
         assertRefused("a record has a wrong length", block(0, 0, 0, 2, 7));
         assertRefused("a record has a wrong length", block(-1, 0, 0, 0));
+    }
+
+    /** A backup may come through a pipe. */
+    @Test
+    void aHeaderMayArriveInPieces() throws IOException {
+        byte[] header = FileHeader.CHECKPOINT.of(7, 42).array();
+        InputStream pieces = new SequenceInputStream(
+                new ByteArrayInputStream(header, 0, 10), new ByteArrayInputStream(header, 10, header.length));
+        assertEquals(42, FileHeader.CHECKPOINT.read(Channels.newChannel(pieces), Path.of("file"), 7)[1]);
     }
 
     private static byte[] block(int... contents) {

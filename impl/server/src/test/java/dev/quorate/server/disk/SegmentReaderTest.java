@@ -157,16 +157,16 @@ class SegmentReaderTest {
         }
         disk.writtenBytes = 0;
         open(SMALL).close();
-        assertEquals(2 * RecordHeader.BYTES + 3, disk.writtenBytes);
+        assertEquals(2L * RecordHeader.BYTES + 3, disk.writtenBytes);
     }
 
     @Test
     void aShortBatchIsWrittenOverZerosAndALongOneIsAppended() throws IOException {
         try (Storage storage = open(SMALL)) {
             sync(storage, SMALL.filledBytes() - RecordHeader.BYTES + 1);
-            assertEquals(FIRST + SMALL.filledBytes() + 1, Files.size(folder.resolve(LOG)));
+            assertEquals(FIRST + SMALL.filledBytes() + 1L, Files.size(folder.resolve(LOG)));
             sync(storage, SMALL.filledBytes() - RecordHeader.BYTES);
-            assertEquals(3 * SMALL.chunkBytes(), Files.size(folder.resolve(LOG)));
+            assertEquals(3L * SMALL.chunkBytes(), Files.size(folder.resolve(LOG)));
         }
     }
 
@@ -194,5 +194,17 @@ class SegmentReaderTest {
             assertThrows(DiskException.class, () -> open(SMALL));
         }
         assertEquals(0, disk.openFiles);
+    }
+
+    @Test
+    void theTornBytesAreCountedAcrossBuffers() throws IOException {
+        Options filled = new Options(16 << 20, 3 << 20, 100, () -> 1);
+        try (Storage storage = open(filled)) {
+            sync(storage, 1);
+        }
+        change(LOG, FIRST + RecordHeader.BYTES + 1_500_000);
+        try (Storage storage = open(filled)) {
+            assertEquals(1_500_000, storage.recovered().tornBytes());
+        }
     }
 }

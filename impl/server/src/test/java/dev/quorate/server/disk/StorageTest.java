@@ -195,6 +195,17 @@ class StorageTest {
     }
 
     @Test
+    void aBatchKeepsItsBufferUnlessItIsVeryLarge() {
+        Batch batch = new Batch(new Checksum(0), 0, 64 << 20);
+        for (int megabytes : List.of(1, 9)) {
+            batch.add(ByteBuffer.allocate(megabytes << 20), 1, 0);
+            batch.clear();
+            assertEquals(megabytes == 1, batch.written().capacity() > 1 << 20);
+            batch.clear();
+        }
+    }
+
+    @Test
     void nothingIsAllocatedForARecord() {
         try (Storage storage = open(Options.DEFAULT)) {
             ByteBuffer record = bytes("x".repeat(100));
@@ -459,6 +470,13 @@ class StorageTest {
         Files.writeString(folder().resolve("somebody.tmp"), "else");
         open().close();
         assertEquals(List.of("identity", "lock", "log-0000000000000000001", "somebody.tmp"), names());
+    }
+
+    /** Otherwise the end of the longer file would follow the new identity. */
+    @Test
+    void aNewFolderDoesNotReuseTemporaryFiles() throws IOException {
+        Files.writeString(Files.createDirectories(folder()).resolve("identity.tmp"), "x".repeat(1000));
+        open().close();
     }
 
     @Test
