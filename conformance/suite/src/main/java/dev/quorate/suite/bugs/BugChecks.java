@@ -47,7 +47,7 @@ public final class BugChecks {
     /** Looks for a bug where the layer has found it before. Empty if the layer misses it now. */
     public Optional<BugFinding> confirm(KnownBug bug, BugFinding known) {
         return isOfServer(known.layer())
-                ? BugCatalog.server().orElseThrow().find(bug, known.layer())
+                ? BugCatalog.server().orElseThrow().confirm(bug, known)
                 : protocols.confirm(bug, known);
     }
 

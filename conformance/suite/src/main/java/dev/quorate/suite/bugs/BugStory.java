@@ -76,7 +76,8 @@ public final class BugStory {
             BugFinding found = new BugChecks(catalog, home)
                     .confirm(bug, known)
                     .orElseThrow(() -> new IllegalStateException(layer + " no longer finds " + bug.name()));
-            line("Found by %s, %s: %s", layer, found.where(), found.what());
+            line("Found by %s, %s: %s", layer, found.where(), found.details().isEmpty() ? found.what() : "");
+            found.details().stream().limit(HEIGHT - lines.size() - 1L).forEach(detail -> line("  %s", detail));
         }
         line("%s", also);
         return lines;

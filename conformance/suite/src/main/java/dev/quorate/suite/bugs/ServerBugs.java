@@ -16,4 +16,7 @@ public interface ServerBugs {
 
     /** Has a layer look for a bug that {@link #runs} there. Returns empty if it notices nothing. */
     Optional<BugFinding> find(KnownBug bug, Layer layer);
+
+    /** Looks for a bug first where a layer has found it before. */
+    Optional<BugFinding> confirm(KnownBug bug, BugFinding known);
 }

@@ -71,7 +71,8 @@ public final class Quorate {
     /** Creates the command line with all commands, including those of other modules. */
     public static CommandLine commandLine() {
         CommandLine all = settings(new CommandLine(new Quorate()));
-        for (CommandProvider provider : ServiceLoader.load(CommandProvider.class)) {
+        for (CommandProvider provider :
+                ServiceLoader.load(CommandProvider.class, CommandProvider.class.getClassLoader())) {
             provider.commands().forEach(command -> all.addSubcommand(command.getCommandName(), command));
             CommandLine bench = all.getSubcommands().get("bench");
             provider.benchmarks().forEach(command -> bench.addSubcommand(command.getCommandName(), settings(command)));

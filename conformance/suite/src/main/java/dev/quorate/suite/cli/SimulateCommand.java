@@ -129,7 +129,7 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider {
         }
         json.check();
         if (replicas) {
-            return ServiceLoader.load(ReplicaSimulation.class)
+            return ServiceLoader.load(ReplicaSimulation.class, ReplicaSimulation.class.getClassLoader())
                     .findFirst()
                     .orElseThrow(() -> new BadInputException("--replicas: needs conformance/torture on the class path"))
                     .run(spec, options(), Optional.ofNullable(log), Optional.ofNullable(history), json);

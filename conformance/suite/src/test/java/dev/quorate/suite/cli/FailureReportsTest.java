@@ -62,7 +62,8 @@ public class FailureReportsTest {
                         .orElseThrow());
     }
 
-    private static Run run(PlantedBug bug, String... arguments) {
+    /** Runs a command with a bug. */
+    public static Run run(PlantedBug bug, String... arguments) {
         String result = (String)
                 bug.call("dev.quorate.", Value.class, FailureReportsTest.class, "inCopy", String.join("\n", arguments));
         return new Run(result.charAt(0) - '0', result.substring(1));

@@ -24,6 +24,7 @@ public final class Profile {
         ONE_WAY(0, 1, "probability that a partition cuts only one direction; this breaks a FIFO connection, too"),
         PARTIAL(0, 1, "probability that a partition only separates two nodes, and others still reach both"),
         STALLS(0, 1, "with complete replicas: probability that a partition only delays messages, as TCP may do"),
+        HANG_UP(0, 1e9, "with complete replicas: time after which messages to a paused replica are lost; 0 for never"),
         BREAK_EVERY(0, 1e9, "mean time between broken connections, with FIFO channels; 0 for none"),
         CRASH_EVERY(0, 1e9, "mean time between crashes; 0 for none"),
         CRASH_FOR(0, 1e9, "mean downtime of half of the crashed nodes; the others restart at once"),
@@ -42,7 +43,8 @@ public final class Profile {
         SNAPSHOTS(
                 0, 1, "1 if a node that lags behind receives a snapshot; 0 if it applies every command that it missed"),
         GIVE_UP(0, 1, "probability that a client gives up after a timeout instead of trying another node"),
-        READERS(0, 1000, "with complete replicas: number of clients that only read");
+        READERS(0, 1000, "with complete replicas: number of clients that only read"),
+        APPLIED(0, 1e6, "with complete replicas: maximum number of entries applied in a turn; 0 for a server's limit");
 
         final double min;
         final double max;
@@ -97,6 +99,7 @@ public final class Profile {
             .with(Setting.ONE_WAY, 0.3)
             .with(Setting.PARTIAL, 0.3)
             .with(Setting.STALLS, 0.5)
+            .with(Setting.HANG_UP, 100)
             .with(Setting.STRAGGLERS, 0.01)
             .with(Setting.GIVE_UP, 0.1);
 
@@ -107,6 +110,7 @@ public final class Profile {
             .with(Setting.CRASH_IN_STEP, 0.5)
             .with(Setting.LOST_DISKS, 0.1)
             .with(Setting.SLOW_NODES, 0.2)
+            .with(Setting.APPLIED, 1)
             .with(Setting.SKEW, 1.5)
             .with(Setting.GIVE_UP, 0.1);
 

@@ -15,12 +15,17 @@ import dev.quorate.suite.bugs.Bug;
 import dev.quorate.suite.bugs.Planted;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /** Bugs of a replica, around the core of its protocol. */
 @Planted(in = ProtocolDriver.class, spec = "server", simulate = "raft")
 public final class ReplicaBugs {
     private static final AtomicReference<Reply> STALE = new AtomicReference<>();
+    private static final Map<Readers<?, ?>, List<Consumer<Reply>>> ROUNDS = new HashMap<>();
 
     private ReplicaBugs() {}
 
@@ -51,6 +56,29 @@ public final class ReplicaBugs {
     static void staleReader(Original<Void> answer, Readers<?, ?> readers, Object state, Reply current) {
         STALE.compareAndSet(null, current);
         answer.call(state, STALE.get());
+    }
+
+    @Bug(
+            value = "A read joins a round of confirmations that began before it.",
+            method = "add",
+            in = Readers.class,
+            simulate = "raft partitions readers=2 think=20 partition-every=4000 partition-for=2000 clients=5")
+    static void lateReader(Original<Void> add, Readers<?, ?> readers, Consumer<Reply> reply) {
+        List<Consumer<Reply>> round = ROUNDS.computeIfAbsent(readers, any -> new ArrayList<>());
+        round.add(reply);
+        if (round.size() == 1) {
+            Consumer<Reply> all = answer -> ROUNDS.remove(readers).forEach(each -> each.accept(answer));
+            add.call(all);
+        }
+    }
+
+    @Bug(
+            value = "A leader answers reads before it has applied all committed entries.",
+            method = "answer",
+            in = ClientRequests.class,
+            simulate = "raft crashes readers=2 think=20")
+    static void laggingReader(Original<Void> answer, ClientRequests<?, ?> requests, boolean current) {
+        answer.call(true);
     }
 
     @Bug(

@@ -54,8 +54,7 @@ public final class ReplicaSimulations implements ReplicaSimulation {
     @Override
     public int run(String protocol, Options options, Optional<Path> logs, Optional<Path> history, JsonReport report) {
         check(protocol, options, logs);
-        // Replicas would report every fault. This must be set before the first logger is created.
-        System.setProperty("org.slf4j.simpleLogger.log.dev.quorate.server", "off");
+        ClusterSimulation.silence();
         Console console = new Console();
         long start = System.nanoTime();
         String profile = options.profile().name();

@@ -7,6 +7,8 @@ import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.State;
 import dev.quorate.server.replica.AppliedState;
+import dev.quorate.server.replica.Input;
+import dev.quorate.server.replica.Reply;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,12 +16,16 @@ import java.util.function.IntSupplier;
 
 /**
  * Checks that all replicas are in the same state after the same number of commands, even if some have received a
- * snapshot.
+ * snapshot. It also checks that a read sees every change that any replica had applied when the read arrived.
  */
 final class Agreement {
     private final Map<Integer, State> states = new HashMap<>();
     private Optional<Failure> broken = Optional.empty();
+    private Optional<Failure> staleRead = Optional.empty();
     private long commands;
+
+    /** The latest revision of the store at any replica. */
+    private long revision;
 
     /**
      * A listener that checks the states of one replica.
@@ -41,6 +47,7 @@ final class Agreement {
     }
 
     private void compare(NodeId node, int index, State state, String how) {
+        revision = Math.max(revision, state.store().revision());
         State known = states.putIfAbsent(index, state);
         if (known == null) {
             commands++;
@@ -50,6 +57,30 @@ final class Agreement {
                     .event(node + ", " + how)
                     .differs(Differences.between("state", value(known), value(state), "another replica", node.name())));
         }
+    }
+
+    /** An input that arrives at a replica now. If it is a read, its answer will be checked. */
+    Input watch(NodeId node, Input input) {
+        if (!(input instanceof Input.Read read)) {
+            return input;
+        }
+        long floor = revision;
+        return new Input.Read(reply -> {
+            long seen = reply instanceof Reply.Current current
+                    ? ((State) current.state()).store().revision()
+                    : floor;
+            if (seen < floor && staleRead.isEmpty()) {
+                staleRead = Optional.of(Failure.of("ReadsLinearizable: a read misses a committed change")
+                        .event("%s answers a read at revision %,d; revision %,d was applied before the read arrived"
+                                .formatted(node, seen, floor)));
+            }
+            read.reply().accept(reply);
+        });
+    }
+
+    /** The first read that was too old. A history shows such a read only if it asks for a key that has changed. */
+    Optional<Failure> staleRead() {
+        return staleRead;
     }
 
     private static Value value(State state) {

@@ -11,9 +11,12 @@ import dev.quorate.suite.bugs.ServerBugs;
 import dev.quorate.torture.tracing.TracedProtocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Runs clusters of complete replicas with a bug. Their disks fail and lose what was not forced. Bugs that need several
@@ -28,6 +31,8 @@ public final class BuggyReplicas implements ServerBugs {
 
     private static final int OPERATIONS = 1500;
 
+    private static final Pattern RUN = Pattern.compile(", run (\\d+)$");
+
     /** The protocols of the server, by the names of their specs. Bugs around the protocols name a simulation themselves. */
     private static final Map<String, String> PROTOCOLS =
             Map.of("raft-complete", "raft", "multi-paxos", "multi-paxos", "zab", "zab");
@@ -38,6 +43,7 @@ public final class BuggyReplicas implements ServerBugs {
             "partition-for=3000",
             "stalls=0",
             "lost-disks=0",
+            "applied=0",
             "patience=100",
             "think=20",
             "clients=6");
@@ -75,7 +81,13 @@ public final class BuggyReplicas implements ServerBugs {
 
     @Override
     public Optional<BugFinding> find(KnownBug bug, Layer layer) {
-        return layer == Layer.RACES ? races(bug) : replicas(bug);
+        return layer == Layer.RACES ? races(bug) : replicas(bug, 1);
+    }
+
+    @Override
+    public Optional<BugFinding> confirm(KnownBug bug, BugFinding known) {
+        Matcher run = RUN.matcher(known.where());
+        return run.find() ? replicas(bug, Integer.parseInt(run.group(1))) : find(bug, known.layer());
     }
 
     private static Optional<BugFinding> races(KnownBug bug) {
@@ -91,14 +103,21 @@ public final class BuggyReplicas implements ServerBugs {
         }
     }
 
-    private static Optional<BugFinding> replicas(KnownBug bug) {
+    private static Optional<BugFinding> replicas(KnownBug bug, int first) {
         String spec = bug.family().spec();
-        String simulation = PROTOCOLS.getOrDefault(spec, bug.family().simulate()[0]);
+        String own = bug.about().simulate();
+        String simulation =
+                PROTOCOLS.getOrDefault(spec, own.isEmpty() ? bug.family().simulate()[0] : own);
         int seeds = PROTOCOLS.containsKey(spec) ? PROTOCOL_SEEDS : SEEDS;
-        String[] found = (String[]) bug.call(BuggyReplicas.class, "find", simulation, seeds);
+        ClusterSimulation.silence();
+        String[] found = (String[]) bug.call(BuggyReplicas.class, "find", simulation, first, seeds);
         return found.length == 0
                 ? Optional.empty()
-                : Optional.of(new BugFinding(Layer.REPLICAS, simulation + ", run " + found[0], property(found[1])));
+                : Optional.of(new BugFinding(
+                        Layer.REPLICAS,
+                        simulation + ", run " + found[0],
+                        property(found[1]),
+                        found[1].lines().toList()));
     }
 
     /** The violated property, without keys and numbers, which change with the code. */
@@ -115,11 +134,13 @@ public final class BuggyReplicas implements ServerBugs {
     /**
      * Runs clusters until one violates a property. Called in the copy of the code that has the bug.
      *
-     * @param simulation the protocol, and a fault profile if the usual faults hide the bug
+     * @param simulation the protocol, and a fault profile with changes if the usual faults hide the bug
+     * @param first the run to begin with; the earlier ones come last
      * @return the number of the run and the explained violation; empty if there is none
      */
-    public static String[] find(String simulation, int runs) {
-        for (int run = 1; run <= runs; run++) {
+    public static String[] find(String simulation, int first, int runs) {
+        for (int i = 0; i < runs; i++) {
+            int run = 1 + (first - 1 + i) % runs;
             Optional<String> found = violation(simulation.split(" ", -1), run);
             if (found.isPresent()) {
                 return new String[] {String.valueOf(run), found.get()};
@@ -129,7 +150,9 @@ public final class BuggyReplicas implements ServerBugs {
     }
 
     private static Optional<String> violation(String[] simulation, int seed) {
-        Profile profile = simulation.length > 1 ? Profile.of(simulation[1]) : usual(seed);
+        Profile profile = simulation.length > 1
+                ? with(Profile.of(simulation[1]), Arrays.asList(simulation).subList(2, simulation.length))
+                : usual(seed);
         List<NodeId> nodes = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
         return ClusterSimulation.run(new ClusterSimulation.Options(
                         new TracedProtocol(simulation[0], nodes, Optional.empty()), seed, OPERATIONS, profile, true))
@@ -137,11 +160,12 @@ public final class BuggyReplicas implements ServerBugs {
     }
 
     private static Profile usual(int seed) {
-        Profile profile = Profile.CHAOS;
-        for (String setting : LONG_PARTITIONS) {
-            profile = profile.with(setting);
-        }
-        for (String setting : seed % 2 == 0 ? READERS : List.<String>of()) {
+        return with(with(Profile.CHAOS, LONG_PARTITIONS), seed % 2 == 0 ? READERS : List.of());
+    }
+
+    private static Profile with(Profile original, List<String> settings) {
+        Profile profile = original;
+        for (String setting : settings) {
             profile = profile.with(setting);
         }
         return profile;

@@ -27,9 +27,9 @@ import java.util.SplittableRandom;
  * server. Their disks lose data that was not forced, fail, fill up and are replaced; their clocks jump; their processes pause while
  * messages wait; and the network loses messages and falls apart. Everything follows from the seed.
  *
- * <p>The simulation checks three properties. Replicas that have applied the same number of commands are in the same
- * state. Clients see a linearizable store. After the last fault, every request is answered and all replicas reach the
- * same state.
+ * <p>The simulation checks four properties. Replicas that have applied the same number of commands are in the same
+ * state. Clients see a linearizable store. A read sees all that was applied before it. After the last fault, every
+ * request is answered and all replicas reach the same state.
  */
 public final class ClusterSimulation {
     private static final long MAX_SETTLING = 60_000_000;
@@ -39,6 +39,9 @@ public final class ClusterSimulation {
 
     /** Longer than every timer of a replica. */
     private static final long MAX_JUMP = 10_000_000;
+
+    /** Limits so low that short runs reach them. */
+    private static final Replica.Options LIMITS = new Replica.Options(64, 1 << 16, 1000, 40, 10, 200);
 
     /**
      * The settings of a simulation.
@@ -84,13 +87,14 @@ public final class ClusterSimulation {
         profile = options.profile();
         random = new SplittableRandom(options.seed());
         List<NodeId> nodes = options.protocol().nodes();
+        int applied = (int) profile.get(Setting.APPLIED);
         network = new SimulatedNetwork(
                 nodes.size(),
                 agenda,
                 random.split(),
                 statistics,
                 profile,
-                (from, to, payload) -> replicas.get(nodes.get(to)).give(new Input.Received(nodes.get(from), payload)));
+                (from, to, payload) -> deliver(nodes.get(to), new Input.Received(nodes.get(from), payload)));
         for (int i = 0; i < nodes.size(); i++) {
             int from = i;
             replicas.put(
@@ -107,7 +111,7 @@ public final class ClusterSimulation {
                                             .machine()
                                             .applied()),
                             (to, payload) -> network.send(from, nodes.indexOf(to), payload),
-                            new Replica.Options(64, 1 << 16, 1000, 40, 10, 200)));
+                            applied == 0 ? LIMITS : LIMITS.withApplied(applied)));
         }
         for (int i = 0; i < profile.get(Setting.CLIENTS); i++) {
             clients.add(new SimulatedClient(
@@ -118,8 +122,13 @@ public final class ClusterSimulation {
                     statistics,
                     profile,
                     history.new Recorder(),
-                    (node, input) -> replicas.get(node).give(input)));
+                    (node, input) -> replicas.get(node).give(agreement.watch(node, input))));
         }
+    }
+
+    /** Keeps the replicas from logging every fault. This has no effect on loggers that exist already. */
+    public static void silence() {
+        System.setProperty("org.slf4j.simpleLogger.log.dev.quorate.server", "off");
     }
 
     /** Runs a simulation. */
@@ -139,6 +148,16 @@ public final class ClusterSimulation {
                 simulation.statistics,
                 simulation.history.build(),
                 simulation.agreement.commands());
+    }
+
+    /** Servers close their connections to one that is silent. Its clients still reach it. */
+    private void deliver(NodeId to, Input.Received message) {
+        long patience = profile.micros(Setting.HANG_UP);
+        if (patience > 0 && replicas.get(to).pausedFor() > patience) {
+            statistics.count("messages cut off");
+        } else {
+            replicas.get(to).give(message);
+        }
     }
 
     private void run() {
@@ -195,7 +214,8 @@ public final class ClusterSimulation {
         }
         return Checker.of(Models.named("key-value").orElseThrow()).check(history.build()).wrong().stream()
                 .findFirst()
-                .map(object -> Failure.of(object, Consistency.LINEARIZABLE));
+                .map(object -> Failure.of(object, Consistency.LINEARIZABLE))
+                .or(agreement::staleRead);
     }
 
     private void faults() {

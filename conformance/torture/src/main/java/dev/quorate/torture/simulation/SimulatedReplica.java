@@ -57,6 +57,7 @@ final class SimulatedReplica {
     private long ahead;
 
     private boolean paused;
+    private long pausedAt;
 
     /** Whether the disk is lost, and the replica must not start before it is replaced. */
     private boolean lost;
@@ -228,7 +229,13 @@ final class SimulatedReplica {
     /** Stops the process, as with SIGSTOP. Its mailbox fills. */
     void pause() {
         statistics.count("pauses");
+        pausedAt = paused ? pausedAt : agenda.now();
         paused = true;
+    }
+
+    /** How long the process has been stopped; 0 if it runs. */
+    long pausedFor() {
+        return paused ? agenda.now() - pausedAt : 0;
     }
 
     /** Continues with everything that waits. */

@@ -8,11 +8,15 @@ import dev.quorate.suite.bugs.BugFinding;
 import dev.quorate.suite.bugs.Findings;
 import dev.quorate.suite.bugs.KnownBug;
 import dev.quorate.suite.bugs.Layer;
+import dev.quorate.suite.cli.FailureReportsTest;
+import dev.quorate.suite.cli.Run;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,7 +35,7 @@ class BuggyReplicasTest {
 
     @Test
     void theCorrectCodeHasNoViolation() {
-        assertEquals(0, BuggyReplicas.find("raft", 10).length, "a violation");
+        assertEquals(0, BuggyReplicas.find("raft", 1, 10).length, "a violation");
     }
 
     @ParameterizedTest
@@ -40,16 +44,39 @@ class BuggyReplicasTest {
     void isFoundByTheSameProperty(KnownBug bug, BugFinding known) {
         assertEquals(
                 Optional.of(known.what()),
-                new BuggyReplicas().find(bug, known.layer()).map(BugFinding::what));
+                new BuggyReplicas().confirm(bug, known).map(BugFinding::what));
     }
 
     @Test
-    void aWrongReadIsExplained() {
-        KnownBug bug = BugCatalog.find("server/stale-reader").orElseThrow();
-        String[] found = (String[]) bug.call(BuggyReplicas.class, "find", "raft", 1);
-        List<String> lines = found[1].lines().toList();
-        assertTrue(lines.get(0).endsWith(" is not linearizable"), found[1]);
-        assertTrue(lines.get(1).matches("event .* get .* -> nil .* fits nowhere"), found[1]);
-        assertTrue(lines.stream().anyMatch(line -> line.matches(" .* put .* replaced it.*")), found[1]);
+    void aWrongReadIsExplained(@TempDir Path folder) {
+        String history = folder.resolve("history.jsonl").toString();
+        Run run = FailureReportsTest.run(
+                BugCatalog.find("server/stale-reader").orElseThrow().plant(),
+                "simulate",
+                "raft",
+                "--replicas",
+                "--seed",
+                "1",
+                "--steps",
+                "200",
+                "--history",
+                history);
+        for (String line : List.of(
+                "violated  the history of key .* is not linearizable",
+                "event     .* get .* -> .* fits nowhere",
+                "          then .* replaced it.*",
+                "repeat    quorate simulate raft --replicas .* --run 1",
+                "trace     quorate history .*history.jsonl")) {
+            assertTrue(run.text().lines().anyMatch(each -> each.matches("    " + line)), line + " in\n" + run.text());
+        }
+        assertEquals(1, run.status());
+        Run.of("history", history).assertEnds(1, "fits nowhere");
+    }
+
+    @Test
+    void theStoryOfABugShowsTheFailure() {
+        Run run = Run.of("bugs", "server/stale-reader");
+        run.assertEnds(0, "fits nowhere");
+        assertTrue(run.text().lines().count() <= 25, run::text);
     }
 }

@@ -45,9 +45,6 @@ public final class Replica<S, E, M> implements Turns {
     /** On a full disk, short records may still fit while others do not. It has space when none failed for this long. */
     private static final long FULL_MICROS = 5_000_000;
 
-    /** How many entries are applied in a turn. A long one counts for more. */
-    private static final int APPLIED_WEIGHT = 20_000;
-
     /** Sends messages to other replicas. */
     public interface Network {
         /** Sends a message. May lose it, but must not block. */
@@ -70,16 +67,24 @@ public final class Replica<S, E, M> implements Turns {
      * @param kept how many entries remain after the snapshot for replicas that lag behind, counted likewise
      * @param pieceBytes how many bytes of a snapshot a message to another replica contains
      * @param quota maximum size of the state, as {@link dev.quorate.core.StateSummary#bytes} counts it
+     * @param applied maximum number of entries that a turn applies, counted like {@code compactEvery}
      */
     public record Options(
-            int turn, int turnBytes, int waiting, int compactEvery, int kept, int pieceBytes, long quota) {
+            int turn, int turnBytes, int waiting, int compactEvery, int kept, int pieceBytes, long quota, int applied) {
         public static final Options DEFAULT = new Options(4096, 4 << 20, 20_000, 250_000, 20_000, 256 << 10);
 
         public Options {
-            if (turn < 1 || turnBytes < 1 || waiting < 1 || pieceBytes < 1 || kept < 0 || kept >= compactEvery / 2) {
+            if (turn < 1
+                    || turnBytes < 1
+                    || applied < 1
+                    || waiting < 1
+                    || pieceBytes < 1
+                    || kept < 0
+                    || kept >= compactEvery / 2) {
                 throw new IllegalArgumentException(
-                        "expected turn, turnBytes, waiting and pieceBytes of 1 or more, and kept from 0 to less than half of"
-                                + " compactEvery; found turn " + turn + ", turnBytes " + turnBytes + ", waiting "
+                        "expected turn, turnBytes, applied, waiting and pieceBytes of 1 or more, and kept from 0 to less than half of"
+                                + " compactEvery; found turn " + turn + ", turnBytes " + turnBytes + ", applied "
+                                + applied + ", waiting "
                                 + waiting + ", pieceBytes " + pieceBytes + ", kept " + kept + ", compactEvery "
                                 + compactEvery);
             }
@@ -92,12 +97,17 @@ public final class Replica<S, E, M> implements Turns {
 
         /** Options without a limit on the state. */
         public Options(int turn, int turnBytes, int waiting, int compactEvery, int kept, int pieceBytes) {
-            this(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, Long.MAX_VALUE);
+            this(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, Long.MAX_VALUE, 20_000);
         }
 
         /** A copy with another limit on the state. */
         public Options withQuota(long bytes) {
-            return new Options(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, bytes);
+            return new Options(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, bytes, applied);
+        }
+
+        /** A copy that applies another number of entries in a turn. */
+        public Options withApplied(int entries) {
+            return new Options(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, entries);
         }
     }
 
@@ -387,7 +397,7 @@ public final class Replica<S, E, M> implements Turns {
         boolean loaded = isLoaded();
         if (loaded) {
             long start = machine.weight();
-            while (isBehind() && machine.weight() - start < APPLIED_WEIGHT) {
+            while (isBehind() && machine.weight() - start < options.applied()) {
                 Optional<Command> command = engine.command(state, machine.applied() + 1);
                 Optional<?> answer = machine.apply(command);
                 answer.ifPresent(is -> requests.applied(command.get(), is));
