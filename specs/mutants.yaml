@@ -1,6 +1,7 @@
-# Why some mutants survive. `./quorate mutants` does not check those that are named here, and fails if any other survives.
+# Why some mutants survive. `./quorate mutants` fails if any other survives. Of the protocols, it does not check those
+# that are named here.
 #
-#   code   mutants of the Java code that still do what the spec does
+#   code   mutants of the Java code that still do what the spec does; of storage and histories, those that pass all tests
 #   spec   mutants of the spec that change neither the verdict nor the number of states of any small model, and that the
 #          Java code still follows
 #
@@ -106,8 +107,6 @@ majority-register:
     "MajorityRegister.Step: without calls[n].open":
       The result differs only with two writers. With two, the model majority-register/two-writers violates
       SettledAtQuorum anyway.
-    "MajorityRegister.Step: without s.request # None":
-      The result differs only with two readers, which no small model has.
     "MajorityRegister.Takes: m.operation >= s.taken[m.from]":
       Equivalent with one writer. MajorityRegisterTest notices the same mutant of the code.
 
@@ -198,8 +197,8 @@ raft-complete:
     "Entries.after: changed conditional boundary":
       Equivalent. The last compacted change gets position 0, which means that there is none.
     "Entries.after: negated conditional": *changes
-    "Entries.after: replaced Integer return value with 0 for Entries::lambda$after$1": *changes
-    "Entries.after: replaced boolean return with true for Entries::lambda$after$0": *changes
+    "Entries.after: replaced Integer return value with 0": *changes
+    "Entries.after: replaced boolean return with true": *changes
     "Log.agrees: changed conditional boundary":
       Equivalent. The last compacted entry is committed, so both logs have it with the same term.
     "Log.installed: changed conditional boundary":
@@ -279,3 +278,107 @@ zab-paper:
   spec:
     "ZabPaper.InitialHistory: without a.currentEpoch = b.currentEpoch":
       Differs only if nothing has happened in the later epoch. No small model has that, but ZabPaperTest does.
+
+histories:
+  code:
+    "Cut.isWrong: changed conditional boundary": &positions
+      Equivalent. It compares the positions of two different events, which are never equal.
+    "Cut.isWrong: changed conditional boundary #3": *positions
+    "Explanation.unexplained: changed conditional boundary": *positions
+    "Explanation.replaced: changed conditional boundary": *positions
+    "Explanation.replaced: changed conditional boundary #2": *positions
+    "Explanation.stillOpen: changed conditional boundary #2": *positions
+    "HistoryPage.findPoints: changed conditional boundary": *positions
+    "Transactions.addRealTime: changed conditional boundary #4": *positions
+    "Window.new: changed conditional boundary": *positions
+    "Window.isWrongAnyway: changed conditional boundary": *positions
+    "ListModel$Grown.with: Replaced integer addition with subtraction #2": &hashes
+      Equivalent. Another hash code changes only the speed of a table.
+    "ListModel$Grown.hashCode: replaced int return with 0": *hashes
+    "Memory$Place.<init>: Replaced integer multiplication with division": *hashes
+    "Memory$Place.<init>: Replaced integer multiplication with division #2": *hashes
+    "Memory$Place.<init>: Replaced integer addition with subtraction": *hashes
+    "Memory$Place.<init>: Replaced integer addition with subtraction #2": *hashes
+    "Budget.isSpent: changed conditional boundary #2": &clock
+      Equivalent. The limit ends one nanosecond later.
+    "Budget.allows: changed conditional boundary": *clock
+    "Transactions.addRealTime: changed conditional boundary #5": &moments
+      Equivalent. The nodes for moments come after those for transactions, so none has the number 0.
+    "Transactions.addRealTime: changed conditional boundary #6": *moments
+    "DependencyGraph$Search.findComponents: changed conditional boundary #3": &root
+      Equivalent. Node 0 is the first root, so no edge leads to it before it was visited.
+    "DependencyGraph$Search.findComponents: changed conditional boundary #8": *root
+    "Window.inChunks: changed conditional boundary #2": &again
+      Equivalent. It tries again to remove what is gone already.
+    "Window.inChunks: removed call to List::clear": *again
+    "Window.remove: replaced boolean return with false": *again
+    "Window.removeElements: replaced boolean return with false": *again
+    "AppendedList.read: changed conditional boundary":
+      Equivalent. Two reads of the same length are equal, or they are reported as a violation in either order.
+    "Checker.search: Replaced long multiplication with division":
+      Equivalent. The second round is shorter, and the later ones make up for it.
+    "DependencyGraph.cycle: Changed increment from 1 to -1":
+      It looks at all cycles and not only at 100. That takes longer, and the verdict is the same.
+    "EdnEvents$Lines.close: removed call to Reader::close":
+      Equivalent. The parser never closes its input. The method exists because an interface demands it.
+    "HistoryWriter.write: removed call to Exception::addSuppressed":
+      It adds a second failure of the disk to the first one. No message shows it.
+    "LinearizationSearch.resume: Replaced long addition with subtraction":
+      Equivalent. The search reads the clock after as many steps.
+    "LinearizationSearch.hideUnread: changed conditional boundary":
+      Equivalent. The rule does not prune the first operation, so the search places it like any other.
+    "LinearizationSearch.place: changed conditional boundary":
+      Equivalent. It sets a variable to the value that it has.
+    "LinearizationSearch.back: changed conditional boundary #2":
+      Equivalent. Event 0 is the first call, and the search never goes back beyond it.
+    "Timeline.new: changed conditional boundary":
+      Equivalent. The model may then allow states that the last read rules out, and the search reaches this read.
+    "Timeline.until: changed conditional boundary":
+      Equivalent. A call at the last position adds an operation that need not take effect, after all responses.
+    "Window.new: replaced boolean return with true":
+      Equivalent. Calls after the fault are removed with the first chunk instead.
+    "Window.removeBeginning: changed conditional boundary":
+      Equivalent. Before the first operation, there is nothing to remove.
+    "Window.removeBeginning: negated conditional #5":
+      Of a short history, the same part remains. The long test WindowTest.soDoesALongOne notices the mutant.
+
+storage:
+  code:
+    "Batch.makeRoom: changed conditional boundary": &buffers
+      Equivalent. If something fits exactly, it takes a new buffer or reads again, with the same contents.
+    "Batch.clear: changed conditional boundary": *buffers
+    "RecordWriter.add: changed conditional boundary #2": *buffers
+    "RecordWriter.write: changed conditional boundary #2": *buffers
+    "SegmentReader.fetch: changed conditional boundary #2": *buffers
+    "SegmentReader.fetch: changed conditional boundary #3": *buffers
+    "SegmentReader.fetch: changed conditional boundary #4": *buffers
+    "FileHeader.read: changed conditional boundary": &reads
+      Equivalent. A file returns 0 bytes only to a buffer without room.
+    "RecordReader.nextBlock: changed conditional boundary #2": *reads
+    "RecordReader.fetch: changed conditional boundary #2": *reads
+    "Recovery.readTail: changed conditional boundary": &proof
+      Equivalent. It changes how many places are looked at, but not whether one of them has a valid header.
+    "SegmentReader.proofThatTheNextWasDurable: Replaced long division with multiplication": *proof
+    "SegmentReader.proofThatTheNextWasDurable: Replaced long addition with subtraction #2": *proof
+    "SegmentReader.proofThatTheNextWasDurable: changed conditional boundary #2": *proof
+    "SegmentReader.proofThatTheNextWasDurable: changed conditional boundary #3": *proof
+    "SegmentReader.proofThatTheNextWasDurable: Replaced long subtraction with addition": *proof
+    "FolderOpening.resume: changed conditional boundary": &zeros
+      Equivalent. It changes only how many zeros follow the last record.
+    "Segment.fill: changed conditional boundary": *zeros
+    "Segment.fill: changed conditional boundary #2": &nothing
+      Equivalent. It writes 0 bytes at the end.
+    "Segment.rewrite: changed conditional boundary": *nothing
+    "RecordHeader.read: changed conditional boundary #3":
+      Equivalent. No header with a valid checksum says that its own record was durable before it was written.
+    "SegmentReader.tornBytes: changed conditional boundary":
+      Equivalent. The next loop skips the same eight zeros.
+    "FileDisk.lacksSpace: changed conditional boundary":
+      It differs only if a write fails although exactly as many bytes are free as it needs.
+    "FileDisk.lockBetweenProcesses: removed call to FileChannel::close":
+      Until the next garbage collection, one file stays open. A server that cannot lock its folder ends anyway.
+    "Recovery.readWhole: Replaced long addition with subtraction": &whole
+      Equivalent. A segment has no records after the first one of the next segment.
+    "Recovery.readWhole: changed conditional boundary": *whole
+    "SegmentReader.fetch: Replaced long subtraction with addition":
+      Equivalent. The last line of the method also notices that the file is too short.

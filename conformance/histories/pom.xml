@@ -13,8 +13,7 @@
 
   <properties>
     <jmh.skip>false</jmh.skip>
-    <mutants.skip>false</mutants.skip>
-    <mutants.classes>dev.quorate.history.*</mutants.classes>
+    <mutants.classes>*</mutants.classes>
   </properties>
 
   <dependencies>
@@ -47,9 +46,42 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest-maven</artifactId>
+        <configuration>
+          <targetClasses>dev.quorate.history.${mutants.classes},dev.quorate.history.${mutants.classes}$*</targetClasses>
+          <targetTests>dev.quorate.history.*</targetTests>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
-      <!-- One class stands for all, because those of the whole module take long. -->
+      <!-- For `quorate mutants histories`. -->
+      <id>mutants-histories</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <executions>
+              <execution>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- One class stands for all, because `quorate mutants histories` takes a quarter of an hour. -->
       <id>long</id>
       <build>
         <plugins>
@@ -64,13 +96,10 @@
                   <goal>mutationCoverage</goal>
                 </goals>
                 <configuration>
-                  <targetClasses combine.self="override">
-                    <param>dev.quorate.history.DependencyGraph*</param>
-                  </targetClasses>
-                  <targetTests>
-                    <param>dev.quorate.history.TransactionsTest</param>
-                  </targetTests>
-                  <mutationThreshold>93</mutationThreshold>
+                  <targetClasses>dev.quorate.history.DependencyGraph*</targetClasses>
+                  <targetTests>dev.quorate.history.TransactionsTest</targetTests>
+                  <!-- The mutants of this class that specs/mutants.yaml explains. -->
+                  <maxSurviving>3</maxSurviving>
                 </configuration>
               </execution>
             </executions>

@@ -13,6 +13,7 @@
 
   <properties>
     <jmh.skip>false</jmh.skip>
+    <mutants.classes>*</mutants.classes>
   </properties>
 
   <dependencies>
@@ -69,10 +70,42 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- Mutants of the server's storage. The server tests it on a real disk, and this module on a faulty one. -->
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest-maven</artifactId>
+        <configuration>
+          <crossModule>true</crossModule>
+          <targetClasses>dev.quorate.server.disk.${mutants.classes},dev.quorate.server.disk.${mutants.classes}$*</targetClasses>
+          <excludedClasses>dev.quorate.server.disk.DiskBugs</excludedClasses>
+          <targetTests>dev.quorate.server.disk.*,dev.quorate.torture.simulation.Storage*</targetTests>
+          <additionalClasspathElements>${project.basedir}/../../impl/server/target/test-classes</additionalClasspathElements>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- For `quorate mutants storage`. -->
+      <id>mutants-storage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <executions>
+              <execution>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- The module conformance/long runs the long tests, so that no other module waits for them. -->
       <id>long</id>

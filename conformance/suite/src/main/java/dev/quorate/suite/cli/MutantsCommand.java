@@ -7,18 +7,22 @@ import dev.quorate.conformance.model.Catalog;
 import dev.quorate.suite.mutants.Explanations;
 import dev.quorate.suite.mutants.Mutation;
 import dev.quorate.suite.mutants.Mutation.Target;
+import dev.quorate.suite.mutants.TestedCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Measures what the checks notice when the code or the spec of a protocol is changed. */
+/** Measures what the checks notice when code or a spec is changed. */
 @Command(
         name = "mutants",
         mixinStandardHelpOptions = true,
@@ -28,11 +32,15 @@ import picocli.CommandLine.Parameters;
             "A mutant of the Java code survives if it still does what the spec does.",
             "A mutant of a spec survives if it violates no property and has as many states,",
             "and the code still does what it says.",
-            "specs/mutants.yaml explains known survivors. Mutants that it names are not checked again."
+            "Storage and histories have no spec. Their mutants survive if all tests pass.",
+            "specs/mutants.yaml explains known survivors. If any other survives, the command fails."
         })
 final class MutantsCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "SPEC", description = "A spec, such as raft. Default: all that were measured before.")
-    private List<String> specs = List.of();
+    @Parameters(
+            paramLabel = "NAME",
+            description = "A spec, such as raft; or storage or histories; or one class of these two, such as"
+                    + " storage/Recovery. Default: all that were measured before.")
+    private List<String> names = List.of();
 
     @Option(names = "--only", paramLabel = "WHAT", description = "Change only this: code or spec. Default: both.")
     private Target only;
@@ -60,29 +68,21 @@ final class MutantsCommand implements Callable<Integer> {
         List<String> coded = catalog.specs().stream()
                 .filter(spec -> Binding.of(spec).isPresent())
                 .toList();
-        for (String spec : specs) {
-            if (!coded.contains(spec)) {
-                throw new BadInputException("there is no Java code for a spec \"" + spec
-                        + "\"; the specs with code are " + String.join(", ", coded));
-            }
-        }
+        List<String> known = Stream.concat(
+                        coded.stream(), Arrays.stream(TestedCode.values()).map(TestedCode::toString))
+                .toList();
+        names.forEach(name -> check(name, known));
         Explanations explanations = Explanations.read(home.resolve("mutants.yaml"));
         List<Mutation> mutations = new ArrayList<>();
-        for (String spec : specs.isEmpty() ? coded : specs) {
-            for (Target target : only == null ? List.of(Target.values()) : List.of(only)) {
-                if (specs.isEmpty() && !explanations.has(spec, target)) {
+        for (String name : names.isEmpty() ? known : names) {
+            for (Target target : targets(name)) {
+                if (names.isEmpty() && !explanations.has(name, target)) {
                     console.line(
                             "%-20s  %-4s  nobody has measured these mutants yet; name the spec to do it",
-                            spec, word(target));
+                            name, word(target));
                     continue;
                 }
-                Mutation mutation = Mutation.of(
-                        spec,
-                        target,
-                        catalog,
-                        explanations,
-                        Optional.ofNullable(folder),
-                        line -> console.progress(spec + ": " + line));
+                Mutation mutation = mutate(name, target, catalog, explanations);
                 print(mutation);
                 mutations.add(mutation);
             }
@@ -98,6 +98,37 @@ final class MutantsCommand implements Callable<Integer> {
                 seconds,
                 ModelRuns.word(status));
         return status.exitStatus();
+    }
+
+    private void check(String name, List<String> known) {
+        Optional<TestedCode> tested = TestedCode.of(name);
+        if (tested.isEmpty() && !known.contains(name)) {
+            throw new BadInputException(
+                    "there is no Java code for \"" + name + "\"; expected one of " + String.join(", ", known));
+        } else if (targets(name).isEmpty()) {
+            throw new BadInputException("--only spec: " + name + " has no spec");
+        }
+        tested.ifPresent(code -> code.check(name, Inputs.home()));
+    }
+
+    private List<Target> targets(String name) {
+        return Arrays.stream(Target.values())
+                .filter(target -> only == null || target == only)
+                .filter(target -> target == Target.CODE || TestedCode.of(name).isEmpty())
+                .toList();
+    }
+
+    private Mutation mutate(String name, Target target, Catalog catalog, Explanations explanations) {
+        Consumer<String> progress = line -> console.progress(name + ": " + line);
+        return TestedCode.of(name)
+                .map(code -> code.mutate(
+                        name,
+                        Inputs.home(),
+                        Inputs.ownOutput().resolve("mutants-" + code + ".log"),
+                        explanations,
+                        progress))
+                .orElseGet(
+                        () -> Mutation.of(name, target, catalog, explanations, Optional.ofNullable(folder), progress));
     }
 
     private static String word(Target target) {

@@ -4,9 +4,7 @@ import dev.quorate.conformance.mutation.PlantedBug;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.pitest.bytecode.analysis.ClassTree;
 import org.pitest.classinfo.ClassByteArraySource;
 import org.pitest.classinfo.ClassName;
@@ -23,7 +21,7 @@ import org.pitest.mutationtest.engine.gregor.config.GregorEngineFactory;
 /**
  * A class with one small change, such as {@code <} in place of {@code <=}. PIT chooses the changes and makes them.
  *
- * @param name names the change without line numbers, so that the name stays the same when other code changes
+ * @param name names the change; see {@link MutantNames}
  * @param place the file and line of the change
  * @param bug the changed class
  */
@@ -45,14 +43,11 @@ record CodeMutant(String name, String place, PlantedBug bug) implements Mutation
         Collection<MutationDetails> found =
                 filter.intercept(mutater.findMutations(ClassName.fromString(type)), mutater);
         filter.end();
-        Map<String, Integer> same = new HashMap<>();
+        MutantNames names = new MutantNames();
         List<CodeMutant> mutants = new ArrayList<>();
         for (MutationDetails each : found.stream().sorted(BY_PLACE).toList()) {
-            String change = type.substring(type.lastIndexOf('.') + 1) + "." + method(each) + ": "
-                    + each.getDescription().replaceAll("\\S+/", "");
-            int number = same.merge(change, 1, Integer::sum);
             mutants.add(new CodeMutant(
-                    number == 1 ? change : change + " #" + number,
+                    names.next(type, each.getMethod(), each.getDescription()),
                     each.getFilename() + ":" + each.getLineNumber(),
                     new PlantedBug(
                             type,
@@ -67,10 +62,5 @@ record CodeMutant(String name, String place, PlantedBug bug) implements Mutation
         return new ClassloaderByteArraySource(CodeMutant.class.getClassLoader())
                 .getBytes(type)
                 .orElseThrow();
-    }
-
-    /** The compiler numbers the lambdas of a class. The method around a lambda is a better name. */
-    private static String method(MutationDetails mutation) {
-        return mutation.getMethod().replaceAll("^lambda\\$(.+)\\$\\d+$", "$1");
     }
 }

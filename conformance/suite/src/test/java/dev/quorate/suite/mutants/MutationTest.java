@@ -9,6 +9,8 @@ import dev.quorate.suite.Repository;
 import dev.quorate.suite.cli.Run;
 import dev.quorate.suite.mutants.Mutation.Survivor;
 import dev.quorate.suite.mutants.Mutation.Target;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,35 @@ class MutationTest {
     }
 
     @Test
+    void theReportOfPitIsComparedWithTheExplanations(@TempDir Path folder) throws IOException {
+        String mutation = """
+                <mutation detected='%s'><sourceFile>Bits.java</sourceFile><mutatedClass>a.Bits</mutatedClass>
+                <mutatedMethod>lambda$has$3</mutatedMethod><lineNumber>%d</lineNumber><indexes><index>1</index></indexes>
+                <description>replaced true for a/Bits::lambda$has$3</description></mutation>""";
+        Path report = Files.writeString(
+                folder.resolve("mutations.xml"),
+                "<mutations>" + mutation.formatted(false, 30) + mutation.formatted(true, 4)
+                        + mutation.formatted(false, 20) + "</mutations>");
+        Map<String, String> explained = Map.of(
+                "Bits.has: replaced true #2", "Equivalent.",
+                "Bits$Inner.gone: a change", "Outdated.",
+                "BitsOfOthers.has: a change", "This class was not asked for.");
+        assertEquals(
+                new Mutation(
+                        "histories/Bits",
+                        Target.CODE,
+                        3,
+                        1,
+                        List.of(),
+                        List.of(new Survivor("Bits.has: replaced true #3", "Bits.java:30", "")),
+                        List.of("Bits$Inner.gone: a change")),
+                TestedCode.HISTORIES.judge(
+                        "histories/Bits",
+                        PitReport.read(report),
+                        new Explanations(Map.of("histories", Map.of("code", explained)))));
+    }
+
+    @Test
     void keptResultsAreNotCheckedAgain(@TempDir Path folder) {
         SpecMutant noticed = new SpecMutant("Raft.Max: a >= b", "Raft.tla", 1, "");
         SpecMutant missed = new SpecMutant("Raft.Min: a <= b", "Raft.tla", 2, "");
@@ -71,7 +102,9 @@ class MutationTest {
 
     @Test
     void badInputIsReportedInOneMessage() {
-        Run.of("mutants", "raaft").assertEnds(2, "there is no Java code for a spec \"raaft\"");
+        Run.of("mutants", "raaft").assertEnds(2, "there is no Java code for \"raaft\"");
+        Run.of("mutants", "storage/Raft").assertEnds(2, "there is no class \"Raft\" in impl/server/");
+        Run.of("mutants", "--only", "spec", "histories").assertEnds(2, "histories has no spec");
         Run.of("mutants", "--only", "tests").assertEnds(2, "--only");
     }
 }
