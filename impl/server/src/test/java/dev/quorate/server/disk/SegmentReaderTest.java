@@ -196,15 +196,27 @@ class SegmentReaderTest {
         assertEquals(0, disk.openFiles);
     }
 
+    /** These records consist of zeros, like the rest of the segment. */
     @Test
     void theTornBytesAreCountedAcrossBuffers() throws IOException {
-        Options filled = new Options(16 << 20, 3 << 20, 100, () -> 1);
+        Options filled = new Options(16 << 20, 4 << 20, 1 << 20, () -> 1);
         try (Storage storage = open(filled)) {
-            sync(storage, 1);
+            sync(storage, 700 << 10, 700 << 10);
         }
-        change(LOG, FIRST + RecordHeader.BYTES + 1_500_000);
+        change(LOG, FIRST + 2 * (RecordHeader.BYTES + (700 << 10)) + 1_500_000);
         try (Storage storage = open(filled)) {
-            assertEquals(1_500_000, storage.recovered().tornBytes());
+            assertEquals(1_500_001, storage.recovered().tornBytes());
+        }
+    }
+
+    @Test
+    void aTornBatchMayReachTheEndOfTheFile() throws IOException {
+        try (Storage storage = open(APPENDED)) {
+            sync(storage, 20);
+        }
+        change(LOG, FIRST);
+        try (Storage storage = open(APPENDED)) {
+            assertEquals(RecordHeader.BYTES + 20, storage.recovered().tornBytes());
         }
     }
 }
