@@ -115,6 +115,8 @@ multi-paxos:
     "MultiPaxos.answers: replaced boolean return with true":
       In no small model is the disk of a candidate replaced while a promise is on its way. MultiPaxosTest notices the
       mutant.
+    "MultiPaxos.compact: changed conditional boundary":
+      Equivalent. To compact the same slots again changes nothing.
     "MultiPaxos.higher: changed conditional boundary":
       Equivalent. A ballot has one proposal for each slot.
     "MultiPaxos.isNews: changed conditional boundary": &news
