@@ -252,6 +252,7 @@ if (traces.length > 0) {
     player.open(traces[0], stepInLink(traces[0].states.length - 1));
 }
 if (linked.includes("&if=")) {
-    history.replaceState(null, "", linked);
+    // The code may take long to load. Until it has, a new address would lack the choices.
+    clearTimeout(naming);
     whatIf.followLink();
 }
