@@ -46,7 +46,7 @@ final class Explanation<S> {
         if (limit.isPresent()) {
             story.add("the search reached %s at line %d".formatted(limit.get(), stuck.returnedLine()));
         } else {
-            story.add("%s (%s) fits nowhere".formatted(stuck, stuck.lines()));
+            story.add(named(stuck) + " fits nowhere");
             story.addAll(why);
         }
         story.add("the search placed %,d of %,d operations; then the object %s"
@@ -153,8 +153,9 @@ final class Explanation<S> {
         }
     }
 
+    /** A long result is cut off, so that a report still has room for the line numbers. */
     private static String named(RecordedOperation operation) {
-        return "%s (%s)".formatted(operation, operation.lines());
+        return "%s (%s)".formatted(operation.toString().replaceFirst("(?s)^(.{100}).+", "$1…"), operation.lines());
     }
 
     private void stillOpen() {

@@ -131,6 +131,14 @@ class ExplanationTest {
     }
 
     @Test
+    void aLongResultLeavesRoomForItsLines() {
+        read(0, "a".repeat(1000));
+        assertEquals(
+                "process 0: read -> \"" + "a".repeat(80) + "… (lines 1-2) fits nowhere",
+                finding().story().get(0));
+    }
+
+    @Test
     void aFaultTakesALine() {
         write(0, 1).history.fault("kill", "server 1").invoke(1, "read", NIL).ok(1, 2);
         assertEquals(5, finding().line());
