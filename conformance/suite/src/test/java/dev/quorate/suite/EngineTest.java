@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.quorate.conformance.check.Checks;
+import dev.quorate.conformance.check.Engine;
 import dev.quorate.conformance.check.ModelOutcome;
 import dev.quorate.conformance.check.ParallelTasks;
 import dev.quorate.conformance.check.Status;
@@ -64,7 +65,7 @@ class EngineTest {
                 Repository.TRACES,
                 TlcOptions.DEFAULT.withWorkers(1),
                 Path.of("target"),
-                true);
+                Engine.BOTH);
         List<ModelOutcome> outcomes = new ArrayList<>();
         ParallelTasks.run(
                 smallest,

@@ -35,9 +35,6 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
     @ArgGroup(exclusive = false, heading = "%nFor DIR, a folder of specs that were written for plain TLC:%n")
     private FolderOptions folder = new FolderOptions();
 
-    @ArgGroup(exclusive = false, heading = "%nFor models that take long (specs/SIZING.md has details):%n")
-    private SharedOptions shared = new SharedOptions();
-
     @Mixin
     private ReportOption report;
 
@@ -48,18 +45,10 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
 
     @Override
     public Integer call() {
-        try {
-            return check();
-        } finally {
-            shared.close();
-        }
-    }
-
-    private int check() {
         inputs.json().check();
         report.check();
         if (!inputs.files().isEmpty()) {
-            return folder.check(inputs.files(), inputs, report, shared);
+            return folder.check(inputs.files(), inputs, report);
         }
         folder.checkNotGiven();
         Catalog catalog = inputs.catalog();
@@ -69,7 +58,7 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
         Console console = new Console();
         ModelRuns runs = new ModelRuns(console);
         List<Model> models = inputs.models(catalog);
-        Checks checks = shared.apply(inputs.checks(catalog), inputs.tlc().workers(), console);
+        Checks checks = inputs.checks(catalog);
         runs.run(models, checks.together(models.size())::check);
         runs.write(inputs.json(), "check");
         report.write(runs, runs.status(), Inputs.home(), inputs, console);

@@ -1,6 +1,7 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.conformance.check.Checks;
+import dev.quorate.conformance.check.Engine;
 import dev.quorate.conformance.check.ModelOutcome;
 import dev.quorate.conformance.check.ResultCache;
 import dev.quorate.conformance.check.Status;
@@ -39,13 +40,13 @@ final class FolderOptions {
     }
 
     /** Checks a folder, prints the results, and returns the exit status. */
-    int check(List<Path> files, Inputs inputs, ReportOption report, SharedOptions shared) {
+    int check(List<Path> files, Inputs inputs, ReportOption report) {
         Console console = new Console();
         // One worker finds the shortest counterexample.
         TlcOptions tlc =
                 inputs.tlc().workers().isPresent() ? inputs.tlc() : inputs.tlc().withWorkers(1);
-        Checks checks = shared.apply(inputs.checks(List.of(), tlc), inputs.tlc().workers(), console);
-        boolean isCacheUsed = !fresh && !tlcExit && !checks.byTlc();
+        Checks checks = inputs.checks(List.of(), tlc);
+        boolean isCacheUsed = !fresh && !tlcExit && checks.engine() == Engine.STEPS;
         ResultCache cache = new ResultCache(inputs.output().resolve("checked"), isCacheUsed, checks);
         FolderChecks specs = new FolderChecks(files, recursive, record, checks, cache);
         ModelRuns runs = new ModelRuns(console, FolderOptions::found);

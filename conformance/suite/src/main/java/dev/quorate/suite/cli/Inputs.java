@@ -1,6 +1,7 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.conformance.check.Checks;
+import dev.quorate.conformance.check.Engine;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Model;
@@ -51,10 +52,10 @@ public final class Inputs {
             names = "--engine",
             paramLabel = "NAME",
             defaultValue = "steps",
-            description =
-                    "steps: evaluate each local step once. tlc: also let TLC search every state graph, and compare."
-                            + " Default: ${DEFAULT-VALUE}.")
-    private String engine;
+            description = "steps: Quorate's engine, which evaluates each local step once. tlc: TLC alone."
+                    + " both: both, and their results must be equal."
+                    + " Default: ${DEFAULT-VALUE}.")
+    private Engine engine;
 
     /** The folder of the launcher {@code ./quorate}, which contains the specs and traces. */
     public static Path home() {
@@ -98,8 +99,8 @@ public final class Inputs {
     }
 
     Checks checks(List<Path> library, TlcOptions tlc) {
-        BadInputException.checkOneOf("--engine", engine, List.of("steps", "tlc"));
-        return new Checks(library, new Traces(traces), tlc, output, engine.equals("tlc"));
+
+        return new Checks(library, new Traces(traces), tlc, output, engine);
     }
 
     Path output() {

@@ -32,10 +32,8 @@ import picocli.CommandLine.Model.OptionSpec;
             ClaimsCommand.class,
             BugsCommand.class,
             CheckCommand.class,
-            WorkerCommand.class,
             ConformCommand.class,
             SimulateCommand.class,
-            MergeCommand.class,
             ReplayCommand.class,
             ValidateCommand.class,
             HistoryCommand.class,
@@ -103,17 +101,8 @@ public final class Quorate {
         groups.put("Look at a protocol", List.of("list", "show", "play", "claims", "bugs", "judge"));
         groups.put(
                 "Check specs and code",
-                List.of(
-                        "check",
-                        "worker",
-                        "conform",
-                        "simulate",
-                        "merge",
-                        "replay",
-                        "validate",
-                        "history",
-                        "watches",
-                        "mutants"));
+                List.of("check", "conform", "simulate", "replay", "validate", "history", "watches", "mutants"));
+
         groups.put("Check your own code", List.of("init"));
         groups.put(
                 "Run a cluster", List.of("serve", "client", "member", "snapshot", "certificates", "torture", "bench"));

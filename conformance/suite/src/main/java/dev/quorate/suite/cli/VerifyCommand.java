@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.check.Checks;
+import dev.quorate.conformance.check.Engine;
 import dev.quorate.conformance.check.ModelOutcome;
 import dev.quorate.conformance.check.ParallelTasks;
 import dev.quorate.conformance.check.ResultCache;
@@ -64,7 +65,7 @@ final class VerifyCommand implements Callable<Integer> {
                 .<Binding<?, ?, ?>>flatMap(spec -> Binding.of(spec).stream())
                 .toList();
         Checks checks = inputs.checks(catalog).together(models.size());
-        boolean isCacheUsed = !fresh && !checks.byTlc() && System.getenv("CI") == null;
+        boolean isCacheUsed = !fresh && checks.engine() == Engine.STEPS && System.getenv("CI") == null;
         ResultCache cache = new ResultCache(inputs.output().resolve("checked"), isCacheUsed, checks);
         Console console = new Console();
         console.line(

@@ -3,7 +3,6 @@ package dev.quorate.suite.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,29 +25,6 @@ class SimulateCommandTest {
         assertEnds(0, run("simulate", "raft", "--seed", "3", "--steps", "5000", "--log", other.toString()), "runs");
         assertEquals(-1, Files.mismatch(one, other), "byte for byte");
         assertEnds(0, validate(one), "validate: 1 log");
-    }
-
-    @Test
-    void reportsOfDifferentSeedsAreAddedUp() throws IOException {
-        Path one = simulated(1);
-        Path other = simulated(2);
-        Path sum = folder.resolve("sum.json");
-        Run merged = run("merge", one.toString(), other.toString(), "--json", sum.toString());
-        assertEnds(0, merged, "merge: 2 simulations");
-        assertEquals(steps(one) + steps(other), steps(sum));
-        assertEnds(2, run("merge", one.toString(), simulated(1).toString()), "the same seed 1");
-    }
-
-    private static long steps(Path report) throws IOException {
-        return new ObjectMapper().readTree(report.toFile()).path("steps").asLong();
-    }
-
-    /** Simulates a little, and returns the report. */
-    private Path simulated(int seed) {
-        Path report = folder.resolve(seed + "-" + System.nanoTime() + ".json");
-        Run run = run("simulate", "raft", "--seed", seed + "", "--steps", "5000", "--json", report.toString());
-        assertEnds(0, run, "runs");
-        return report;
     }
 
     @Test

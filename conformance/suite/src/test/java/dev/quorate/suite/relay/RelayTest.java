@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.Quorate;
 import dev.quorate.conformance.check.Checks;
+import dev.quorate.conformance.check.Engine;
 import dev.quorate.conformance.check.ModelOutcome;
 import dev.quorate.conformance.check.ProtocolModel;
 import dev.quorate.conformance.check.Status;
@@ -80,7 +81,8 @@ class RelayTest {
         Path file = models.resolve("faulty.cfg");
         Files.writeString(file, "\\* @spec " + spec + "\n" + Files.readString(cfg("plain")));
 
-        Checks checks = new Checks(LIBRARY, new Traces(folder), TlcOptions.DEFAULT, folder, byTlc);
+        Checks checks =
+                new Checks(LIBRARY, new Traces(folder), TlcOptions.DEFAULT, folder, byTlc ? Engine.TLC : Engine.STEPS);
         ModelOutcome outcome = checks.conform(ModelFile.read(file), line -> {});
         String story = String.join("\n", outcome.problems());
         assertEquals(Status.FAILED, outcome.status(), story);
@@ -96,7 +98,7 @@ class RelayTest {
     @ParameterizedTest
     @ValueSource(strings = {"small", "plain"})
     void theCodeConformsSaysTheEngineAndSoDoesTlc(String name) {
-        Checks both = new Checks(LIBRARY, new Traces(folder), TlcOptions.DEFAULT, folder, true);
+        Checks both = new Checks(LIBRARY, new Traces(folder), TlcOptions.DEFAULT, folder, Engine.BOTH);
         ModelOutcome outcome = both.conform(model(name), line -> {});
         assertEquals(Status.OK, outcome.status(), () -> String.join("\n", outcome.problems()));
     }

@@ -4,8 +4,6 @@ import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.binding.Code;
 import dev.quorate.conformance.engine.StepEngine;
 import dev.quorate.conformance.engine.StepEngine.Answer;
-import dev.quorate.conformance.engine.distributed.SharedSearch;
-import dev.quorate.conformance.engine.search.StateExpander;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.Renaming;
@@ -42,32 +40,12 @@ import java.util.function.Consumer;
  * @param traces the committed traces
  * @param tlc the options for TLC
  * @param output the folder for the traces of failed checks
- * @param byTlc whether TLC also searches every state graph. Its result must then equal the engine's.
- * @param shared the workers that share the search; if empty, the engine searches alone
+ * @param engine the model checker that searches
  */
-public record Checks(
-        List<Path> library, Traces traces, TlcOptions tlc, Path output, boolean byTlc, Optional<SharedSearch> shared) {
+public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path output, Engine engine) {
     /** Checks with the engine, and with TLC only where the engine cannot check a model. */
     public Checks(List<Path> library, Traces traces, TlcOptions tlc, Path output) {
-        this(library, traces, tlc, output, false);
-    }
-
-    public Checks(List<Path> library, Traces traces, TlcOptions tlc, Path output, boolean byTlc) {
-        this(library, traces, tlc, output, byTlc, Optional.empty());
-    }
-
-    /** The same checks, with a search that several workers share. */
-    public Checks with(SharedSearch search) {
-        return new Checks(library, traces, tlc, output, byTlc, Optional.of(search));
-    }
-
-    /** Identifies the code of Quorate and TLC. Workers on other machines must have the same. */
-    public static String codeVersion() {
-        return new ContentHash(List.of())
-                .add("")
-                .addClasses(SharedSearch.class)
-                .addClasses(StateExpander.class)
-                .value();
+        this(library, traces, tlc, output, Engine.STEPS);
     }
 
     /** Whether Java code can be checked against a model: the model expects no violation, and its spec has a binding. */
@@ -83,12 +61,12 @@ public record Checks(
     public Checks together(int models) {
         return models < 2 || tlc.workers().isPresent()
                 ? this
-                : new Checks(library, traces, tlc.withWorkers(1), output, byTlc, shared);
+                : new Checks(library, traces, tlc.withWorkers(1), output, engine);
     }
 
     /** The same checks for specs whose modules are in one folder. */
     public Checks in(Path folder) {
-        return new Checks(List.of(folder), traces, tlc, output, byTlc, shared);
+        return new Checks(List.of(folder), traces, tlc, output, engine);
     }
 
     /** Model-checks a model. If a counterexample is expected, it must equal the committed one. */
@@ -103,17 +81,8 @@ public record Checks(
 
     private ModelOutcome check(
             Model model, BiFunction<TlcResult, Boolean, ModelOutcome> judge, Consumer<String> progress) {
-        if (shared.isPresent()) {
-            Answer answer =
-                    shared.get().check(new StepEngine.Task(model, library, Optional.empty(), tlc.timeout(), progress));
-            return answer.result()
-                    .map(result -> judge.apply(result, false))
-                    .orElseGet(() -> new Checks(library, traces, tlc, output, byTlc)
-                            .check(model, judge, progress)
-                            .withNote("checked by this process alone: " + answer.refusal()));
-        }
         Answer answer = ask(model, Optional.empty(), progress);
-        if (!byTlc && answer.result().isPresent()) {
+        if (engine == Engine.STEPS && answer.result().isPresent()) {
             return judge.apply(answer.result().get(), true);
         }
         TlcResult result = new TlcRun(model, library, tlc).reporting(progress).run();
@@ -124,7 +93,7 @@ public record Checks(
     public ModelOutcome conform(Model model, Consumer<String> progress) {
         StepChecker checker = new StepChecker(Conformance.codeOf(model), Renaming.of(model));
         Answer answer = ask(model, Optional.of(checker), progress);
-        if (!byTlc && answer.result().isPresent()) {
+        if (engine == Engine.STEPS && answer.result().isPresent()) {
             return byEngine(model, answer);
         }
         ModelOutcome outcome =
@@ -200,8 +169,11 @@ public record Checks(
                                 OptionalInt.empty())));
     }
 
-    /** Asks the engine to check a model, unless the user chose another version of TLC. */
+    /** Asks the engine to check a model, unless the user chose TLC. */
     private Answer ask(Model model, Optional<StepChecker> code, Consumer<String> progress) {
+        if (engine == Engine.TLC) {
+            return Answer.refused("");
+        }
         return ownTlc()
                 ? StepEngine.check(new StepEngine.Task(model, library, code, tlc.timeout(), progress))
                 : Answer.refused("--tla2tools selects another TLC");
@@ -277,9 +249,8 @@ public record Checks(
         Trace trace = Itf.read(committed);
         // Another TLC may find another counterexample. It has the same length, unless it ends in a loop. The engine,
         // too, may find another loop if the graph has several.
-        boolean mustBeTheSame = ownTlc()
-                && shared.isEmpty()
-                && (trace.loop().isEmpty() || outcome.byTlc().isPresent());
+        boolean mustBeTheSame =
+                ownTlc() && (trace.loop().isEmpty() || outcome.byTlc().isPresent());
         boolean same = mustBeTheSame
                 ? Itf.print(trace).equals(Itf.print(traceOf(model, result)))
                 : trace.loop().isPresent() == result.loop().isPresent()

@@ -101,13 +101,4 @@ record Rules(
         }
         return true;
     }
-
-    /**
-     * Lets the formulas record which parts of a state they read. {@link Formula#stillHolds} relies on that, and the
-     * state may have been checked on another machine.
-     */
-    void readBy(int[] state) {
-        violatedBy(state);
-        allow(state);
-    }
 }

@@ -47,12 +47,6 @@ final class SetTable extends ValueTable {
         return number(members);
     }
 
-    /** The number of the set with these elements, which may be in any order. */
-    int numberOf(int[] members) {
-        elements.sort(members);
-        return number(members);
-    }
-
     /** The lasting number of a set. */
     int lasting(int set) {
         return set == 0 ? number(sets[0]) : set;
@@ -185,11 +179,6 @@ final class SetTable extends ValueTable {
             spare[length] = new int[length];
         }
         return spare[length];
-    }
-
-    @Override
-    int size() {
-        return size;
     }
 
     @Override

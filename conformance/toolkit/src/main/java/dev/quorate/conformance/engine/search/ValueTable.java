@@ -120,10 +120,6 @@ class ValueTable {
         return values.get(number);
     }
 
-    int size() {
-        return numbers.size();
-    }
-
     /** The number of a value after a renaming. */
     final int renamed(int number, int renaming) {
         int at = number * symmetry.size() + renaming;
