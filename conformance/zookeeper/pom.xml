@@ -15,7 +15,6 @@
     <curator.version>5.9.0</curator.version>
     <!-- All tests of this module are long, but other projects' tests have no tag. -->
     <surefire.groups/>
-    <surefire.excludedGroups/>
   </properties>
 
   <dependencies>

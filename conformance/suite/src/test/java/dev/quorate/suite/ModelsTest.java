@@ -20,15 +20,27 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Checks every small model, and the Java code of its spec if there is any. */
+/** Checks every small and every medium model, and the Java code of its spec if there is any. */
 class ModelsTest {
     private final Checks checks = Repository.checks(TlcOptions.DEFAULT.withWorkers(1));
 
-    /** Checks all models in parallel, and then reports the result of each one as a test. */
     @Tag("long")
     @TestFactory
     Stream<DynamicTest> everySmallModelHasItsExpectedResult() {
-        List<Model> models = Repository.CATALOG.select(List.of(), Size.SMALL);
+        return haveTheirExpectedResults(Size.SMALL);
+    }
+
+    @Tag("full")
+    @TestFactory
+    Stream<DynamicTest> everyMediumModelHasItsExpectedResult() {
+        return haveTheirExpectedResults(Size.MEDIUM);
+    }
+
+    /** Checks all models of one size in parallel, and then reports the result of each one as a test. */
+    private Stream<DynamicTest> haveTheirExpectedResults(Size size) {
+        List<Model> models = Repository.CATALOG.models().stream()
+                .filter(model -> model.size() == size)
+                .toList();
         List<ModelOutcome> outcomes = new ArrayList<>();
         ParallelTasks.run(ParallelTasks.longestFirst(models), this::run, outcomes::add);
         assertEquals(models.size(), outcomes.size(), "an outcome for each model");

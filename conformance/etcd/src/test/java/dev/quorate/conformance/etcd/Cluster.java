@@ -76,7 +76,7 @@ final class Cluster implements AutoCloseable {
     /** Finds a program that a test needs. Without it, the test is skipped, but not in CI. */
     static Path installed(String name) {
         Optional<Path> program = EtcdServers.program(name);
-        assertTrue(program.isPresent() || System.getenv("CI") == null, "install the packages in .ci/run");
+        assertTrue(program.isPresent() || System.getenv("CI") == null, "install the packages in .ci/packages");
         assumeTrue(program.isPresent(), "needs the program " + name);
         return program.get();
     }

@@ -51,7 +51,7 @@ class KazooTest {
     @ValueSource(strings = {EVENTLET, CLIENTS, "not " + EVENTLET + " and not " + CLIENTS})
     void kazooWorks(String part) throws IOException, InterruptedException {
         boolean installed = run(List.of(PYTHON, "-c", "import kazoo.tests, mock, objgraph, pytest"), 1) == 0;
-        assertTrue(installed || System.getenv("CI") == null, "install python3-kazoo and the packages in .ci/run");
+        assertTrue(installed || System.getenv("CI") == null, "install python3-kazoo and the packages in .ci/packages");
         assumeTrue(installed, "needs Debian's package python3-kazoo");
         List<String> command = new ArrayList<>(
                 List.of(PYTHON, "-m", "pytest", "-p", "start_servers", "-o", "cache_dir=" + folder, "-q"));
