@@ -10,7 +10,7 @@ CONSTANTS
     MaxCommands,    \* the log grows to this length
     MaxSequence     \* a session has at most this many requests
 
-VARIABLE event      \* the step just taken
+VARIABLE event      \* the step just taken, with all that the Java code must compute
 
 mcVars == <<log, replicas, answers, event>>
 
@@ -18,7 +18,7 @@ View == <<log, replicas, answers>>
 
 MCInit ==
     /\ Init
-    /\ event = [type |-> "Init"]
+    /\ event = [type |-> "Init", before |-> InitialState, after |-> InitialState]
 
 MCNext ==
     \/ /\ Len(log) < MaxCommands
@@ -27,9 +27,14 @@ MCNext ==
     \/ \E r \in Replica :
           \/ /\ Apply(r)
              /\ event' = [type |-> "Apply", replica |-> r, command |-> NextCommand(r),
-                          answer |-> Result(replicas[r], NextCommand(r)).answer]
-          \/ Restart(r) /\ event' = [type |-> "Restart", replica |-> r]
-    \/ \E r, p \in Replica : Restore(r, p) /\ event' = [type |-> "Restore", replica |-> r, from |-> p]
+                          answer |-> Result(replicas[r], NextCommand(r)).answer,
+                          before |-> replicas[r], after |-> replicas'[r],
+                          applied |-> SubSeq(log, 1, replicas[r].applied + 1)]
+          \/ Restart(r) /\ event' = [type |-> "Restart", replica |-> r, before |-> replicas[r], after |-> replicas'[r]]
+    \/ \E r, p \in Replica :
+          /\ Restore(r, p)
+          \* The Java code starts from the state of p.
+          /\ event' = [type |-> "Restore", replica |-> r, from |-> p, before |-> replicas[p], after |-> replicas'[r]]
 
 MCSpec == MCInit /\ [][MCNext]_mcVars
 

@@ -18,7 +18,7 @@ View == vars
 
 MCInit ==
     /\ Init
-    /\ event = [type |-> "Init"]
+    /\ event = [type |-> "Init", after |-> state]
 
 PutOf(key, lease) == [type |-> "Put", key |-> key, lease |-> lease]
 DeleteOf(from, to) == [type |-> "DeleteRange", from |-> from, to |-> to]

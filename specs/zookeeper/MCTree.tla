@@ -20,7 +20,7 @@ View == <<state, history, executed>>
 
 MCInit ==
     /\ Init
-    /\ event = [type |-> "Init", answer |-> [type |-> "None"]]
+    /\ event = [type |-> "Init", answer |-> [type |-> "None"], after |-> state]
 
 \* Clients look at two levels.
 Paths == {<<name>> : name \in Names} \cup {<<name, other>> : name \in Names, other \in Names \cup {"0"}}

@@ -12,7 +12,7 @@ CONSTANTS
     Expires,        \* whether clients have ephemeral znodes, and sessions expire
     Writes          \* what the writer does, a set of operations
 
-VARIABLE event      \* the step just taken
+VARIABLE event      \* the step just taken, with all that the Java code must compute
 
 mcVars == <<allVars, event>>
 
@@ -52,6 +52,10 @@ Applying(s) ==
                         watches |-> {[watch |-> w, missed |-> Missed(next.state, w, clients[c].seen)] : w \in oneTime(c)}] :
                            c \in arrives}]
 
+\* The watches at the server of client c, before and after a step.
+Before(c) == servers[clients[c].server].watches
+After(c) == servers'[clients[c].server].watches
+
 MCNext ==
     \/ /\ Len(log) < MaxZxid
        /\ \/ \E o \in Writes : Succeeds(o) /\ ChangeTree(<<o>>) /\ event' = [type |-> "ChangeTree", operation |-> o]
@@ -59,8 +63,10 @@ MCNext ==
           \/ Expires /\ \E c \in Client : CreateOwn(c) /\ event' = [type |-> "CreateOwn", client |-> c]
           \/ Expires /\ \E id \in DOMAIN state.sessions : Expire(id) /\ event' = [type |-> "Expire", session |-> id]
     \/ \E s \in Server : ApplyNext(s) /\ event' = Applying(s)
-    \/ \E c \in Client, type \in Types : Asks(c) /\ Read(c, A, type) /\ event' = [type |-> "Read", client |-> c, watch |-> type]
-    \/ \E c \in Client : Break(c) /\ event' = [type |-> "Break", client |-> c]
+    \/ \E c \in Client, type \in Types :
+          /\ Asks(c) /\ Read(c, A, type)
+          /\ event' = [type |-> "Read", watch |-> Watch(c, A, type), watches |-> Before(c), after |-> After(c)]
+    \/ \E c \in Client : Break(c) /\ event' = [type |-> "Break", client |-> c, watches |-> Before(c), after |-> After(c)]
 
 MCSpec == MCInit /\ [][MCNext]_mcVars
 

@@ -3,6 +3,7 @@ package dev.quorate.etcd;
 import dev.quorate.conformance.mutation.Original;
 import dev.quorate.etcd.Answer.Done;
 import dev.quorate.etcd.Request.Expire;
+import dev.quorate.etcd.Request.Put;
 import dev.quorate.etcd.StateMachine.Applied;
 import dev.quorate.suite.bugs.Bug;
 import dev.quorate.suite.bugs.Planted;
@@ -40,6 +41,16 @@ final class EtcdBugs {
             seen = "etcd-io/etcd#15247 leases are revoked by a leader that has been replaced")
     static Applied oldKeeper(Original<Applied> expire, State s, Expire request) {
         return expire.call(s, new Expire(request.lease(), s.leases().keeper()));
+    }
+
+    @Bug(value = "A put raises the version of its key by two.", method = "put", in = Transaction.class)
+    static Applied skippedVersion(Original<Applied> put, State s, Put request) {
+        Applied applied = put.call(s, request);
+        KeyValue kv = applied.state().store().get(request.key());
+        return new Applied(
+                s.with(new KeyValue(
+                        kv.key(), kv.value(), kv.createRevision(), kv.modRevision(), kv.version() + 1, kv.lease())),
+                applied.answer());
     }
 
     @Bug(value = "A lease ends, but its keys stay.", method = "revoke", model = "etcd/forgotten-keys")

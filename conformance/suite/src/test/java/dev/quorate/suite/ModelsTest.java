@@ -3,7 +3,6 @@ package dev.quorate.suite;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.check.Checks;
 import dev.quorate.conformance.check.ModelOutcome;
 import dev.quorate.conformance.check.ParallelTasks;
@@ -11,6 +10,7 @@ import dev.quorate.conformance.check.Status;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.Size;
 import dev.quorate.conformance.tlc.TlcOptions;
+import dev.quorate.conformance.transition.Conformance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -59,11 +59,11 @@ class ModelsTest {
     @TestFactory
     Stream<DynamicTest> theSmallModelsOfASpecReachEveryEvent() {
         return Repository.CATALOG.specs().stream()
-                .filter(spec -> Binding.of(spec).isPresent())
+                .filter(spec -> Conformance.bindingOf(spec).isPresent())
                 .map(spec -> dynamicTest(spec, () -> {
                     Set<String> unreached = new TreeSet<>();
                     List<Model> models = Repository.CATALOG.select(List.of(spec), Size.SMALL).stream()
-                            .filter(Checks::canConform)
+                            .filter(model -> model.spec().equals(spec) && Checks.canConform(model))
                             .toList();
                     models.forEach(model -> unreached.addAll(model.expectation().unreached()));
                     models.forEach(

@@ -9,7 +9,9 @@ import dev.quorate.conformance.model.Renaming;
 import dev.quorate.conformance.page.Sources;
 import dev.quorate.conformance.trace.Narrative;
 import dev.quorate.conformance.trace.Trace;
+import dev.quorate.conformance.transition.CodeChecker;
 import dev.quorate.conformance.transition.Divergence;
+import dev.quorate.conformance.transition.MachineChecker;
 import dev.quorate.conformance.transition.StepChecker;
 import dev.quorate.conformance.value.Value;
 import java.lang.reflect.Method;
@@ -70,7 +72,7 @@ public final class BugStory {
                 .toList();
         String also =
                 others.isEmpty() ? "No other layer has found it." : "Also found by: " + String.join(", ", others) + ".";
-        if (layer == Layer.CONFORM && !StateMachines.have(bug)) {
+        if (layer == Layer.CONFORM) {
             conform(known);
         } else {
             BugFinding found = new BugChecks(catalog, home)
@@ -140,17 +142,24 @@ public final class BugStory {
                 .filter(each -> each.id().equals(known.where()))
                 .findFirst()
                 .orElseThrow();
-        Map<String, Value> constants = model.configuration().constants();
-        StepEngine.Answer answer = StepEngine.check(new StepEngine.Task(
-                model,
-                catalog.library(),
-                Optional.of(new StepChecker(new Code<>(bug.binding(), constants), Renaming.of(model))),
-                Optional.empty(),
-                progress -> {}));
+        CodeChecker checker = bug.isOfMachine()
+                ? new MachineChecker(bug.machine(), model)
+                : new StepChecker(
+                        new Code<>(bug.binding(), model.configuration().constants()), Renaming.of(model));
+        StepEngine.Answer answer = StepEngine.check(
+                new StepEngine.Task(model, catalog.library(), Optional.of(checker), Optional.empty(), progress -> {}));
         Divergence found = answer.report().orElseThrow().divergences().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("conform no longer finds " + bug.name()));
         line("Found by conform %s: %s.", model.id(), found.kind().words());
+        if (bug.isOfMachine()) {
+            // The state before the step tells more than the way there, whose events hold whole states.
+            found.failure().lines().stream()
+                    .skip(1)
+                    .limit(HEIGHT - lines.size() - 1L)
+                    .forEach(text -> line("  %s", text));
+            return;
+        }
         found.differences().stream().limit(2).forEach(difference -> line("  differs   %s", difference));
         List<String> steps = steps(model, answer.pathToDivergence());
         int room = HEIGHT - lines.size() - 2;

@@ -1,7 +1,9 @@
 package dev.quorate.suite.bugs;
 
 import dev.quorate.conformance.binding.Binding;
+import dev.quorate.conformance.binding.MachineBinding;
 import dev.quorate.conformance.mutation.PlantedBug;
+import dev.quorate.conformance.transition.Conformance;
 import dev.quorate.conformance.value.Value;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -21,6 +23,9 @@ public record KnownBug(String name, Bug about, Planted family, Method code) {
     /** The code of the protocols, and what binds it to the specs. */
     private static final List<String> PROTOCOLS = List.of("paxos.", "raft.", "replication.", "zab.", "suite.");
 
+    /** The same for the state machines. */
+    private static final List<String> MACHINES = List.of("etcd.", "kv.", "zookeeper.", "suite.");
+
     static KnownBug of(Method code) {
         Planted family = code.getDeclaringClass().getAnnotation(Planted.class);
         String name = code.getName().replaceAll("(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
@@ -37,13 +42,26 @@ public record KnownBug(String name, Bug about, Planted family, Method code) {
         return PlantedBug.of(type(), about.method(), code);
     }
 
+    /** Whether the bug is in a state machine, and not in a protocol or the server. */
+    public boolean isOfMachine() {
+        return MachineBinding.of(family.spec()).isPresent();
+    }
+
     /** The protocol with the bug. */
     public Binding<?, ?, ?> binding() {
-        Class<?> correct = Binding.of(family.spec()).orElseThrow().getClass();
-        ClassLoader loader = plant().loader(type -> PROTOCOLS.stream().anyMatch(own -> type.startsWith(OURS + own)));
+        return (Binding<?, ?, ?>) bindingIn(PROTOCOLS);
+    }
+
+    /** The state machine with the bug. */
+    public MachineBinding machine() {
+        return (MachineBinding) bindingIn(MACHINES);
+    }
+
+    private Object bindingIn(List<String> packages) {
+        Class<?> correct = Conformance.bindingOf(family.spec()).orElseThrow();
+        ClassLoader loader = plant().loader(type -> packages.stream().anyMatch(own -> type.startsWith(OURS + own)));
         try {
-            return (Binding<?, ?, ?>)
-                    loader.loadClass(correct.getName()).getConstructor().newInstance();
+            return loader.loadClass(correct.getName()).getConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(name + " cannot be loaded", e);
         }

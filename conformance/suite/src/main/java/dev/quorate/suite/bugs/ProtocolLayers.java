@@ -3,6 +3,7 @@ package dev.quorate.suite.bugs;
 import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.binding.ClientService;
 import dev.quorate.conformance.binding.Code;
+import dev.quorate.conformance.binding.MachineBinding;
 import dev.quorate.conformance.binding.World;
 import dev.quorate.conformance.check.Checks;
 import dev.quorate.conformance.check.Simulated;
@@ -24,9 +25,11 @@ import dev.quorate.conformance.trace.Itf;
 import dev.quorate.conformance.trace.Replay;
 import dev.quorate.conformance.trace.Trace;
 import dev.quorate.conformance.trace.Traces;
+import dev.quorate.conformance.transition.CodeChecker;
 import dev.quorate.conformance.transition.Conformance;
 import dev.quorate.conformance.transition.ConformanceReport;
 import dev.quorate.conformance.transition.Divergence;
+import dev.quorate.conformance.transition.MachineChecker;
 import dev.quorate.conformance.transition.SpecSteps;
 import dev.quorate.conformance.transition.StepChecker;
 import dev.quorate.conformance.validation.Validation;
@@ -38,6 +41,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -57,12 +61,11 @@ public final class ProtocolLayers {
     private final Traces traces;
     private final Map<String, SpecSteps> steps = new ConcurrentHashMap<>();
 
-    private final StateMachines machines;
+    private final Map<String, List<Value>> events = new ConcurrentHashMap<>();
 
     ProtocolLayers(Catalog catalog, Traces traces) {
         this.catalog = catalog;
         this.traces = traces;
-        machines = new StateMachines(catalog);
     }
 
     /** Whether a layer runs the code that has the bug. */
@@ -70,9 +73,8 @@ public final class ProtocolLayers {
         return switch (layer) {
             case MODEL_CHECK, CONFORM -> true;
             case HISTORIES ->
-                BugSimulation.of(bug).stream()
-                        .anyMatch(simulation -> StateMachines.have(bug) || hasClients(bug, simulation));
-            default -> !StateMachines.have(bug);
+                BugSimulation.of(bug).stream().anyMatch(simulation -> bug.isOfMachine() || hasClients(bug, simulation));
+            default -> !bug.isOfMachine();
         };
     }
 
@@ -110,8 +112,7 @@ public final class ProtocolLayers {
         return switch (known.layer()) {
             case MODEL_CHECK -> modelCheck(bug);
             case REPLAY -> replay(bug.binding(), traces.root().resolve(known.where() + Traces.SUFFIX));
-            case CONFORM ->
-                StateMachines.have(bug) ? machines.conform(bug) : conform(bug.binding(), model(known.where()));
+            case CONFORM -> conform(bug, model(known.where()));
             case SIMULATE -> simulate(bug.binding(), simulation);
             case VALIDATE -> validate(bug.binding(), simulation);
             case HISTORIES -> history(bug, simulation);
@@ -142,32 +143,54 @@ public final class ProtocolLayers {
 
     /** Compares the code with all steps of the small models, beginning with the smallest. */
     Optional<BugFinding> conform(KnownBug bug) {
-        if (StateMachines.have(bug)) {
-            return machines.conform(bug);
-        }
-        Binding<?, ?, ?> buggy = bug.binding();
         return catalog.select(List.of(bug.family().spec()), Size.SMALL).stream()
                 .filter(model -> model.spec().equals(bug.family().spec()) && Checks.canConform(model))
                 .sorted(Comparator.comparingLong(
                         model -> model.expectation().distinct().orElse(Long.MAX_VALUE)))
-                .flatMap(model -> conform(buggy, model).stream())
+                .flatMap(model -> conform(bug, model).stream())
                 .findFirst();
     }
 
-    private Optional<BugFinding> conform(Binding<?, ?, ?> buggy, Model model) {
-        Code<?, ?, ?> code = new Code<>(buggy, model.configuration().constants());
-        ConformanceReport report = new StepChecker(code, Renaming.of(model))
-                .check(steps.computeIfAbsent(model.id(), id -> stepsOf(model)));
+    private Optional<BugFinding> conform(KnownBug bug, Model model) {
+        ConformanceReport report = bug.isOfMachine() ? conform(bug.machine(), model) : conform(bug.binding(), model);
         return report.divergences().stream()
                 .findFirst()
                 .map(found -> new BugFinding(Layer.CONFORM, model.id(), event(found) + ": " + field(found)));
     }
 
+    private ConformanceReport conform(Binding<?, ?, ?> buggy, Model model) {
+        Code<?, ?, ?> code = new Code<>(buggy, model.configuration().constants());
+        return new StepChecker(code, Renaming.of(model)).check(steps.computeIfAbsent(model.id(), id -> stepsOf(model)));
+    }
+
+    private ConformanceReport conform(MachineBinding buggy, Model model) {
+        MachineChecker checker = new MachineChecker(buggy, model);
+        for (Value event : events.computeIfAbsent(model.id(), id -> eventsOf(model))) {
+            if (checker.take(event, 1)) {
+                break;
+            }
+        }
+        return checker.report();
+    }
+
+    private List<Value> eventsOf(Model model) {
+        List<Value> all = new ArrayList<>();
+        search(model, new MachineChecker(MachineBinding.of(model.spec()).orElseThrow(), model, all::add));
+        return all;
+    }
+
     private SpecSteps stepsOf(Model model) {
-        StepChecker checker = new StepChecker(Conformance.codeOf(model), Renaming.of(model));
+        return search(model, Conformance.checkerOf(model)).steps().orElseThrow();
+    }
+
+    /** Searches a model with the correct code. It must pass, or else every bug would seem to be found. */
+    private StepEngine.Answer search(Model model, CodeChecker correct) {
         StepEngine.Answer answer = StepEngine.check(
-                new StepEngine.Task(model, catalog.library(), Optional.of(checker), Optional.empty(), line -> {}));
-        return answer.steps().orElseThrow(() -> new IllegalStateException(model + ": " + answer.refusal()));
+                new StepEngine.Task(model, catalog.library(), Optional.of(correct), Optional.empty(), line -> {}));
+        if (answer.report().filter(report -> report.divergenceCount() == 0).isEmpty()) {
+            throw new IllegalStateException(model + " does not pass without a planted bug. " + answer.refusal());
+        }
+        return answer;
     }
 
     /** The type of an event and of its message. */
@@ -239,7 +262,7 @@ public final class ProtocolLayers {
     }
 
     private static Optional<BugFinding> history(KnownBug bug, BugSimulation simulation) {
-        boolean noticed = StateMachines.have(bug)
+        boolean noticed = bug.isOfMachine()
                 ? (boolean) bug.call(ProtocolLayers.class, "isNoticed", simulation.toString())
                 : isNoticed(bug.binding(), simulation);
         return noticed

@@ -1,12 +1,16 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.conformance.binding.Binding;
+import dev.quorate.conformance.binding.MachineBinding;
 import dev.quorate.conformance.check.Checks;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Model;
+import dev.quorate.conformance.transition.Conformance;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -37,13 +41,16 @@ final class ConformCommand implements Callable<Integer> {
 
     /** Why code cannot be checked against a model. */
     private static String reason(Model model) {
-        return Binding.of(model.spec()).isPresent()
+        return Conformance.bindingOf(model.spec()).isPresent()
                 ? model + ": code can only be checked against a model that expects no violation and is not marked"
                         + " with @conform no; `quorate list` marks these with *"
                 : "there is no Java code for the spec \"%s\": no binding on the class path has this name. QUORATE_CLASSPATH"
                                 .formatted(model.spec())
                         + " adds your classes to it, and META-INF/services/" + Binding.class.getName()
                         + " must name your binding. The bindings found are for "
-                        + String.join(", ", Binding.specs());
+                        + Stream.concat(
+                                        Binding.specs().stream(),
+                                        MachineBinding.all().stream().map(MachineBinding::spec))
+                                .collect(Collectors.joining(", "));
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.suite.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.conformance.binding.MachineBinding;
 import dev.quorate.conformance.check.ModelOutcome;
 import dev.quorate.conformance.check.ParallelTasks;
 import dev.quorate.conformance.check.Status;
@@ -73,12 +74,14 @@ public final class ModelRuns {
                                 .orElse(""));
         outcome.report()
                 .ifPresent(report -> console.line(
-                        "%-" + width + "s  %,d local transitions from %,d edges, %.1f%% checked; %,d disabled events",
+                        "%-" + width + "s  %,d local transitions from %,d edges, %.1f%% checked; %s",
                         "",
                         report.localTransitions() + report.boundaryTransitions(),
                         report.edges(),
                         checkedPercent(report),
-                        report.disabledEvents()));
+                        MachineBinding.of(model.spec()).isPresent()
+                                ? "%,d edges are steps without Java code".formatted(report.environmentEdges())
+                                : "%,d disabled events".formatted(report.disabledEvents())));
         outcome.byTlc()
                 .filter(why -> !why.isEmpty() && outcome.status() != Status.BAD_INPUT)
                 .ifPresent(why -> console.line("    checked by TLC: %s", why));

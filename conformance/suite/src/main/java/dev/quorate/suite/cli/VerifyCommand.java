@@ -3,6 +3,7 @@ package dev.quorate.suite.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.conformance.binding.Binding;
+import dev.quorate.conformance.binding.MachineBinding;
 import dev.quorate.conformance.check.Checks;
 import dev.quorate.conformance.check.Engine;
 import dev.quorate.conformance.check.ModelOutcome;
@@ -24,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,8 +71,11 @@ final class VerifyCommand implements Callable<Integer> {
         ResultCache cache = new ResultCache(inputs.output().resolve("checked"), isCacheUsed, checks);
         Console console = new Console();
         console.line(
-                "Checking %d models of %d specs, and the Java code of %d protocols against them.",
-                models.size(), models.stream().map(Model::spec).distinct().count(), protocols.size());
+                "Checking %d models of %d specs, and the Java code of %d protocols and %d state machines against them.",
+                models.size(),
+                models.stream().map(Model::spec).distinct().count(),
+                specsWithCode(models, spec -> Binding.of(spec).isPresent()),
+                specsWithCode(models, spec -> MachineBinding.of(spec).isPresent()));
         SpecRuns specs = new SpecRuns(console, models);
         List<Supplier<Runnable>> work =
                 new ArrayList<>(specs.work((model, progress) -> cache.of(model, () -> check(checks, model, progress))));
@@ -121,6 +126,15 @@ final class VerifyCommand implements Callable<Integer> {
 
     private static ModelOutcome check(Checks checks, Model model, Consumer<String> progress) {
         return Checks.canConform(model) ? checks.conform(model, progress) : checks.check(model, progress);
+    }
+
+    private static long specsWithCode(List<Model> models, Predicate<String> isOfKind) {
+        return models.stream()
+                .filter(Checks::canConform)
+                .map(Model::spec)
+                .distinct()
+                .filter(isOfKind)
+                .count();
     }
 
     private static int rank(Model model) {

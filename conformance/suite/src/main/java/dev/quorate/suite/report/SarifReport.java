@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.conformance.binding.Binding;
+import dev.quorate.conformance.binding.MachineBinding;
 import dev.quorate.conformance.check.ModelOutcome;
 import dev.quorate.conformance.check.Status;
 import dev.quorate.conformance.transition.Divergence;
@@ -122,17 +123,19 @@ final class SarifReport {
         });
     }
 
-    /** The Java class of a protocol, if this is a clone of the repository. */
+    /** The Java class of a protocol or state machine, if this is a clone of the repository. */
     private Optional<Path> source(String spec) {
         return run.models().stream()
                 .filter(outcome -> outcome.model().spec().equals(spec))
                 .findFirst()
                 .flatMap(outcome -> Binding.of(spec)
-                        .map(binding ->
-                                binding.protocol(outcome.model().configuration().constants())))
-                .map(protocol -> run.home()
+                        .<Class<?>>map(binding -> binding.protocol(
+                                        outcome.model().configuration().constants())
+                                .getClass()))
+                .or(() -> MachineBinding.of(spec).map(MachineBinding::code))
+                .map(code -> run.home()
                         .resolve("impl/protocols/src/main/java")
-                        .resolve(protocol.getClass().getName().replace('.', '/') + ".java"))
+                        .resolve(code.getName().replace('.', '/') + ".java"))
                 .filter(Files::isRegularFile);
     }
 

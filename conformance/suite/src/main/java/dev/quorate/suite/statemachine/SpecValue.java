@@ -1,8 +1,11 @@
 package dev.quorate.suite.statemachine;
 
 import dev.quorate.conformance.value.Value;
+import dev.quorate.conformance.value.Words;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -12,6 +15,20 @@ public record SpecValue(Value value) {
         return Optional.ofNullable(value.asMappings().get(Value.of(field)))
                 .map(SpecValue::new)
                 .orElseThrow(() -> new IllegalArgumentException("no field " + field + " in " + value));
+    }
+
+    /** The record with those of these fields that this one has. */
+    public Value only(String... names) {
+        Map<String, Value> fields = new HashMap<>(Words.fields(value));
+        fields.keySet().retainAll(List.of(names));
+        return Value.record(fields);
+    }
+
+    /** This record with the fields of another one, too. */
+    public Value with(Value other) {
+        Map<String, Value> fields = new HashMap<>(Words.fields(value));
+        fields.putAll(Words.fields(other));
+        return Value.record(fields);
     }
 
     public long number(String field) {

@@ -14,6 +14,7 @@ import dev.quorate.conformance.trace.Itf;
 import dev.quorate.conformance.trace.Replay;
 import dev.quorate.conformance.trace.Trace;
 import dev.quorate.conformance.trace.Traces;
+import dev.quorate.conformance.transition.CodeChecker;
 import dev.quorate.conformance.transition.Conformance;
 import dev.quorate.conformance.transition.Divergence;
 import dev.quorate.conformance.transition.Paths;
@@ -50,7 +51,7 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
 
     /** Whether Java code can be checked against a model: the model expects no violation, and its spec has a binding. */
     public static boolean canConform(Model model) {
-        return model.conformable() && Binding.of(model.spec()).isPresent();
+        return model.conformable() && Conformance.bindingOf(model.spec()).isPresent();
     }
 
     /**
@@ -91,7 +92,7 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
 
     /** Model-checks a model, and checks the Java code against it in the same run. */
     public ModelOutcome conform(Model model, Consumer<String> progress) {
-        StepChecker checker = new StepChecker(Conformance.codeOf(model), Renaming.of(model));
+        CodeChecker checker = Conformance.checkerOf(model);
         Answer answer = ask(model, Optional.of(checker), progress);
         if (engine == Engine.STEPS && answer.result().isPresent()) {
             return byEngine(model, answer);
@@ -139,7 +140,9 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
 
     private static String story(Model model, Divergence divergence, Optional<Path> trace) {
         Failure failure = divergence.failure().repeat("quorate conform " + model.id());
-        trace.ifPresent(file -> failure.trace(file, "quorate replay"));
+        // Only the code of a protocol can replay a trace.
+        String command = Binding.of(model.spec()).isPresent() ? "quorate replay" : "quorate show";
+        trace.ifPresent(file -> failure.trace(file, command));
         return failure.toString();
     }
 
@@ -170,7 +173,7 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
     }
 
     /** Asks the engine to check a model, unless the user chose TLC. */
-    private Answer ask(Model model, Optional<StepChecker> code, Consumer<String> progress) {
+    private Answer ask(Model model, Optional<CodeChecker> code, Consumer<String> progress) {
         if (engine == Engine.TLC) {
             return Answer.refused("");
         }

@@ -9,6 +9,7 @@ import dev.quorate.conformance.tlc.TlcResult;
 import dev.quorate.conformance.tlc.TlcResult.Verdict;
 import dev.quorate.conformance.trace.Replay;
 import dev.quorate.conformance.trace.Traces;
+import dev.quorate.conformance.transition.Conformance;
 import dev.quorate.conformance.transition.ConformanceReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,7 +74,7 @@ public final class ResultCache {
                 .add(traces.fileOf(model))
                 .addClasses(judge)
                 .addClasses(ResultCache.class)
-                .addClasses(Binding.of(model.spec()).map(Object::getClass).orElse(null))
+                .addClasses(Conformance.bindingOf(model.spec()).orElse(null))
                 .value();
         Path file = folder.resolve(model.spec()).resolve(model.name() + ".json");
         return read(file, key).map(found -> outcome(model, found)).orElseGet(() -> {

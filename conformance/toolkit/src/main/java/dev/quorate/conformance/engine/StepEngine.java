@@ -3,9 +3,9 @@ package dev.quorate.conformance.engine;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.tlc.TlcLoader;
 import dev.quorate.conformance.tlc.TlcResult;
+import dev.quorate.conformance.transition.CodeChecker;
 import dev.quorate.conformance.transition.ConformanceReport;
 import dev.quorate.conformance.transition.SpecSteps;
-import dev.quorate.conformance.transition.StepChecker;
 import dev.quorate.conformance.value.Value;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class StepEngine {
     public record Task(
             Model model,
             List<Path> library,
-            Optional<StepChecker> code,
+            Optional<? extends CodeChecker> code,
             Optional<Duration> limit,
             long most,
             Consumer<String> progress) {
@@ -50,7 +50,7 @@ public final class StepEngine {
         public Task(
                 Model model,
                 List<Path> library,
-                Optional<StepChecker> code,
+                Optional<? extends CodeChecker> code,
                 Optional<Duration> limit,
                 Consumer<String> progress) {
             this(model, library, code, limit, Long.MAX_VALUE, progress);
@@ -62,7 +62,7 @@ public final class StepEngine {
      *
      * @param result the result of model checking; empty if the engine cannot check this model
      * @param refusal why the engine cannot check this model; otherwise empty
-     * @param steps the local steps of the spec, if code was checked
+     * @param steps the local steps of the spec, if the code of a protocol was checked
      * @param report the result of the conformance check, if code was checked
      * @param pathToDivergence the shortest path to the first step in which spec and code differ; empty if they agree
      */

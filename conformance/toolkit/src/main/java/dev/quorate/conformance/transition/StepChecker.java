@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * <p>Where the spec does something, the code must do the same. Where the spec does nothing, the code must do nothing,
  * too. This does not need TLC, so the steps can be reused for any version of the code.
  */
-public final class StepChecker {
+public final class StepChecker implements CodeChecker {
     private final Code<?, ?, ?> code;
     private final Renaming renaming;
     private final Divergences divergences;

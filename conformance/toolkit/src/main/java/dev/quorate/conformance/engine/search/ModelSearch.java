@@ -8,6 +8,7 @@ import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.tlc.TlcResult;
 import dev.quorate.conformance.tlc.TlcResult.Verdict;
 import dev.quorate.conformance.transition.ConformanceReport;
+import dev.quorate.conformance.transition.MachineChecker;
 import dev.quorate.conformance.transition.SpecSteps;
 import dev.quorate.conformance.transition.StepChecker;
 import dev.quorate.conformance.value.Value;
@@ -117,7 +118,7 @@ public final class ModelSearch implements StepEngine.Searcher {
             try {
                 TLCState initial = tool.getInitStates().elementAt(0);
                 Layout layout = new Layout(initial, initial.getVars(), seen(tool, initial), shapes, symmetry);
-                Recorder recorder = task.code().isPresent() ? new Recorder(layout) : null;
+                Recorder recorder = task.code().orElse(null) instanceof StepChecker ? new Recorder(layout) : null;
                 current = new StateSearch(tool, layout, recorder, task);
                 return use.apply(current);
             } catch (Relayout e) {
@@ -155,8 +156,11 @@ public final class ModelSearch implements StepEngine.Searcher {
                 violation.map(Violation::loop).orElse(OptionalInt.empty()));
         if (task.code().isEmpty() || property.isPresent()) {
             return new Answer(Optional.of(result), "", Optional.empty(), Optional.empty(), List.of());
+        } else if (task.code().get() instanceof MachineChecker machine) {
+            List<Map<String, Value>> path = search.check(machine);
+            return new Answer(Optional.of(result), "", Optional.empty(), Optional.of(machine.report()), path);
         }
-        StepChecker checker = task.code().get();
+        StepChecker checker = (StepChecker) task.code().get();
         SpecSteps steps = search.steps();
         ConformanceReport report = checker.check(steps);
         List<Map<String, Value>> path = checker.gravestPlace()

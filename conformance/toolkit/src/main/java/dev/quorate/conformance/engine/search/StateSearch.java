@@ -1,6 +1,7 @@
 package dev.quorate.conformance.engine.search;
 
 import dev.quorate.conformance.engine.StepEngine.Task;
+import dev.quorate.conformance.transition.MachineChecker;
 import dev.quorate.conformance.transition.SpecSteps;
 import dev.quorate.conformance.transition.StepChecker;
 import dev.quorate.conformance.value.Value;
@@ -44,6 +45,9 @@ final class StateSearch {
     private final Rules rules;
     private final boolean checksDeadlock;
     private final Recorder recorder;
+
+    /** Null unless the code of a state machine is checked. */
+    private final EventRecorder events;
 
     /** Null unless every state is also compared with TLC. */
     private Comparison comparison;
@@ -121,6 +125,7 @@ final class StateSearch {
      */
     StateSearch(Tool tool, Layout layout, Recorder recorder, Task task) {
         this.recorder = recorder;
+        events = task.code().orElse(null) instanceof MachineChecker ? new EventRecorder(layout) : null;
         limit = task.limit().map(Duration::toNanos).orElse(Long.MAX_VALUE);
         most = task.most();
         progress = task.progress();
@@ -272,6 +277,9 @@ final class StateSearch {
             // One of the waiting steps may violate a property, which comes first.
             lookUp();
             throw e;
+        }
+        if (events != null) {
+            events.record(state, print, moves);
         }
         if (!isPrepared) {
             lookUp();
@@ -500,6 +508,24 @@ final class StateSearch {
                 path.add(layout.values(to));
             });
         }
+        return path;
+    }
+
+    /** Checks a state machine after the search. Returns the shortest path that ends with a divergence, if there is one. */
+    List<Map<String, Value>> check(MachineChecker checker) {
+        List<Map<String, Value>> path = new ArrayList<>();
+        events.check(checker).ifPresent(place -> {
+            int[] last = follow(place.state(), path);
+            List<Move> steps = new ArrayList<>();
+            relation.steps(last, steps::add);
+            steps.stream()
+                    .filter(move -> events.of(last, move) == place.event())
+                    .findFirst()
+                    .ifPresent(move -> {
+                        move.apply(layout, last, next);
+                        path.add(layout.values(next));
+                    });
+        });
         return path;
     }
 

@@ -1,0 +1,184 @@
+package dev.quorate.suite;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.conformance.binding.Constants;
+import dev.quorate.conformance.binding.MachineBinding;
+import dev.quorate.conformance.check.Checks;
+import dev.quorate.conformance.check.ModelOutcome;
+import dev.quorate.conformance.check.Status;
+import dev.quorate.conformance.model.Model;
+import dev.quorate.conformance.model.Size;
+import dev.quorate.conformance.tlc.TlcOptions;
+import dev.quorate.conformance.transition.Conformance;
+import dev.quorate.conformance.transition.ConformanceReport;
+import dev.quorate.conformance.transition.MachineChecker;
+import dev.quorate.conformance.value.Value;
+import dev.quorate.conformance.value.ValueParser;
+import dev.quorate.suite.bugs.BugCatalog;
+import dev.quorate.suite.cli.Quorate;
+import dev.quorate.suite.cli.Run;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks the Java code of the state machines against their specs, and that the commands notice a fault in it. */
+class MachinesTest {
+    /** A bug of each state machine, and a small model that shows it. */
+    private static final Map<String, String> FAULTS = Map.of(
+            "etcd/skipped-version", "etcd/submissions",
+            "etcd-watches/back-in-time", "etcd-watches/one-server",
+            "sessions/uncounted-no-op", "sessions/one-session",
+            "tree/partial-multi", "tree/multi",
+            "watches/path-of-watch", "watches/cache");
+
+    private final Checks checks = Repository.checks(TlcOptions.DEFAULT.withWorkers(1));
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "etcd | Compact Done, Compact Failed, DeleteRange Deleted, Expire Done, Expire Failed, Expire Ignored,"
+                        + " Grant Failed, Grant Granted, Init, KeepLeases Done, Open Opened, Put Failed, Put Ignored,"
+                        + " Put Written, Range Failed, Range Found, Revoke Done, Revoke Failed, Txn Executed, Txn Failed",
+                "etcd-watches | Advance, Advance compacted, Advance remains, Advance with progress,"
+                        + " Advance without progress, CatchUp with progress, CatchUp without progress,"
+                        + " FallBehind without progress, Notify with progress, ReadAgain, Watch with progress,"
+                        + " Watch without progress",
+                "sessions | Apply Done, Apply Expired, Apply Ignored, Apply Outdated, Apply Registered, Init, Restart,"
+                        + " Restore",
+                "tree | CloseSession Closed, CloseSession Failed, Init, MoveSession Connected, MoveSession Failed,"
+                        + " OpenSession Connected, Write Answers, Write Changed, Write Created, Write Deleted,"
+                        + " Write Failed, Write Ignored",
+                "watches | ApplyNext, ApplyNext missed ChildrenChanged, ApplyNext missed Created,"
+                        + " ApplyNext missed DataChanged, ApplyNext missed Deleted, ApplyNext missed Nothing,"
+                        + " ApplyNext reports CHILDREN_CHANGED, ApplyNext reports CREATED,"
+                        + " ApplyNext reports DATA_CHANGED, ApplyNext reports DELETED, Break, Read"
+            })
+    void theCodeTakesEveryStepOfTheSmallModels(String spec, String cases) {
+        Set<String> reached = new TreeSet<>();
+        for (Model model : Repository.CATALOG.select(List.of(spec), Size.SMALL)) {
+            if (model.spec().equals(spec) && Checks.canConform(model)) {
+                ModelOutcome outcome = checks.conform(model, line -> {});
+                assertEquals(Status.OK, outcome.status(), () -> model + ": " + outcome.problems());
+                reached.addAll(outcome.report().orElseThrow().byEvent().keySet());
+            }
+        }
+        assertEquals(cases, String.join(", ", reached), "every request with every type of answer");
+    }
+
+    @Test
+    void tlcFindsTheSameStepsAsTheEngine() {
+        Model model = Repository.model("etcd/transactions");
+        ConformanceReport byEngine = checks.conform(model, line -> {}).report().orElseThrow();
+        ConformanceReport byTlc = Conformance.check(model, checks.library(), checks.tlc(), line -> {})
+                .report()
+                .orElseThrow();
+        assertEquals(byEngine.byEvent(), byTlc.byEvent());
+        assertEquals(byEngine.edges(), byTlc.edges());
+    }
+
+    private static ConformanceReport oneStep(Consumer<MachineBinding.Step> code) {
+        MachineBinding binding = new MachineBinding() {
+            @Override
+            public String spec() {
+                return "etcd";
+            }
+
+            @Override
+            public Class<?> code() {
+                return MachinesTest.class;
+            }
+
+            @Override
+            public List<String> actions() {
+                return List.of("Put");
+            }
+
+            @Override
+            public void take(Value event, Constants constants, Step step) {
+                code.accept(step);
+            }
+        };
+        MachineChecker checker = new MachineChecker(binding, Repository.model("etcd/history"));
+        checker.take(ValueParser.parse("[type |-> \"Put\"]"), 3);
+        return checker.report();
+    }
+
+    @Test
+    void aStepWithoutAComparisonIsNotChecked() {
+        assertTrue(oneStep(step -> step.compare("answer", 1, 1)).conforms());
+        assertEquals(3, oneStep(step -> {}).uncheckedEdges());
+    }
+
+    @Test
+    void anExceptionIsADivergence() {
+        ConformanceReport report = oneStep(step -> {
+            throw new IllegalStateException("no keys");
+        });
+        assertTrue(report.divergences().get(0).differences().get(0).contains("no keys at dev.quorate.suite"));
+    }
+
+    /** The second {@code verify} has the results of the first in its cache, and must not use them. */
+    @Test
+    @Tag("long")
+    void bothCommandsFailWithAFaultInEachMachine() throws IOException, InterruptedException {
+        String traces = Files.createDirectory(folder.resolve("traces")).toString();
+        Files.copy(Repository.TRACES.root().resolve("raft/figure-8.itf.json"), Path.of(traces, "one.itf.json"));
+        Path report = folder.resolve("report");
+        quorate("verify", "--traces", traces).assertEnds(0, "0 protocols and 5 state machines");
+        quorate("verify", "--traces", traces).assertEnds(0, "unchanged since");
+        for (String bug : FAULTS.keySet()) {
+            BugCatalog.find(bug).orElseThrow().plant().writeTo(folder.resolve("classes"));
+        }
+        Run verify = quorate("verify", "--traces", traces, "--report", report.toString());
+        Run conform = quorate("conform");
+        for (String model : FAULTS.values()) {
+            verify.assertEnds(1, "repeat    quorate conform " + model);
+            conform.assertEnds(1, "repeat    quorate conform " + model);
+            assertTrue(Files.readString(report.resolve("junit.xml")).contains("quorate conform " + model), model);
+        }
+        assertFalse(verify.text().contains("unchanged since"), verify::text);
+        conform.assertEnds(1, "differs   state.store.keys[a].version: the spec 1, the code 2");
+        assertTrue(Files.readString(report.resolve("quorate.sarif")).contains("dev/quorate/etcd/StateMachine.java"));
+        Run.of("show", folder.resolve("etcd-submissions.itf.json").toString()).assertEnds(0, "Put");
+    }
+
+    /** Runs a command on the models of {@link #FAULTS}, with the folder {@code classes} first on the class path. */
+    private Run quorate(String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dquorate.home=" + Repository.ROOT,
+                "-cp",
+                folder.resolve("classes") + File.pathSeparator + System.getProperty("java.class.path"),
+                Quorate.class.getName()));
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--output", folder.toString()));
+        command.addAll(FAULTS.values());
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        // This variable turns the cache off.
+        builder.environment().remove("CI");
+        Process process = builder.start();
+        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Run(process.waitFor(), text);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.quorate.conformance.binding;
+
+import dev.quorate.conformance.value.Value;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/**
+ * Connects the Java code of a state machine to its spec, as a {@link Binding} does for a protocol. A state machine has
+ * no nodes and no network. Instead, the variable {@code event} of its models holds all of a step: what the code gets,
+ * and what it must compute.
+ *
+ * <p>{@link ServiceLoader} finds the implementations.
+ */
+public interface MachineBinding {
+
+    /** The name of the spec. */
+    String spec();
+
+    /** The class that a report names if the code differs from the spec. */
+    Class<?> code();
+
+    /** The types of the requests that the code handles. A model must reach all, or list them under {@code @unreached}. */
+    List<String> actions();
+
+    /** The types of the events in which the code takes no part. Every other event must be compared. */
+    default List<String> environment() {
+        return List.of();
+    }
+
+    /** Executes the step of an event with the code, and compares the results with those in the event. */
+    void take(Value event, Constants constants, Step step);
+
+    /** Collects what happens in one step. */
+    interface Step {
+        /**
+         * Says what the code is about to get. Call it first, so that an exception can be explained.
+         *
+         * @param request a record whose field {@code type} is one of the {@link #actions}
+         */
+        void given(Value request, Value state);
+
+        /** Names the case that this step covers, such as the type of its answer. */
+        void covers(String name);
+
+        /** Compares a result by {@code equals}. */
+        void compare(String name, Object spec, Object code);
+    }
+
+    /** The binding of a spec, if there is one on the class path. */
+    static Optional<MachineBinding> of(String spec) {
+        return all().stream().filter(binding -> binding.spec().equals(spec)).findFirst();
+    }
+
+    /** The bindings on the class path. */
+    static List<MachineBinding> all() {
+        return ServiceLoader.load(MachineBinding.class, MachineBinding.class.getClassLoader()).stream()
+                .map(ServiceLoader.Provider::get)
+                .toList();
+    }
+}
