@@ -3,8 +3,8 @@
 #
 #   command   what decides it: `./quorate` runs it as it stands
 #   finds     what that finds, in its own words; anything else fails the run
-#   verdict   proved: all behaviours of a bounded model, all simulated runs, or all steps from random states are as the
-#             claim says
+#   verdict   checked: all behaviours of a bounded model are as the claim says
+#             tested: a sample is as the claim says: simulated runs, or the steps from random states
 #             refuted: the claim says that something always holds, and there is a behaviour in which it does not
 #             shown: the claim says that something can happen, and there is a behaviour in which it does
 #             counted: the claim says a number
@@ -18,7 +18,7 @@
   source: Schneider, Implementing Fault-Tolerant Services Using the State Machine Approach (1990), section 2
   command: check state-machine/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: state-machine/order-matters
   claim: Replicas that have applied the same commands are in the same state, whatever the order.
@@ -47,7 +47,7 @@
   source: Ongaro (2014), section 6.3
   command: simulate raft --seed 5 --steps 300000
   finds: linearizable
-  verdict: proved
+  verdict: tested
 
 # ---------------------------------------------------------------------------------------------------------------------
 # Client sessions
@@ -59,7 +59,7 @@
   source: Ongaro (2014), section 6.3; Liskov and Cowling, Viewstamped Replication Revisited (2012), section 4
   command: check sessions/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: sessions/snapshots-of-the-store
   claim: A snapshot needs only the data that clients have stored, and may leave out their sessions.
@@ -101,7 +101,7 @@
   source: Ongaro (2014), section 6.3
   command: simulate raft --seed 5 --steps 300000 --set sessions=2
   finds: linearizable
-  verdict: proved
+  verdict: tested
 
 # ---------------------------------------------------------------------------------------------------------------------
 # Primary-backup
@@ -115,14 +115,14 @@
     The Primary-Backup Approach (1993), section 8.3
   command: check primary-backup/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: primary-backup/linearizable
   claim: Clients see a linearizable store, even when primaries stop for good and backups take over.
   source: Budhiraja, Marzullo, Schneider and Toueg (1993), section 8.2, Pb4
   command: simulate primary-backup --seed 5 --steps 100000
   finds: linearizable
-  verdict: proved
+  verdict: tested
 
 - id: primary-backup/acknowledge-first
   claim: A primary may answer its client before it has copied the command to the backups.
@@ -137,7 +137,7 @@
   source: Alsberg and Day (1976)
   command: check primary-backup/all-up
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: primary-backup/dead-backup
   claim: Without a failure detector, one dead backup blocks the primary forever.
@@ -154,7 +154,7 @@
   source: Chandra and Toueg, Unreliable Failure Detectors for Reliable Distributed Systems (1996), section 2
   command: check primary-backup/detector
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: primary-backup/two-primaries
   claim: If the failure detector is wrong, there may be two primaries.
@@ -187,7 +187,7 @@
   source: follows from Alsberg and Day (1976), where backups take over in a fixed order
   command: check primary-backup/no-exclusion
   finds: verified
-  verdict: proved
+  verdict: checked
 
 # ---------------------------------------------------------------------------------------------------------------------
 # Majorities without an order
@@ -197,7 +197,7 @@
   source: Gifford, Weighted Voting for Replicated Data (1979)
   command: check majority-register/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: majority-register/reads-the-latest
   claim: If one node writes, a read that begins after the write has ended returns the new value.
@@ -246,7 +246,7 @@
   source: Attiya, Bar-Noy and Dolev (1995), section 4; Lynch and Shvartsman (1997)
   command: check abd/atomic
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: abd/in-java
   claim: >-
@@ -255,7 +255,7 @@
   source: Attiya, Bar-Noy and Dolev (1995)
   command: simulate abd --seed 5 --steps 300000
   finds: linearizable
-  verdict: proved
+  verdict: tested
 
 - id: abd/reads-need-not-write
   claim: A read need not write back what it returns.
@@ -280,7 +280,7 @@
   source: Attiya, Bar-Noy and Dolev (1995)
   command: check abd/liveness
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: abd/minority
   claim: A node that reaches no majority can still read.
@@ -303,7 +303,7 @@
   source: Herlihy (1991); Schneider (1990)
   command: check compare-and-set/log
   finds: verified
-  verdict: proved
+  verdict: checked
 
 # ---------------------------------------------------------------------------------------------------------------------
 # Gossip
@@ -313,14 +313,14 @@
   source: Demers et al., Epidemic Algorithms for Replicated Database Maintenance (1987), section 1.3
   command: check gossip/liveness
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: gossip/converges-with-vectors
   claim: When writes stop, all copies end up with the same siblings.
   source: DeCandia et al., Dynamo (2007), section 4.7
   command: check gossip-vector/liveness
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: gossip/strong-eventual-consistency
   claim: >-
@@ -329,7 +329,7 @@
   source: Shapiro et al., Conflict-free Replicated Data Types (2011), definition 2.3
   command: check gossip-vector/same-writes
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: gossip/reads-are-current
   claim: A read shows every write that was acknowledged before.
@@ -360,7 +360,7 @@
   source: Lamport, Time, Clocks, and the Ordering of Events in a Distributed System (1978)
   command: check gossip/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: gossip/real-time-will-do
   claim: With clocks that are not synchronized, a write can be lost only to one that has not seen it.
@@ -377,7 +377,7 @@
   source: Parker et al., Detection of Mutual Inconsistency in Distributed Systems (1983); Mattern (1989)
   command: check gossip-vector/three-writes
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: gossip/rounds
   claim: >-
@@ -396,7 +396,7 @@
   source: Mockapetris, RFC 1034 (1987), section 3.6; Gray and Cheriton, Leases (1989), section 3.1
   command: check dns-cache/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: dns-cache/from-arrival
   claim: A resolver's answer was correct at some time within the last TTL, if the TTL starts when the response arrives.
@@ -442,7 +442,7 @@
   source: Vogels, Eventually Consistent (2009), which names DNS
   command: check dns-cache/liveness
   finds: verified
-  verdict: proved
+  verdict: checked
 
 # ---------------------------------------------------------------------------------------------------------------------
 # CAP and BASE: one partition, two designs
@@ -454,7 +454,7 @@
   source: Gilbert and Lynch, Brewer's conjecture and the feasibility of consistent, available, partition-tolerant web services (2002)
   command: check raft/cut-off-majority
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: cap/consensus-is-not-available
   claim: While a partition cuts off a Raft leader, its clients still get answers.
@@ -504,7 +504,7 @@
   source: Lamport, The Part-Time Parliament (1998), section 2
   command: check voting/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: consensus/quorums-meet
   claim: Half of the acceptors are enough for a quorum.
@@ -520,7 +520,7 @@
   source: Lamport, Paxos Made Simple (2001), section 2.2
   command: check basic-paxos/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: basic-paxos/induction
   claim: >-
@@ -529,7 +529,7 @@
   source: Lamport, Paxos Made Simple (2001), section 2.2; Using TLC to Check Inductive Invariance (2018)
   command: check basic-paxos-induction/large
   finds: verified
-  verdict: proved
+  verdict: tested
 
 - id: basic-paxos/induction-with-used-ballots
   claim: This invariant stays inductive without the rule that a proposer uses a ballot only once.
@@ -602,14 +602,14 @@
     at once
   command: check basic-paxos/stable-proposer
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: basic-paxos/linearizable
   claim: Clients that propose to any node, even under faults, are all told the same value, and one of them proposed it.
   source: Lamport (2001), section 2.1
   command: simulate basic-paxos --seed 5 --steps 200000
   finds: linearizable
-  verdict: proved
+  verdict: tested
 
 # ---------------------------------------------------------------------------------------------------------------------
 # Multi-Paxos
@@ -619,7 +619,7 @@
   source: Lamport (2001), section 3
   command: check multi-paxos/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: multi-paxos/three-delays
   claim: A stable leader knows that a command is chosen three message delays after a client has asked for it.
@@ -658,21 +658,21 @@
   source: Lamport (2001), section 3
   command: check multi-paxos/liveness
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: multi-paxos/linearizable
   claim: A store that Multi-Paxos replicates is linearizable under faults.
   source: Herlihy and Wing, Linearizability (1990), which defines the word
   command: simulate multi-paxos --seed 5 --steps 200000
   finds: linearizable
-  verdict: proved
+  verdict: tested
 
 - id: multi-paxos/snapshots
   claim: A node may replace the first slots of its log by a snapshot, and send the snapshot to a node that lacks them.
   source: Chandra, Griesemer and Redstone, Paxos Made Live (2007), section 5.5
   command: check multi-paxos/compaction
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: multi-paxos/promise-of-nothing
   claim: >-
@@ -698,7 +698,7 @@
   source: Chandra, Griesemer and Redstone (2007), section 5.1, where it does not accept proposals either
   command: check multi-paxos/replaced
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: multi-paxos/leader-reads-alone
   claim: A leader may answer reads from its own copy, because every command goes through it.
@@ -722,7 +722,7 @@
   source: Ongaro (2014), section 6.4
   command: simulate multi-paxos --seed 5 --steps 200000 --reads quorum
   finds: linearizable
-  verdict: proved
+  verdict: tested
 
 # ---------------------------------------------------------------------------------------------------------------------
 # Fast Paxos
@@ -732,7 +732,7 @@
   source: Lamport, Fast Paxos (2006), section 3
   command: check fast-paxos/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: fast-paxos/two-delays
   claim: A learner learns the value two message delays after a client has asked for it, if no other client asks.
@@ -767,7 +767,7 @@
   source: Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (2014), figure 3
   command: check raft/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft/induction
   claim: >-
@@ -776,7 +776,7 @@
   source: Ongaro (2014), appendix B; Lamport, Using TLC to Check Inductive Invariance (2018)
   command: check raft-induction/large
   finds: verified
-  verdict: proved
+  verdict: tested
 
 - id: raft/induction-with-forgotten-votes
   claim: This invariant stays inductive without the rule that a node remembers its vote.
@@ -790,7 +790,7 @@
   source: Ongaro and Ousterhout (2014), section 2
   command: check raft/refinement
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft/two-leaders
   claim: There is never more than one leader.
@@ -821,7 +821,7 @@
   source: Ongaro and Ousterhout (2014), section 5.6
   command: check raft/liveness
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft/figure-8
   claim: An entry that a quorum holds is committed, whatever its term.
@@ -892,7 +892,7 @@
   source: Ongaro and Ousterhout (2014), section 8
   command: simulate raft --seed 7 --steps 200000
   finds: linearizable
-  verdict: proved
+  verdict: tested
 
 - id: raft/local-reads
   claim: A store that Raft replicates is linearizable, even if any node answers reads from its own copy.
@@ -909,7 +909,7 @@
   source: Ongaro (2014), chapters 3 to 6
   command: check raft-complete/whole
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft-complete/linearizable
   claim: >-
@@ -918,7 +918,7 @@
   source: Ongaro (2014), chapters 3 to 6
   command: simulate raft-complete --seed 5 --steps 200000
   finds: linearizable
-  verdict: proved
+  verdict: tested
 
 - id: raft/rejoining
   claim: A node whose link comes and goes does no harm.
@@ -933,7 +933,7 @@
   source: Ongaro (2014), section 9.6
   command: check raft-complete/flapping
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft-complete/pre-votes-bind
   claim: A node that grants a pre-vote may move to the candidate's term at once.
@@ -958,7 +958,7 @@
   source: Ongaro (2014), section 6.2
   command: check raft-complete/cut-off
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft-complete/no-check-quorum
   claim: A leader that is cut off steps down after a while, even if it does not check who answers.
@@ -973,7 +973,7 @@
   source: Ongaro (2014), section 5.1
   command: check raft-complete/snapshots
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft-complete/late-snapshot
   claim: A snapshot contains only committed entries, so a follower may always replace its log by it.
@@ -1012,7 +1012,7 @@
   source: Ongaro (2014), section 4.1
   command: check raft-complete/membership
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft-complete/two-majorities
   claim: >-
@@ -1039,7 +1039,7 @@
   source: Ongaro (2014), section 4.1, where a node votes without looking at its configuration
   command: check raft-complete/learner-votes
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft-complete/learner-refuses
   claim: A node may refuse to vote if its own log does not list it as a voter, because there are other voters.
@@ -1056,7 +1056,7 @@
   source: Ongaro (2014), section 4.2.2
   command: check raft-complete/demoted
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft-complete/only-voters-stand
   claim: A node need not stand for election if its own log does not list it as a voter.
@@ -1098,7 +1098,7 @@
   source: Ongaro (2014), section 3.10
   command: check raft-complete/transfer
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft-complete/reads
   claim: >-
@@ -1107,7 +1107,7 @@
   source: Ongaro (2014), section 6.4
   command: check raft-complete/reads-left-behind
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft-complete/nobody-is-asked
   claim: A leader may answer reads from its own copy, because every command goes through it.
@@ -1138,7 +1138,7 @@
   source: Ongaro (2014), section 6.4
   command: simulate raft-complete --seed 5 --steps 200000 --reads quorum
   finds: linearizable
-  verdict: proved
+  verdict: tested
 
 - id: raft-complete/lease
   claim: >-
@@ -1147,7 +1147,7 @@
   source: Ongaro (2014), section 6.4.1
   command: check raft-complete/lease
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft-complete/any-clock
   claim: A leader that a quorum has just answered may answer a read at once, whatever the clocks do.
@@ -1170,7 +1170,7 @@
   source: Ongaro (2014), section 6.4.1
   command: simulate raft-complete --seed 5 --steps 200000 --reads lease
   finds: linearizable
-  verdict: proved
+  verdict: tested
 
 - id: raft-complete/pipelined
   claim: A leader may send a batch of entries while the previous one is still in flight.
@@ -1185,7 +1185,7 @@
   source: Ongaro (2014), section 10.2
   command: check raft-complete/pipeline
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: raft-complete/send-and-believe
   claim: A leader that pipelines batches may assume that a follower holds everything it was sent.
@@ -1203,7 +1203,7 @@
   source: Junqueira, Reed and Serafini, Zab, High-performance broadcast for primary-backup systems (2011), section 3
   command: check zab/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: zab/induction
   claim: >-
@@ -1212,7 +1212,7 @@
   source: Junqueira, Reed and Serafini (2011); Lamport, Using TLC to Check Inductive Invariance (2018)
   command: check zab-induction/large
   finds: verified
-  verdict: proved
+  verdict: tested
 
 - id: zab/induction-with-old-messages
   claim: This invariant stays inductive without the rule that messages of an earlier leadership do not arrive.
@@ -1226,7 +1226,7 @@
   source: the textbook
   command: check zab/refinement
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: zab/not-the-same-as-raft
   claim: Like a Zab leader, a Raft leader commits the entries of earlier leaders before it accepts a command.
@@ -1275,7 +1275,7 @@
   source: Liskov and Cowling, Viewstamped Replication Revisited (2012), section 4.3, for that protocol
   command: check zab/replaced
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: zab/history-before-epoch
   claim: A follower may write a new epoch to disk before the initial history of that epoch.
@@ -1290,21 +1290,21 @@
   source: Medeiros, ZooKeeper's atomic broadcast protocol (2012), section 3
   command: check zab/liveness
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: zab/elected
   claim: Zab that uses Fast Leader Election to find its leaders is still Zab.
   source: Medeiros (2012), section 4
   command: check zookeeper/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: zab/compacts
   claim: Servers that replace delivered transactions by snapshots still give one log that only grows.
   source: Hunt, Konar, Junqueira and Reed (2010), section 4.3
   command: check zab/compaction-refinement
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: zab/dirty-snapshot
   claim: A server may include everything that it has logged in a snapshot.
@@ -1319,7 +1319,7 @@
   source: Hunt, Konar, Junqueira and Reed, ZooKeeper (2010), section 2.3
   command: check zab/local-reads
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: zookeeper/local-reads-are-stale
   claim: A client that reads from any server's own copy sees everything that other clients have seen before.
@@ -1351,7 +1351,7 @@
   source: ZOOKEEPER-1675, which proposes this
   command: check zab/read-behind-write
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: zab/round-of-reads
   claim: >-
@@ -1360,7 +1360,7 @@
   source: Ongaro, Consensus, Bridging Theory and Practice (2014), section 6.4, for Raft
   command: check zab/reads-three
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: zab/asks-nobody
   claim: A leader that knows of no other leader may answer reads from what it has delivered.
@@ -1379,7 +1379,7 @@
     simulate zab --nodes 3 --seed 5 --steps 100000 --reads quorum
     --profile partitions --set clients=5 --set think=1000 --set skew=2
   finds: linearizable
-  verdict: proved
+  verdict: tested
 
 - id: zookeeper/sessions-remember
   claim: A client may go on at any server, whatever it has seen before, and never goes back in time.
@@ -1397,7 +1397,7 @@
   source: etcd, "KV API guarantees"
   command: check etcd-watches/small
   finds: verified
-  verdict: proved
+  verdict: checked
 
 - id: etcd/progress-of-the-server
   claim: A progress notification may name the revision of the server.

@@ -13,7 +13,7 @@
 (*                                                                         *)
 (* Sources: L. Lamport, "Using TLC to Check Inductive Invariance" (2018);  *)
 (* F. Junqueira, B. Reed, M. Serafini, "Zab: High-performance broadcast    *)
-(* for primary-backup systems" (DSN 2011), which proves the same.           *)
+(* for primary-backup systems" (DSN 2011), which has a proof.              *)
 (***************************************************************************)
 EXTENDS ZabPaper
 

@@ -1,6 +1,7 @@
 package dev.quorate.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -41,6 +42,30 @@ class PagesTest {
             }
         }
         assertEquals(List.of(), tooLong);
+    }
+
+    /** Quorate has no prover. A bounded model is "checked", and a sample is "tested". */
+    @Test
+    void noCommandOrReportSaysProved() throws IOException {
+        Pattern word = Pattern.compile("(?i)\\b(prove[dns]?|proofs?)\\b");
+        Pattern text = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
+        List<String> found = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Repository.ROOT.resolve("conformance"))) {
+            for (Path file : files.filter(each -> each.toString().matches(".*/src/main/.*\\.(java|js|html)"))
+                    .toList()) {
+                text.matcher(Files.readString(file))
+                        .results()
+                        .filter(literal -> word.matcher(literal.group()).find())
+                        .forEach(literal -> found.add(file + ": " + literal.group()));
+            }
+        }
+        assertEquals(List.of(), found);
+        for (String output : List.of("conformance/COMMANDS.md", "specs/TOUR.md", "specs/claims.yaml")) {
+            assertFalse(
+                    word.matcher(Files.readString(Repository.ROOT.resolve(output)))
+                            .find(),
+                    output);
+        }
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Simulates each protocol under faults. Its properties must hold, its clients must see what they are promised, and rare
- * events must happen often enough that the simulation proves something.
+ * events must happen often enough that the simulation tests something.
  */
 class SimulationsTest {
     /**

@@ -4,8 +4,10 @@ import java.util.Locale;
 
 /** The verdict on a claim. */
 public enum ClaimVerdict {
-    /** The claim holds in every behaviour of a bounded model, or in every simulated run. */
-    PROVED,
+    /** The claim holds in every behaviour of a bounded model. That is no proof for larger ones. */
+    CHECKED,
+    /** The claim holds in a sample: in simulated runs, or in the steps from random states. */
+    TESTED,
 
     /** The claim says that something always holds, and there is a counterexample. */
     REFUTED,

@@ -84,7 +84,7 @@ public record Claims(List<Claim> list) {
                         .filter(known -> known.toString().equals(verdict))
                         .findAny()
                         .orElseThrow(() -> new BadInputException(place + ": unknown verdict \"" + verdict
-                                + "\"; expected proved, refuted, shown or counted")),
+                                + "\"; expected checked, tested, refuted, shown or counted")),
                 node.has("trace") ? Optional.of(text(node, "trace", place)) : Optional.empty());
     }
 

@@ -27,7 +27,8 @@ import picocli.CommandLine.ParseResult;
         footer = {
             "",
             "Verdicts:",
-            "  proved    It holds in every execution of a bounded model or simulation.",
+            "  checked   It holds in every execution of a bounded model.",
+            "  tested    It holds in simulated runs, or in the steps from random states.",
             "  refuted   It says that something always holds. There is a counterexample.",
             "  shown     It says that something can happen. There is an example.",
             "  counted   It gives a number. Counting gives the same number."

@@ -158,7 +158,7 @@ final class ReportIndex {
         if (faults.isEmpty()) {
             return;
         }
-        html.append("<section><h2>Planted bugs</h2>\n<p>A check that cannot fail proves nothing. Each of these models"
+        html.append("<section><h2>Planted bugs</h2>\n<p>A check that cannot fail says nothing. Each of these models"
                 + " changes one line of a spec, and the property must catch it.</p>\n");
         html.append("<details%s><summary>%s of %s found</summary>\n"
                 .formatted(

@@ -31,7 +31,7 @@ class ClaimsTest {
               source: a paper
               command: check raft/small
               finds: verified
-              verdict: proved
+              verdict: checked
             """;
 
     @TempDir
@@ -67,12 +67,19 @@ class ClaimsTest {
                     claim.finds().startsWith("violates ") || claim.finds().startsWith("not ");
             assertTrue(
                     switch (claim.verdict()) {
-                        case PROVED -> holds;
+                        case CHECKED -> holds && isExhaustive(claim);
+                        case TESTED -> holds && !isExhaustive(claim);
                         case REFUTED, SHOWN -> fails;
                         case COUNTED -> !holds && !fails;
                     },
                     claim::toString);
         });
+    }
+
+    /** Whether the command searches every state of a model. The models of inductive invariants draw random states. */
+    private static boolean isExhaustive(Claim claim) {
+        return claim.arguments().get(0).equals("check")
+                && !Repository.model(claim.arguments().get(1)).spec().endsWith("-induction");
     }
 
     @TestFactory
@@ -92,7 +99,7 @@ class ClaimsTest {
         assertEquals(1, read(WHOLE).list().size());
         assertRefused(text -> text.replace("source", "sauce"), "claim 1: unknown field \"sauce\"");
         assertRefused(text -> text.replace("  source: a paper\n", ""), "claim 1: missing field \"source\"");
-        assertRefused(text -> text.replace("proved", "likely"), "claim 1: unknown verdict \"likely\"");
+        assertRefused(text -> text.replace("checked", "proved"), "claim 1: unknown verdict \"proved\"");
         assertRefused(text -> text.replace("raft/safe", "safe"), "expected an id such as");
         assertRefused(text -> text + text, "two claims have the id raft/safe");
         assertRefused(text -> "claims:\n", "expected a list of claims");

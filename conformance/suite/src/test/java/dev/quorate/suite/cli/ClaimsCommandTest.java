@@ -80,7 +80,7 @@ class ClaimsCommandTest {
 
     private static String claim(String command, String finds, String trace) {
         return "- id: some/claim\n  claim: Something.\n  source: somebody\n  command: " + command + "\n  finds: "
-                + finds + "\n  verdict: proved\n" + trace;
+                + finds + "\n  verdict: checked\n" + trace;
     }
 
     private Run claims(String text, String... more) throws IOException {

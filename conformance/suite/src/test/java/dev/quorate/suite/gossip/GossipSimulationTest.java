@@ -63,7 +63,7 @@ class GossipSimulationTest {
 
     /**
      * Planted bugs violate the properties of single steps first. Without these, they violate invariants, which would
-     * otherwise prove nothing.
+     * otherwise show nothing.
      */
     @ParameterizedTest
     @CsvSource({

@@ -46,7 +46,7 @@ class EngineProperties {
         }
     }
 
-    /** Without enough events, the runs above would prove nothing. */
+    /** Without enough events, the runs above would test nothing. */
     @AfterContainer
     static void theRunsCoveredEverything() {
         COUNTS.forEach((engines, counts) -> {
