@@ -47,7 +47,12 @@ final class TlcOutput {
     private static final int FINAL_STATISTICS = 2199;
     private static final int DEPTH_OF_SEARCH = 2194;
     private static final int PROGRESS = 2200;
+    private static final int SUCCESS = 2193;
     private static final int ERROR_CLASS = 1;
+    private static final int BUG_CLASS = 2;
+
+    /** TLC's exit status for an error without a status of its own. */
+    private static final int GENERAL_ERROR = 255;
 
     /** Later errors are often consequences of the first ones. */
     private static final int PARSER_ERRORS = 5;
@@ -60,6 +65,7 @@ final class TlcOutput {
     private long generated;
     private long distinct;
     private int depth;
+    private boolean isCompleted;
     private Optional<String> visitorFailure = Optional.empty();
 
     /** The messages that have started but not ended. They can be nested: an error may contain the reason for it. */
@@ -107,6 +113,7 @@ final class TlcOutput {
                 errors.add(text.substring(0, text.indexOf('\n')));
                 addState(text.substring(text.indexOf('\n') + 1));
             }
+            case SUCCESS -> isCompleted = true;
             case STUTTERING -> loop = OptionalInt.of(trace.size() - 1);
             case BACK_TO_STATE -> {
                 Matcher back = BACK.matcher(text);
@@ -131,7 +138,7 @@ final class TlcOutput {
                 }
             }
             default -> {
-                if (messageClass == ERROR_CLASS) {
+                if (messageClass == ERROR_CLASS || messageClass == BUG_CLASS) {
                     errors.add(text);
                 }
             }
@@ -158,7 +165,7 @@ final class TlcOutput {
                 : verdict(exitStatus);
         return new TlcResult(
                 verdict,
-                exitStatus,
+                exitStatus == 0 && verdict != Verdict.VERIFIED ? GENERAL_ERROR : exitStatus,
                 verdict == Verdict.VIOLATED ? Optional.of(property(model, exitStatus)) : Optional.empty(),
                 verdict == Verdict.VERIFIED ? "" : explanation(verdict, exitStatus),
                 generated,
@@ -184,9 +191,15 @@ final class TlcOutput {
                 OptionalInt.empty());
     }
 
-    private static Verdict verdict(int exitStatus) {
+    /** TLC can print an error, stop, and still exit with 0. So success needs its word, and no error. */
+    private Verdict verdict(int exitStatus) {
         return switch (exitStatus) {
-            case 0 -> Verdict.VERIFIED;
+            case 0 -> {
+                if (!errors.isEmpty()) {
+                    yield Verdict.INVALID;
+                }
+                yield isCompleted && open.isEmpty() ? Verdict.VERIFIED : Verdict.UNDECIDED;
+            }
             case 10, 11, 12, 13 -> Verdict.VIOLATED;
             case 14, 75, 76, 77, 150, 151, 152 -> Verdict.INVALID;
             default -> Verdict.UNDECIDED;
@@ -219,6 +232,9 @@ final class TlcOutput {
     private String explanation(Verdict verdict, int exitStatus) {
         if (visitorFailure.isPresent()) {
             return visitorFailure.get();
+        }
+        if (exitStatus == 0 && errors.isEmpty()) {
+            return "TLC ended without saying that it had completed the search";
         }
         // The parser prints its errors without marker lines.
         List<String> parserErrors = ParserMessages.of(unmarked);
