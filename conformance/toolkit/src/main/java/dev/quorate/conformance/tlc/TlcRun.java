@@ -108,10 +108,9 @@ public final class TlcRun {
      * @throws BadInputException if the jar in the options is not TLC
      */
     public TlcResult run() {
-        String classpath = classpath();
         long start = System.nanoTime();
         try (Workspace workspace = new Workspace()) {
-            Process process = workspace.start(command(classpath, workspace.folder));
+            Process process = workspace.start(command(classpath(workspace.folder), workspace.folder));
             TlcOutput output = new TlcOutput(progress);
             AtomicBoolean timedOut = new AtomicBoolean();
             Thread timer = timer(process, timedOut);
@@ -185,13 +184,17 @@ public final class TlcRun {
         return List.of(workers().equals(OptionalInt.of(1)) ? "-XX:+UseSerialGC" : "-XX:+UseParallelGC");
     }
 
-    /** The classpath of this JVM, with the chosen version of TLC. */
-    private String classpath() {
+    /** The classpath of this JVM, with the chosen version of TLC. Only the bundled version is patched. */
+    private String classpath(Path folder) throws IOException {
         // Surefire runs tests from a jar that refers to the classpath. This property has the real one.
         String own = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         Stream<Path> entries = Arrays.stream(own.split(Pattern.quote(File.pathSeparator)))
                 .map(entry -> Path.of(entry).toAbsolutePath());
-        if (!options.jars().isEmpty()) {
+        if (options.jars().isEmpty()) {
+            Path patched = folder.resolve("patched").toAbsolutePath();
+            TlcPatches.write(patched);
+            entries = Stream.concat(Stream.of(patched), entries);
+        } else {
             Path jar = options.jars().get(0).toAbsolutePath();
             if (!isTlc(jar)) {
                 throw new BadInputException(jar + ": not a tla2tools.jar; expected a jar that contains " + TLC_CLASS);

@@ -1,0 +1,105 @@
+package dev.quorate.conformance.tlc;
+
+import static dev.quorate.conformance.tlc.Patch.before;
+import static dev.quorate.conformance.tlc.Patch.body;
+import static dev.quorate.conformance.tlc.Patch.call;
+import static dev.quorate.conformance.tlc.Patch.instanceOf;
+import static dev.quorate.conformance.tlc.Patch.result;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * All changes to the bundled TLC. {@link TlcLoader} loads the patched classes, and {@link TlcRun} puts them on the
+ * classpath of TLC's process. The helpers explain each bug, and {@code TLC.md} lists them for users.
+ */
+final class TlcPatches {
+    // Class names have slashes, because that is how the result cache finds the helpers in this class's constant pool.
+    private static final String ARGUMENTS = "tlc2/corrections/LazyArguments.";
+    private static final String CLOSURES = "tlc2/corrections/Closures.";
+    private static final String FUNCTIONS = "tlc2/corrections/Functions.";
+    private static final String INTERVALS = "tlc2/corrections/Intervals.";
+    private static final String SETS = "tlc2/corrections/EmptySets.";
+    private static final String LIVENESS = "tlc2/tool/liveness/LivenessCorrections.";
+
+    private static final String VALUE = "tlc2/value/impl/";
+    private static final String TOOL = "tlc2/tool/impl/Tool.";
+    private static final String LIVE = "tlc2/tool/liveness/";
+    private static final String LAZY = VALUE + "LazyValue.";
+    private static final String LAMBDA = VALUE + "FcnLambdaValue";
+    private static final String INTERVAL = VALUE + "IntervalValue.";
+    private static final String EVAL = "tlc2/tool/ITool.eval";
+
+    /** The numbers are those of the issues of tlaplus/tlaplus. */
+    private static final List<Patch> ALL = List.of(
+            // 798
+            call(TOOL + "evalApplImpl(", LAZY + "setValue", ARGUMENTS + "remember", "s0", "s1"),
+            call(TOOL + "evalApplImpl(", LAZY + "getValue", ARGUMENTS + "recall", "s0", "s1"),
+            call(TOOL + "getNextStatesApplImpl(", LAZY + "getValue", ARGUMENTS + "recall", "s0", "s1"),
+            call(TOOL + "getInitStatesAppl(", LAZY + "getValue", ARGUMENTS + "recallInInit", "ps"),
+            // 725
+            call(VALUE + "OpLambdaValue.apply(", EVAL, CLOSURES + "evaluate"),
+            call(LAMBDA + ".apply(", EVAL, CLOSURES + "evaluate"),
+            call(
+                    "tlc2/tool/impl/SymbolNodeValueLookupProvider.getVal(",
+                    "tlc2/util/Context.lookup",
+                    CLOSURES + "lookUpArgument"),
+            // 1145, 1302 and 726
+            body(LAMBDA + ".toTuple(", FUNCTIONS + "toTuple", "this"),
+            before(LAMBDA + ".toFcnRcd(", FUNCTIONS + "applyExcepts", "this"),
+            instanceOf(TOOL + "getInitStatesAppl(", LAMBDA, FUNCTIONS + "isBodyIn", "ps"),
+            instanceOf(TOOL + "getNextStatesApplSwitch(", LAMBDA, FUNCTIONS + "isBodyIn", "s0"),
+            instanceOf(TOOL + "enabledApplImpl(", LAMBDA, FUNCTIONS + "isBodyIn", "s0"),
+            instanceOf(LIVE + "Liveness.astToLiveAppl(", "tlc2/value/IFcnLambdaValue", FUNCTIONS + "isBody"),
+            before(VALUE + "FcnRcdValue.deepCopy(", FUNCTIONS + "sort", "this"),
+            // 1407
+            result(VALUE + "SetOfFcnsValue.equals(", SETS + "areEqual", "this", "obj"),
+            result(VALUE + "SetOfFcnsValue.isFinite(", SETS + "areFunctionsFinite", "this"),
+            result(VALUE + "SetOfRcdsValue.isFinite(", SETS + "isProductFinite", "this"),
+            result(VALUE + "SetOfTuplesValue.isFinite(", SETS + "isProductFinite", "this"),
+            result("tlc2/module/Sequences.isFinite(", SETS + "areSequencesFinite", "this.range"),
+            // 1433
+            result(INTERVAL + "elements()", INTERVALS + "elements", "this"),
+            body(INTERVAL + "diff(", INTERVALS + "difference", "this", "val"),
+            body(INTERVAL + "cap(", INTERVALS + "intersection", "this", "val"),
+            body(INTERVAL + "cup(", INTERVALS + "union", "this", "set"),
+            body(INTERVAL + "fingerPrint(", INTERVALS + "fingerprint", "this", "fp"),
+            result(VALUE + "FcnRcdValue.compareToInterval(", INTERVALS + "compareDomains", "this", "fcn"),
+            result(VALUE + "FcnRcdValue.compareOtherInterval(", INTERVALS + "compareDomains", "this", "fcn"),
+            // Naturals rounds -1 \div 2 to 0. Integers has the right code.
+            body("tlc2/module/Naturals.Divide(", "tlc2/module/Integers.Divide", "x", "y"),
+            // 742, 604 and 971
+            before(LIVE + "LNConj.toDNF(", LIVENESS + "refuseTooManyCases", "this"),
+            result(LIVE + "TBPar.isLocallyConsistent(", LIVENESS + "isConsistent", "this"),
+            call(LIVE + "TableauDiskGraph.recordNode(", LIVE + "TableauNodePtrTable.put", LIVENESS + "record"),
+            // No bugs: these two classes would not notice the engine's hidden values.
+            result(VALUE + "ModelValue.equals(", "tlc2/value/impl/Hidden.equalsModelValue", "this", "obj"),
+            result(VALUE + "ModelValue.compareTo(", "tlc2/value/impl/Hidden.compareToModelValue", "this", "obj"),
+            before(VALUE + "MethodValue.apply([", "tlc2/value/impl/HiddenValue.lookFor", "args", "this.md"));
+
+    private static final Map<String, List<Patch>> BY_CLASS = ALL.stream().collect(Collectors.groupingBy(Patch::type));
+    private static final Map<String, byte[]> PATCHED = new ConcurrentHashMap<>();
+
+    private TlcPatches() {}
+
+    /** The patched code of a class, whose name has slashes; empty if it has no patches. */
+    static Optional<byte[]> code(String type) {
+        return Optional.ofNullable(BY_CLASS.get(type))
+                .map(patches -> PATCHED.computeIfAbsent(type, each -> Patch.apply(each, patches)));
+    }
+
+    /** Writes all patched classes to a folder, which must come before TLC on a classpath. */
+    static void write(Path folder) throws IOException {
+        for (String type : BY_CLASS.keySet()) {
+            Path file = folder.resolve(type + ".class");
+            Files.createDirectories(file.getParent());
+            Files.write(file, code(type).orElseThrow());
+        }
+    }
+}

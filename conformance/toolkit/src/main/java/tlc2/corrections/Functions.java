@@ -1,0 +1,81 @@
+package tlc2.corrections;
+
+import tlc2.tool.TLCState;
+import tlc2.value.impl.FcnLambdaValue;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
+import tlc2.value.impl.ValueExcept;
+import util.Assert;
+
+/** Issues 1145, 1302 and 726. A lazy function is a body with a list of EXCEPTs, which TLC ignores or damages. */
+public final class Functions {
+    private Functions() {}
+
+    /** The function as a sequence, or null if its domain is not 1..n. TLC would evaluate only the body. */
+    public static Value toTuple(FcnLambdaValue function) {
+        int length = function.params.length() == 1 ? length(function.params.domains[0]) : -1;
+        if (length < 0) {
+            return null;
+        }
+        Value[] elements = new Value[length];
+        for (int i = 0; i < length; i++) {
+            elements[i] = function.select(IntValue.gen(i + 1));
+        }
+        return new TupleValue(elements);
+    }
+
+    /** Returns n if a domain is 1..n, and otherwise -1. */
+    private static int length(Value domain) {
+        if (domain instanceof IntervalValue interval) {
+            return interval.low == 1 || interval.high < interval.low ? interval.size() : -1;
+        }
+        SetEnumValue set = (SetEnumValue) domain.toSetEnum();
+        if (set == null) {
+            Assert.fail("Cannot use a function as a sequence, because its domain cannot be enumerated: " + domain);
+        }
+        set.normalize();
+        for (int i = 0; i < set.size(); i++) {
+            if (!(set.elems.elementAt(i) instanceof IntValue index && index.val == i + 1)) {
+                return -1;
+            }
+        }
+        return set.size();
+    }
+
+    /**
+     * Computes the table of a function with EXCEPTs, before TLC would. Applying an EXCEPT advances its position in its
+     * path, and other functions share it, so this applies copies. The table is only stored when it is complete.
+     */
+    public static void applyExcepts(FcnLambdaValue function) {
+        if (function.fcnRcd != null || function.excepts == null) {
+            return;
+        }
+        FcnLambdaValue plain = new FcnLambdaValue(function);
+        plain.excepts = null;
+        plain.fcnRcd = null;
+        Value table = plain.toFcnRcd();
+        for (ValueExcept except : function.excepts) {
+            table = table.takeExcept(new ValueExcept(except, except.idx));
+        }
+        function.fcnRcd = (FcnRcdValue) table;
+    }
+
+    /** Whether a value is a lazy function whose body tells all. Only then may TLC replace {@code f[x]} by the body. */
+    public static boolean isBody(Object value) {
+        return value instanceof FcnLambdaValue function && function.excepts == null;
+    }
+
+    /** The same if TLC evaluates the body in a state. That is wrong for a function of another state, as in f'[x]. */
+    public static boolean isBodyIn(Object value, TLCState now) {
+        return isBody(value) && LazyArguments.isPartOf(((FcnLambdaValue) value).state, now);
+    }
+
+    /** A copy shares the keys but not the results. Sorting the copy later, as Print does, would mix up the original. */
+    public static void sort(FcnRcdValue function) {
+        function.normalize();
+    }
+}

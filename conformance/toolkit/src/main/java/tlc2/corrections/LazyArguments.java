@@ -1,0 +1,75 @@
+package tlc2.corrections;
+
+import tla2sany.semantic.OpDeclNode;
+import tlc2.tool.TLCState;
+import tlc2.tool.TLCStateMut;
+import tlc2.value.IValue;
+import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.Value;
+
+/**
+ * Issue 798. TLC remembers the value of an operator's argument or of a LET if the expression has no primes. But a
+ * parameter in it may stand for a primed variable, and TLC also evaluates it in other states. Here a value is remembered
+ * together with its two states, and only used in states that agree with them.
+ */
+public final class LazyArguments {
+    private LazyArguments() {}
+
+    /** A value and its states. It is a {@code LazyValue} so that it fits the field in which TLC keeps the value. */
+    private static final class Remembered extends LazyValue {
+        private static final long serialVersionUID = 1L;
+
+        final transient Value value;
+        final transient TLCState now;
+        final transient TLCState next;
+
+        Remembered(LazyValue lazy, Value value, TLCState now, TLCState next) {
+            super(lazy.expr, lazy.con, lazy.getCostModel());
+            setValue(value);
+            this.value = value;
+            this.now = snapshot(now);
+            this.next = snapshot(next);
+        }
+    }
+
+    /** Replaces {@code LazyValue.setValue}. */
+    public static void remember(LazyValue lazy, Value value, TLCState now, TLCState next) {
+        lazy.setValue(new Remembered(lazy, value, now, next));
+    }
+
+    /** Replaces {@code LazyValue.getValue}. Returns null if TLC must evaluate the expression. */
+    public static Value recall(LazyValue lazy, TLCState now, TLCState next) {
+        return lazy.getValue() instanceof Remembered known && isPartOf(known.now, now) && isPartOf(known.next, next)
+                ? known.value
+                : null;
+    }
+
+    /** The same in the initial predicate, where there is no next state. */
+    public static Value recallInInit(LazyValue lazy, TLCState now) {
+        return recall(lazy, now, TLCState.Empty);
+    }
+
+    /** TLC assigns the variables of a {@code TLCStateMut} in place while it looks for states. */
+    private static TLCState snapshot(TLCState state) {
+        return state instanceof TLCStateMut && state != TLCState.Empty ? state.copy() : state;
+    }
+
+    /**
+     * Whether each variable with a value in one state has that value in another. Values are compared by identity, which
+     * is fast and does not look at hidden values. The other variables do not matter: reading one would have failed.
+     */
+    static boolean isPartOf(TLCState part, TLCState whole) {
+        if (part == whole || part == TLCState.Empty) {
+            return true;
+        } else if (!(part instanceof TLCStateMut && whole instanceof TLCStateMut)) {
+            return false;
+        }
+        for (OpDeclNode variable : TLCState.vars) {
+            IValue value = part.lookup(variable.getName());
+            if (value != null && value != whole.lookup(variable.getName())) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
