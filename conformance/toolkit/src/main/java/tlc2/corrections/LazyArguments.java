@@ -1,5 +1,7 @@
 package tlc2.corrections;
 
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateMut;
@@ -34,14 +36,19 @@ public final class LazyArguments {
 
     /** Replaces {@code LazyValue.setValue}. */
     public static void remember(LazyValue lazy, Value value, TLCState now, TLCState next) {
-        lazy.setValue(new Remembered(lazy, value, now, next));
+        // Most arguments are just a bound name, which has the same value in all states.
+        boolean isBound = lazy.expr instanceof OpApplNode name
+                && name.getOperator() instanceof FormalParamNode
+                && lazy.con.lookup(name.getOperator()) == value;
+        lazy.setValue(isBound ? value : new Remembered(lazy, value, now, next));
     }
 
     /** Replaces {@code LazyValue.getValue}. Returns null if TLC must evaluate the expression. */
     public static Value recall(LazyValue lazy, TLCState now, TLCState next) {
-        return lazy.getValue() instanceof Remembered known && isPartOf(known.now, now) && isPartOf(known.next, next)
-                ? known.value
-                : null;
+        if (lazy.getValue() instanceof Remembered known) {
+            return isPartOf(known.now, now) && isPartOf(known.next, next) ? known.value : null;
+        }
+        return lazy.getValue();
     }
 
     /** The same in the initial predicate, where there is no next state. */
