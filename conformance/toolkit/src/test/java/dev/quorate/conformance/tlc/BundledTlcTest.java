@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.conformance.engine.StepEngine;
+import dev.quorate.conformance.mapping.LogCheck;
 import dev.quorate.conformance.model.Expectation;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.ModelFile;
@@ -60,6 +61,26 @@ class BundledTlcTest {
             TlcResult failed = run(model(CASES, "Bug1440Tlc"), other);
             assertEquals(Verdict.INVALID, failed.verdict());
             assertNotEquals(0, failed.exitStatus());
+        }
+
+        @Test
+        void aLogIsCheckedWithTheCorrections() throws IOException {
+            for (String file : List.of("Bug1145.tla", "Bug1145.cfg")) {
+                Files.copy(CASES.resolve(file), folder.resolve(file));
+            }
+            Path mapping = Files.writeString(folder.resolve("log.yaml"), """
+                    spec: Bug1145.tla
+                    event: $op
+                    events:
+                      step: Next
+                    state:
+                      head: $head
+                    """);
+            Path log = Files.writeString(folder.resolve("head.log"), "{\"op\":\"step\",\"head\":7}\n");
+            LogCheck.Run run = LogCheck.of(mapping, List.of(log), false, TlcOptions.DEFAULT, line -> {})
+                    .runs()
+                    .get(0);
+            assertEquals(LogCheck.Verdict.EXPLAINED, run.verdict(), run.story().toString());
         }
 
         private TlcResult run(Model model, TlcOptions options) {
@@ -169,11 +190,17 @@ class BundledTlcTest {
                     [Lazy EXCEPT ![1] = 7] \\notin Seq({0})
                     Cardinality({<<7, 0>>, [Lazy EXCEPT ![1] = 7]}) = 1
                     Head([[i \\in {1, 2} |-> x] EXCEPT ![1] = <<3>>]) = <<3>>
-                    LET f == [Lazy EXCEPT ![1] = 7] g == [f EXCEPT ![2] = 8] IN g = <<7, 8>> /\\ f = <<7, 0>>
+                    TRUE = LET f == [Lazy EXCEPT ![1] = 7] IN [f EXCEPT ![2] = 8] = <<7, 8>> /\\ <<7, 0>> = f
+                    TRUE = LET f == [Lazy EXCEPT ![1] = 7] IN [f EXCEPT ![2] = 8] # <<>> /\\ f = <<7, 0>>
                     \\A g \\in {[Nested EXCEPT ![1][1] = 7]} : g[1] = <<7, 0>> /\\ g[2] = <<0, 0>>
-                    LET f == [Nested EXCEPT ![1][1] = 7] g == [f EXCEPT ![2] = 8] IN g # <<>> /\\ f[1] = <<7, 0>>
+                    TRUE = LET f == [Nested EXCEPT ![1][1] = 7] IN [f EXCEPT ![2] = 8] # <<>> /\\ f[1] = <<7, 0>>
                     ENABLED ([[i \\in 0..1 |-> FALSE] EXCEPT ![0] = TRUE][x] /\\ x' = 1)
                     <<>> = [i \\in {j \\in Nat : FALSE} \\cap {} |-> x] /\\ Len(None) = 0""");
+        }
+
+        @Test
+        void printingAFunctionLeavesItAlone726() throws IOException {
+            assertFacts("TRUE = LET f == (2 :> x) @@ (1 :> 7) IN PrintT(f) /\\ f[1] = 7");
         }
 
         @Test
