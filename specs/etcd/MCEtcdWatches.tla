@@ -30,7 +30,7 @@ Alone(request) == [connection |-> 0, number |-> 0, request |-> request]
 
 \* What the Java code gets and must compute: the watch of client c before and after a step.
 Step(type, c, s, sent) ==
-    [type |-> type, state |-> s, next |-> clients[c].next, resume |-> clients[c].resume,
+    [type |-> type, state |-> s, next |-> clients[c].next, resume |-> clients[c].resume, fromNow |-> Start(s, 0),
      after |-> clients'[c].next, joins |-> clients'[c].current,
      progress |-> IF clients'[c].server = None THEN 0 ELSE Progress(s, clients'[c]),
      events |-> IF sent THEN SubSeq(clients'[c].received, Len(clients[c].received) + 1, Len(clients'[c].received)) ELSE <<>>]

@@ -31,7 +31,7 @@ public final class EtcdBinding implements MachineBinding {
         SpecValue event = new SpecValue(value);
         if (event.text("type").equals("Init")) {
             step.given(event.only("type"), event.get("after").value());
-            step.compare("state", SpecStore.state(event.get("after")), State.INITIAL);
+            step.compare("state", SpecStore.state(event.get("after")), StateMachine.initial());
             return;
         }
         SpecValue submission = event.get("submission");

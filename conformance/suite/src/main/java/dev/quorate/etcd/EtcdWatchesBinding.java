@@ -85,7 +85,10 @@ public final class EtcdWatchesBinding implements MachineBinding {
         long next = event.number("next");
         long after = event.number("after");
         switch (event.text("type")) {
-            case "Watch" -> step.compare("watch", watch(after), Watch.start(SpecStore.ALL, event.number("resume"), s));
+            case "Watch" -> {
+                step.compare("watch", watch(after), Watch.start(SpecStore.ALL, event.number("resume"), s));
+                step.compare("watch from now", watch(event.number("fromNow")), Watch.start(SpecStore.ALL, 0, s));
+            }
             case "FallBehind" -> {
                 step.compare("watch", watch(after), keepingUp(s, next).get(CLIENT));
                 step.compare("watches", Watches.none(s), keepingUp(s, next).remove(CLIENT));
@@ -98,6 +101,17 @@ public final class EtcdWatchesBinding implements MachineBinding {
                         "delivery",
                         new Delivery(events, watch(after)),
                         watch(next).deliver(s, limit));
+                if (after <= s.revision() && !events.isEmpty()) {
+                    // A limit that ends within the last revision must not cut it.
+                    long last = events.get(events.size() - 1).revision();
+                    int earlier = (int) events.stream()
+                            .filter(each -> each.revision() < last)
+                            .count();
+                    step.compare(
+                            "whole revision",
+                            events,
+                            watch(next).deliver(s, earlier + 1).events());
+                }
                 step.compare("isBehind", !event.isTrue("joins"), watch(after).isBehind(s));
             }
             case "ReadAgain" -> {

@@ -31,7 +31,7 @@ public final class TreeBinding implements MachineBinding {
         SpecValue event = new SpecValue(value);
         if (event.text("type").equals("Init")) {
             step.given(event.only("type"), event.get("after").value());
-            step.compare("state", SpecTree.state(event.get("after")), State.INITIAL);
+            step.compare("state", SpecTree.state(event.get("after")), StateMachine.initial());
             return;
         }
         step.given(event.get("transaction").value(), event.get("before").value());

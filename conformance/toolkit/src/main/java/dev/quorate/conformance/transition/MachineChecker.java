@@ -71,7 +71,7 @@ public final class MachineChecker implements CodeChecker {
         Step step = new Step(event);
         try {
             binding.take(event, constants, step);
-        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
             step.isCompared = true;
             step.differences.add(0, Code.thrown(e, binding));
         }
