@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * The layers that check the core of a protocol. The steps of a spec do not depend on the Java code, so each model is
@@ -62,6 +63,7 @@ public final class ProtocolLayers {
     private final Map<String, SpecSteps> steps = new ConcurrentHashMap<>();
 
     private final Map<String, List<Value>> events = new ConcurrentHashMap<>();
+    private final Map<List<?>, Boolean> passed = new ConcurrentHashMap<>();
 
     ProtocolLayers(Catalog catalog, Traces traces) {
         this.catalog = catalog;
@@ -87,15 +89,18 @@ public final class ProtocolLayers {
                 instanceof ClientService.None);
     }
 
-    /** The spec with the same mistake, which TLC refutes. */
+    /** Searches the model in which the spec has the same mistake. This does not run the Java code with the bug. */
     Optional<BugFinding> modelCheck(KnownBug bug) {
         String id = bug.about().model();
-        return id.isEmpty() ? Optional.empty() : Optional.of(modelCheck(model(id)));
-    }
-
-    private static BugFinding modelCheck(Model model) {
-        return new BugFinding(
-                Layer.MODEL_CHECK, model.id(), model.expectation().violates().orElseThrow());
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        // A search saves no traces, so it needs no folder for them.
+        Checks checks = new Checks(catalog.library(), traces, TlcOptions.DEFAULT.withWorkers(1), Path.of(""));
+        return checks.search(model(id), line -> {})
+                .result()
+                .property()
+                .map(property -> new BugFinding(Layer.MODEL_CHECK, id, property));
     }
 
     private Model model(String id) {
@@ -111,10 +116,10 @@ public final class ProtocolLayers {
                 BugSimulation.parse(known.where(), bug.family().runSteps());
         return switch (known.layer()) {
             case MODEL_CHECK -> modelCheck(bug);
-            case REPLAY -> replay(bug.binding(), traces.root().resolve(known.where() + Traces.SUFFIX));
+            case REPLAY -> replay(bug, bug.binding(), traces.root().resolve(known.where() + Traces.SUFFIX));
             case CONFORM -> conform(bug, model(known.where()));
-            case SIMULATE -> simulate(bug.binding(), simulation);
-            case VALIDATE -> validate(bug.binding(), simulation);
+            case SIMULATE -> simulate(bug, simulation);
+            case VALIDATE -> validate(bug, simulation);
             case HISTORIES -> history(bug, simulation);
             case REPLICAS, RACES -> throw new IllegalArgumentException("these layers check the server");
         };
@@ -124,8 +129,14 @@ public final class ProtocolLayers {
     Optional<BugFinding> replay(KnownBug bug) {
         Binding<?, ?, ?> buggy = bug.binding();
         return Traces.files(traces.root().resolve(bug.family().spec())).stream()
-                .flatMap(file -> replay(buggy, file).stream())
+                .flatMap(file -> replay(bug, buggy, file).stream())
                 .findFirst();
+    }
+
+    private Optional<BugFinding> replay(KnownBug bug, Binding<?, ?, ?> buggy, Path file) {
+        return replay(buggy, file)
+                .filter(found ->
+                        isCausedBy(bug, found, correct -> replay(correct, file).isPresent()));
     }
 
     private Optional<BugFinding> replay(Binding<?, ?, ?> buggy, Path file) {
@@ -216,22 +227,48 @@ public final class ProtocolLayers {
     /** Simulates clusters under faults, and checks the protocol's properties after each step. */
     Optional<BugFinding> simulate(KnownBug bug) {
         return BugSimulation.of(bug).stream()
-                .flatMap(simulation -> simulate(bug.binding(), simulation).stream())
+                .flatMap(simulation -> simulate(bug, simulation).stream())
                 .findFirst();
+    }
+
+    /**
+     * Whether the correct code passes the check that has found something. If not, the bug is not the cause: the
+     * histories of gossip, for example, are not linearizable without a bug either.
+     */
+    private boolean isCausedBy(KnownBug bug, BugFinding found, Predicate<Binding<?, ?, ?>> fails) {
+        String spec = bug.isOfMachine() ? "raft" : bug.family().spec();
+        return passed.computeIfAbsent(
+                List.of(spec, found.layer(), found.where()),
+                check -> !fails.test(Binding.of(spec).orElseThrow()));
+    }
+
+    private Optional<BugFinding> simulate(KnownBug bug, BugSimulation simulation) {
+        return simulate(bug.binding(), simulation).filter(found -> {
+            BugSimulation run = BugSimulation.parse(found.where(), simulation.runSteps());
+            return isCausedBy(bug, found, correct -> simulate(correct, run).isPresent());
+        });
     }
 
     private static <S, E, M> Optional<BugFinding> simulate(Binding<S, E, M> buggy, BugSimulation simulation) {
         Result result = Simulator.simulate(buggy, simulation.options(STEPS), new Observer<S, E, M>() {}, line -> {});
         return result.violation()
                 .map(violation -> new BugFinding(
-                        Layer.SIMULATE, simulation.run(result.runs()).toString(), violation.property()));
+                        Layer.SIMULATE,
+                        simulation.run(simulation.run().orElse(result.runs())).toString(),
+                        violation.property()));
     }
 
     /** Has TLC check the log of a cluster under faults. */
     Optional<BugFinding> validate(KnownBug bug) {
         return BugSimulation.of(bug).stream()
-                .flatMap(simulation -> validate(bug.binding(), simulation).stream())
+                .flatMap(simulation -> validate(bug, simulation).stream())
                 .findFirst();
+    }
+
+    private Optional<BugFinding> validate(KnownBug bug, BugSimulation simulation) {
+        return validate(bug.binding(), simulation)
+                .filter(found -> isCausedBy(
+                        bug, found, correct -> validate(correct, simulation).isPresent()));
     }
 
     private <S, E, M> Optional<BugFinding> validate(Binding<S, E, M> buggy, BugSimulation simulation) {
@@ -261,13 +298,12 @@ public final class ProtocolLayers {
                 .findFirst();
     }
 
-    private static Optional<BugFinding> history(KnownBug bug, BugSimulation simulation) {
+    private Optional<BugFinding> history(KnownBug bug, BugSimulation simulation) {
         boolean noticed = bug.isOfMachine()
                 ? (boolean) bug.call(ProtocolLayers.class, "isNoticed", simulation.toString())
                 : isNoticed(bug.binding(), simulation);
-        return noticed
-                ? Optional.of(new BugFinding(Layer.HISTORIES, simulation.toString(), "not linearizable"))
-                : Optional.empty();
+        return Optional.of(new BugFinding(Layer.HISTORIES, simulation.toString(), "not linearizable"))
+                .filter(found -> noticed && isCausedBy(bug, found, correct -> isNoticed(correct, simulation)));
     }
 
     /** Whether clients of Raft notice a bug in the store; called in the copy of the code with the bug. */

@@ -140,6 +140,8 @@ final class BugsCommand implements Callable<Integer> {
             }
         });
         console.line("x: found. -: missed. Empty: the layer does not run the code with the bug.");
+        console.line("The model check runs no Java code. Its x: a spec with the same mistake violates a property.");
+        console.line("Its -: no model has this mistake.");
         if (untried > 0) {
             console.line(
                     "%s: not tried (%,d cells), because other layers have found the bug. --record tries it.",

@@ -27,15 +27,6 @@ class BugCatalogTest {
     }
 
     @Test
-    void everyBugIsFoundByALayer() {
-        Findings findings = Findings.recorded();
-        assertEquals(
-                List.of(),
-                ALL.stream().filter(bug -> findings.layers(bug).isEmpty()).toList(),
-                "bugs without a recorded finding; run `quorate bugs --all --record replay,conform,simulate`");
-    }
-
-    @Test
     void atLeastSixtyBugsWereReportedInOtherSystems() {
         assertTrue(ALL.stream()
                         .flatMap(bug -> BugReport.of(bug).stream())

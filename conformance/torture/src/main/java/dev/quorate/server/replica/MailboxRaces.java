@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jetbrains.lincheck.Lincheck;
 import org.jetbrains.lincheck.LincheckAssertionError;
 
@@ -27,12 +28,14 @@ public final class MailboxRaces {
     }
 
     /**
-     * Returns whether all items are always taken, if the mailbox has a bug. This needs a process of its own: Lincheck does
+     * Returns whether all items are always taken, with a bug or without. This needs a process of its own: Lincheck does
      * not control the threads of code that another class loader has loaded.
      */
-    public static boolean isRight(PlantedBug bug) throws IOException, InterruptedException {
+    public static boolean isRight(Optional<PlantedBug> bug) throws IOException, InterruptedException {
         Path classes = Files.createTempDirectory("quorate-bug-");
-        bug.writeTo(classes);
+        if (bug.isPresent()) {
+            bug.get().writeTo(classes);
+        }
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",

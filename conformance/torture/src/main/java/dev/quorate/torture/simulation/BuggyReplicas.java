@@ -92,7 +92,7 @@ public final class BuggyReplicas implements ServerBugs {
 
     private static Optional<BugFinding> races(KnownBug bug) {
         try {
-            return MailboxRaces.isRight(bug.plant())
+            return MailboxRaces.isRight(Optional.of(bug.plant()))
                     ? Optional.empty()
                     : Optional.of(new BugFinding(Layer.RACES, "three threads", "an item is never taken"));
         } catch (IOException e) {
@@ -108,10 +108,14 @@ public final class BuggyReplicas implements ServerBugs {
         String own = bug.about().simulate();
         String simulation =
                 PROTOCOLS.getOrDefault(spec, own.isEmpty() ? bug.family().simulate()[0] : own);
-        int seeds = PROTOCOLS.containsKey(spec) ? PROTOCOL_SEEDS : SEEDS;
+        // A recorded run may lie beyond the usual number.
+        int seeds = Math.max(first, PROTOCOLS.containsKey(spec) ? PROTOCOL_SEEDS : SEEDS);
         ClusterSimulation.silence();
         String[] found = (String[]) bug.call(BuggyReplicas.class, "find", simulation, first, seeds);
+        // If the correct code fails in the same run, the bug is not the cause.
         return found.length == 0
+                        || violation(simulation.split(" ", -1), Integer.parseInt(found[0]))
+                                .isPresent()
                 ? Optional.empty()
                 : Optional.of(new BugFinding(
                         Layer.REPLICAS,

@@ -116,7 +116,7 @@ class TortureTest {
         assertTrue(enough.test(result.counts()), story);
     }
 
-    /** These two show within seconds. What needs a rare order of events, the simulated servers find in BuggyReplicasTest. */
+    /** These two show within seconds. What needs a rare order of events, the simulated servers find in PlantedBugsTest. */
     @ParameterizedTest
     @ValueSource(strings = {"unsaved-vote", "unsaved-log"})
     void aFaultThatIsPlantedIsFound(String fault) throws IOException {

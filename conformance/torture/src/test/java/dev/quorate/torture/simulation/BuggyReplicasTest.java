@@ -4,47 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.suite.bugs.BugCatalog;
-import dev.quorate.suite.bugs.BugFinding;
-import dev.quorate.suite.bugs.Findings;
-import dev.quorate.suite.bugs.KnownBug;
-import dev.quorate.suite.bugs.Layer;
 import dev.quorate.suite.cli.FailureReportsTest;
 import dev.quorate.suite.cli.Run;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plants each bug of the server. The layers that have found it before must still do so, and find nothing in the correct code. */
+/** The simulated replicas find nothing in the correct code, and explain a bug. {@link PlantedBugsTest} plants them all. */
 class BuggyReplicasTest {
-    private static final Findings RECORDED = Findings.recorded();
-
-    static Stream<Arguments> findings() {
-        return BugCatalog.all().stream()
-                .filter(bug -> bug.name().startsWith("server/"))
-                .flatMap(bug -> Stream.of(Layer.REPLICAS, Layer.RACES)
-                        .flatMap(layer -> RECORDED.of(bug, layer).stream())
-                        .map(finding -> Arguments.of(bug, finding)));
-    }
-
     @Test
     void theCorrectCodeHasNoViolation() {
         assertEquals(0, BuggyReplicas.find("raft", 1, 10).length, "a violation");
-    }
-
-    @ParameterizedTest
-    @MethodSource("findings")
-    @Tag("long")
-    void isFoundByTheSameProperty(KnownBug bug, BugFinding known) {
-        assertEquals(
-                Optional.of(known.what()),
-                new BuggyReplicas().confirm(bug, known).map(BugFinding::what));
     }
 
     @Test
