@@ -79,7 +79,12 @@ public final class Browser implements AutoCloseable {
         return driver.executeScript("return " + expression, arguments);
     }
 
-    /** The processor time for an expression. Unlike time by the clock, it does not depend on what else the machine does. */
+    /** The number of elements in the page. The time to draw it grows with this number. */
+    public long elements() {
+        return (Long) ask("document.querySelectorAll('*').length");
+    }
+
+    /** The processor time for an expression. It depends on the machine, so tests only print it. */
     public double millisFor(String expression) {
         driver.executeCdpCommand("Performance.enable", Map.of("timeDomain", "threadTicks"));
         double before = secondsOfTasks();

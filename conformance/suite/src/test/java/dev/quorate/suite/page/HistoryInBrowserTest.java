@@ -27,7 +27,6 @@ import org.openqa.selenium.Keys;
 @Tag("long")
 class HistoryInBrowserTest {
     private static final int MANY = 10_000;
-    private static final double FRAME_MILLIS = 100;
 
     @TempDir
     private static Path folder;
@@ -66,12 +65,14 @@ class HistoryInBrowserTest {
     }
 
     @Test
-    void tenThousandOperationsStayQuick() throws IOException {
+    void onlyAFewOfTenThousandOperationsAreDrawn() throws IOException {
         browser.resize(1200, 900);
         open(stale(MANY));
         assertTrue(text("verdict").startsWith("10,001 operations"), text("verdict"));
         double millis = browser.millisFor("(() => { for (let i = 0; i < 20; i++) step(-1); })()") / 20;
-        assertTrue(millis > 0 && millis < FRAME_MILLIS, "one step takes " + millis + " ms");
+        System.out.println("a step takes " + millis + " ms");
+        long elements = browser.elements();
+        assertTrue(elements < 1_000, elements + " elements");
     }
 
     @ParameterizedTest

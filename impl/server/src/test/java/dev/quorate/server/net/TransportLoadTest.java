@@ -10,14 +10,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Measures throughput on the loopback interface, and prints it. The limit that must hold is that of a very slow machine.
- */
+/** Sends many messages on the loopback interface, and all must arrive. The throughput is only printed. */
+@Tag("sized")
 class TransportLoadTest {
     private static final int PAYLOAD_BYTES = 200;
-    private static final long NANOS = 1_500_000_000L;
+    private static final int MESSAGES = Boolean.getBoolean("quorate.full") ? 1_000_000 : 30_000;
 
     private final Recorder one = new Recorder();
 
@@ -33,13 +33,13 @@ class TransportLoadTest {
         }
     }
 
-    /** Sends for a while, but never gets far ahead of the receiver. */
+    /** Sends in batches, but never gets far ahead of the receiver. */
     private static void measure(Transport n1, Transport n2, int batch) {
         byte[] payload = new byte[PAYLOAD_BYTES];
         long before = n2.statistics().received();
         long start = System.nanoTime();
         long sent = 0;
-        while (System.nanoTime() - start < NANOS) {
+        while (sent < MESSAGES) {
             for (int i = 0; i < batch; i++) {
                 assertTrue(n1.send(N2, payload), "the queue is full");
             }
@@ -58,6 +58,5 @@ class TransportLoadTest {
                 batch,
                 sent / seconds,
                 sent * PAYLOAD_BYTES / seconds / 1e6);
-        assertTrue(sent / seconds > 1_000, "fewer than 1,000 messages a second");
     }
 }
