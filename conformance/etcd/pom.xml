@@ -11,11 +11,6 @@
   <name>Quorate: tests with etcd's clients</name>
   <description>etcd's clients, Kubernetes' requests, and a real etcd as an oracle</description>
 
-  <properties>
-    <!-- All tests of this module are long. -->
-    <surefire.groups/>
-  </properties>
-
   <dependencies>
     <dependency>
       <!-- Comes before the server, which leaves out gRPC's library. -->

@@ -11,11 +11,6 @@
   <name>Quorate: long tests</name>
   <description>Runs the long tests of the server, the suite and the torture module</description>
 
-  <properties>
-    <!-- These tests compute for minutes, so the optimizing compiler is worth its time. -->
-    <surefire.jvm>-XX:+UseSerialGC</surefire.jvm>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>
@@ -86,6 +81,10 @@
             <dependency>dev.quorate:quorate-suite:test-jar</dependency>
             <dependency>dev.quorate:quorate-torture:test-jar</dependency>
           </dependenciesToScan>
+          <excludes>
+            <!-- These need a JVM each, which the server's own module gives them. -->
+            <exclude>**/*RaceTest.java</exclude>
+          </excludes>
           <!-- Some of these tests compute, and others wait. With more at once, clusters lose their leaders. -->
           <forkCount>2</forkCount>
           <!-- The last tests start clusters, and run several at once. -->
@@ -94,4 +93,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <!-- These tests compute for minutes, so the optimizing compiler is worth its time. -->
+        <surefire.jvm>-XX:+UseSerialGC</surefire.jvm>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -11,11 +11,6 @@
   <name>Quorate suite</name>
   <description>Our protocols checked against our specs, and the quorate commands</description>
 
-  <properties>
-    <!-- Many of these tests simulate or explore, so the optimizing compiler is worth its time. -->
-    <surefire.jvm>-XX:+UseSerialGC</surefire.jvm>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>

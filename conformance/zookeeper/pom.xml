@@ -13,8 +13,8 @@
 
   <properties>
     <curator.version>5.9.0</curator.version>
-    <!-- All tests of this module are long, but other projects' tests have no tag. -->
-    <surefire.groups/>
+    <!-- ZooKeeper's own tests have no tag. The lists of their classes decide in which tier they run. -->
+    <surefire.groups>long | none()</surefire.groups>
   </properties>
 
   <dependencies>
@@ -91,34 +91,9 @@
           </dependenciesToScan>
           <includes>
             <include>dev/quorate/**/*Test.java</include>
-            <include>org/apache/zookeeper/GetAllChildrenNumberTest.java</include>
-            <include>org/apache/zookeeper/GetEphemeralsTest.java</include>
-            <include>org/apache/zookeeper/RemoveWatchesCmdTest.java</include>
-            <include>org/apache/zookeeper/ZooKeeperTest.java</include>
-            <include>org/apache/zookeeper/test/ACLRootTest.java</include>
-            <include>org/apache/zookeeper/test/AsyncOpsTest.java</include>
-            <include>org/apache/zookeeper/test/AuthTest.java</include>
-            <include>org/apache/zookeeper/test/ChrootClientTest.java</include>
-            <include>org/apache/zookeeper/test/ChrootTest.java</include>
-            <include>org/apache/zookeeper/test/ClientHammerTest.java</include>
-            <include>org/apache/zookeeper/test/ClientRetryTest.java</include>
-            <include>org/apache/zookeeper/test/ClientTest.java</include>
             <include>org/apache/zookeeper/test/CreateTest.java</include>
-            <include>org/apache/zookeeper/test/DigestAuthDisabledTest.java</include>
-            <include>org/apache/zookeeper/test/DisconnectedWatcherTest.java</include>
-            <include>org/apache/zookeeper/test/FourLetterWordsTest.java</include>
-            <include>org/apache/zookeeper/test/GetChildren2Test.java</include>
-            <include>org/apache/zookeeper/test/MaxCnxnsTest.java</include>
-            <include>org/apache/zookeeper/test/MultiAsyncTransactionTest.java</include>
             <include>org/apache/zookeeper/test/MultiOperationTest.java</include>
-            <include>org/apache/zookeeper/test/NullDataTest.java</include>
-            <include>org/apache/zookeeper/test/PersistentRecursiveWatcherTest.java</include>
-            <include>org/apache/zookeeper/test/PersistentWatcherACLTest.java</include>
-            <include>org/apache/zookeeper/test/PersistentWatcherTest.java</include>
-            <include>org/apache/zookeeper/test/SessionInvalidationTest.java</include>
-            <include>org/apache/zookeeper/test/SessionTimeoutTest.java</include>
             <include>org/apache/zookeeper/test/StatTest.java</include>
-            <include>org/apache/zookeeper/test/SyncCallTest.java</include>
             <include>org/apache/zookeeper/test/WatcherFuncTest.java</include>
           </includes>
           <!-- These tests mostly sleep. -->
@@ -133,4 +108,50 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <surefire.groups>full | sized | none()</surefire.groups>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>dev/quorate/**/*Test.java</include>
+                <include>org/apache/zookeeper/GetAllChildrenNumberTest.java</include>
+                <include>org/apache/zookeeper/GetEphemeralsTest.java</include>
+                <include>org/apache/zookeeper/RemoveWatchesCmdTest.java</include>
+                <include>org/apache/zookeeper/ZooKeeperTest.java</include>
+                <include>org/apache/zookeeper/test/ACLRootTest.java</include>
+                <include>org/apache/zookeeper/test/AsyncOpsTest.java</include>
+                <include>org/apache/zookeeper/test/AuthTest.java</include>
+                <include>org/apache/zookeeper/test/ChrootClientTest.java</include>
+                <include>org/apache/zookeeper/test/ChrootTest.java</include>
+                <include>org/apache/zookeeper/test/ClientHammerTest.java</include>
+                <include>org/apache/zookeeper/test/ClientRetryTest.java</include>
+                <include>org/apache/zookeeper/test/ClientTest.java</include>
+                <include>org/apache/zookeeper/test/DigestAuthDisabledTest.java</include>
+                <include>org/apache/zookeeper/test/DisconnectedWatcherTest.java</include>
+                <include>org/apache/zookeeper/test/FourLetterWordsTest.java</include>
+                <include>org/apache/zookeeper/test/GetChildren2Test.java</include>
+                <include>org/apache/zookeeper/test/MaxCnxnsTest.java</include>
+                <include>org/apache/zookeeper/test/MultiAsyncTransactionTest.java</include>
+                <include>org/apache/zookeeper/test/NullDataTest.java</include>
+                <include>org/apache/zookeeper/test/PersistentRecursiveWatcherTest.java</include>
+                <include>org/apache/zookeeper/test/PersistentWatcherACLTest.java</include>
+                <include>org/apache/zookeeper/test/PersistentWatcherTest.java</include>
+                <include>org/apache/zookeeper/test/SessionInvalidationTest.java</include>
+                <include>org/apache/zookeeper/test/SessionTimeoutTest.java</include>
+                <include>org/apache/zookeeper/test/SyncCallTest.java</include>
+              </includes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -118,35 +118,6 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <excludes>
-                <exclude>**/*RaceTest.java</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Under stress, Lincheck transforms all classes that a JVM has loaded: a minute, where other tests ran before. -->
-            <id>races</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/*RaceTest.java</include>
-              </includes>
-              <reuseForks>false</reuseForks>
-              <!-- Lincheck attaches its agent to the JVM that it runs in; newer JDKs ask for leave. -->
-              <argLine>${surefire.jvm} -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading</argLine>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <!-- What the launcher runs: the jar beside its libraries. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -169,13 +140,37 @@
 
   <profiles>
     <profile>
-      <!-- The module conformance/long runs the long tests, so that no other module waits for them. -->
+      <!-- The module conformance/long runs the long tests, so that no other module waits for them. Only the races run here. -->
       <id>long</id>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <skipTests>true</skipTests>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Under stress, Lincheck transforms all classes that a JVM has loaded: a minute, where other tests ran before. -->
+                <id>races</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/*RaceTest.java</include>
+                  </includes>
+                  <reuseForks>false</reuseForks>
+                  <!-- Lincheck attaches its agent to the JVM that it runs in; newer JDKs ask for leave. -->
+                  <argLine>${surefire.jvm} -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading</argLine>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-jar-plugin</artifactId>
             <executions>
@@ -205,7 +200,6 @@
                   <goal>mutationCoverage</goal>
                 </goals>
                 <configuration>
-                  <skipTests>false</skipTests>
                   <targetClasses>dev.quorate.server.disk.RecordReader,dev.quorate.server.disk.RecordWriter</targetClasses>
                   <targetTests>dev.quorate.server.disk.RecordReaderTest</targetTests>
                   <!-- The mutants of these classes that specs/mutants.yaml explains. -->

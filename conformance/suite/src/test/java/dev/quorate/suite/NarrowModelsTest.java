@@ -30,12 +30,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Bugs that need more nodes and elections than a small model has room for. Each is found by a model that follows one
  * course of events.
  */
+@Tag("long")
 public class NarrowModelsTest {
     /** An old message cuts off the entries that came after it. */
     public static Log truncate(Log log, int prevLogIndex, List<Entry> following) {

@@ -13,19 +13,38 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Simulates each protocol under faults. Its properties must hold, its clients must see what they are promised, and rare
  * events must happen often enough that the simulation tests something.
  */
 class SimulationsTest {
+    static Stream<String> specs() {
+        return Repository.CATALOG.specs().stream()
+                .filter(spec -> Binding.of(spec).isPresent());
+    }
+
+    @ParameterizedTest
+    @MethodSource("specs")
+    void propertiesHoldInOneRun(String spec) {
+        assertEquals(
+                List.of(),
+                simulate(spec, 5, ReadMode.LOG, 5000, "chaos", Optional.empty()).problems());
+    }
+
     /**
-     * Simulates clusters of each of these sizes under each of these profiles.
+     * Simulates clusters of each of these sizes under each of these profiles. CI takes only the first size and the last
+     * profile of each row.
      *
      * @param least how often each of the events must happen
      */
+    @Tag("long")
+    @Tag("sized")
     @ParameterizedTest(name = "{0}, {1} nodes, {4}")
     @CsvSource(delimiter = '|', useHeadersInDisplayName = true, textBlock = """
             SPEC                 | NODES     | READS  | STEPS  | PROFILES                                          | LEAST | EVENTS
@@ -72,8 +91,11 @@ class SimulationsTest {
             """)
     void propertiesHold(
             String spec, String nodes, ReadMode reads, long steps, String profiles, int least, String events) {
-        for (String profile : profiles.split(", ", -1)) {
-            for (String size : nodes.split(",", -1)) {
+        boolean isFull = Boolean.getBoolean("quorate.full");
+        List<String> allProfiles = List.of(profiles.split(", ", -1));
+        List<String> allSizes = List.of(nodes.split(",", -1));
+        for (String profile : allProfiles.subList(isFull ? 0 : allProfiles.size() - 1, allProfiles.size())) {
+            for (String size : allSizes.subList(0, isFull ? allSizes.size() : 1)) {
                 Simulated simulated = simulate(spec, Integer.parseInt(size), reads, steps, profile, Optional.empty());
                 String where = size + " nodes, " + profile + ": ";
                 assertEquals(List.of(), simulated.problems(), where);
@@ -88,6 +110,7 @@ class SimulationsTest {
     }
 
     /** These protocols promise less than linearizability, and the simulation shows it. */
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({
         "dns-cache, 5, calm, not linearizable",

@@ -189,12 +189,13 @@ class ClusterRaceTest {
         }
     }
 
+    @Tag("long")
     @Test
     void aClusterBehavesLikeOneMap(@TempDir Path folder) throws IOException {
         aClusterBehavesLikeOneMap("raft", folder);
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"multi-paxos", "zab"})
     void aClusterBehavesLikeOneMap(String protocol, @TempDir Path folder) throws IOException {
@@ -203,6 +204,7 @@ class ClusterRaceTest {
         }
     }
 
+    @Tag("long")
     @Test
     void staleReadsAreFoundOut(@TempDir Path folder) throws IOException {
         try (TestCluster cluster = TestCluster.of(3, folder)) {

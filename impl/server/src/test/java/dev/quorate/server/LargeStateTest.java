@@ -32,13 +32,14 @@ class LargeStateTest {
     @TempDir
     private Path folder;
 
+    @Tag("long")
     @Test
     @Timeout(600)
     void aClusterNeedsTwiceTheMemoryOfItsState() throws Exception {
         run("raft", 16, 96, 100, List.of("--compact-every", "20000"));
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     @Timeout(1200)

@@ -40,6 +40,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,10 +83,12 @@ class ServerTest {
     }
 
     /** A frame that is being written must not be interrupted by another one when it fills the channel's buffer. */
+    @Tag("sized")
     @Test
     void manyAnswersAtOnceArriveWhole() throws IOException {
         try (TestCluster cluster = TestCluster.of(1, folder)) {
-            for (int round = 0; round < 6; round++) {
+            int rounds = Boolean.getBoolean("quorate.full") ? 6 : 2;
+            for (int round = 0; round < rounds; round++) {
                 try (EtcdClient client = cluster.client()) {
                     CompletableFuture.allOf(IntStream.range(0, 20_000)
                                     .mapToObj(i -> client.put("k" + i, "value"))

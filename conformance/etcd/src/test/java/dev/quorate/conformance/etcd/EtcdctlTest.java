@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each command of {@code etcdctl}. With Quorate, it must print what it prints with etcd. */
+@Tag("full")
 class EtcdctlTest {
     /** Commands that run until somebody ends them. */
     private static final List<String> ENDLESS = List.of("watch", "elect", "make-mirror");

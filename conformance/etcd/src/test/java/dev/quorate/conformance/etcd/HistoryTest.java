@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,10 +22,11 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Checks what clients see while servers fail: those of Quorate and those of etcd. */
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 class HistoryTest {
     private static final int CLIENTS = 6;
-    private static final int FAULTS = 12;
+    private static final int FAULTS = Boolean.getBoolean("quorate.full") ? 12 : 4;
     private static final int ANSWERS = 100;
     private static final int PROBLEMS = 10;
     private static final int LOOK_MILLIS = 100;
@@ -39,6 +41,7 @@ class HistoryTest {
         void run() throws InterruptedException;
     }
 
+    @Tag("sized")
     @Test
     void clientsOfQuorateSeeOneOrderOfChanges() throws Exception {
         try (FaultyCluster cluster = new FaultyCluster(
@@ -52,6 +55,7 @@ class HistoryTest {
         }
     }
 
+    @Tag("full")
     @Test
     void clientsOfEtcdSeeOneOrderOfChanges() throws Exception {
         try (Cluster cluster = Cluster.start(Product.ETCD, 3, folder)) {

@@ -28,11 +28,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Uses jetcd, the client in Java, on a cluster that loses its leader. */
+@Tag("full")
 class JetcdTest {
     private static final int WRITES = 200;
     private static final int LEASE_SECONDS = 20;

@@ -15,6 +15,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 
@@ -22,6 +23,7 @@ import net.jqwik.api.lifecycle.BeforeContainer;
  * Sends the same random requests to etcd and to Quorate. Replies, revisions, errors and watch events must be equal. If they
  * are not, jqwik looks for a short list of requests that shows the difference.
  */
+@Tag("long")
 class OracleProperties {
     private static final int REQUESTS = 60;
 

@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.AfterProperty;
 import net.jqwik.api.lifecycle.BeforeProperty;
@@ -47,6 +48,7 @@ class LogMergeProperties {
         }
     }
 
+    @Tag("long")
     @Property(tries = 100)
     void aMergedLogRespectsCausalityAndTheOrderOfEachNode(
             @ForAll long seed,

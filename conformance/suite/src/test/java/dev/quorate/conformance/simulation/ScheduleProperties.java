@@ -26,11 +26,13 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.statistics.Statistics;
 
 /** Checks with random schedules that Raft keeps its properties, and that clients see a linearizable store. */
+@Tag("long")
 class ScheduleProperties {
     private static final Path FOLDER = Path.of("target", "schedules");
 

@@ -25,11 +25,13 @@ import dev.quorate.suite.zab.ZabBinding;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that sessions keep the store linearizable despite crashes and snapshots. */
+@Tag("long")
 class SessionsSimulationTest {
     private static final ReplicatedMachine TWO = ReplicatedMachine.of(2);
 

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.RandomGenerator;
 import net.jqwik.api.Shrinkable;
+import net.jqwik.api.Tag;
 
 /** Checks that random schedules find planted bugs, and shrink to examples that a person can read. */
 class ShrinkingProperties {
@@ -34,11 +35,13 @@ class ShrinkingProperties {
         assertShrinks("second-vote", "ElectionSafety", 8);
     }
 
+    @Tag("full")
     @Example
     void aForgottenVoteShrinksToTwoElectionsWithARestartBetween() {
         assertShrinks("forgotten-vote", "ElectionSafety", 16);
     }
 
+    @Tag("full")
     @Example
     void aFalseAcknowledgementShrinksToALostEntry() {
         assertShrinks("false-acknowledgement", "LeaderCompleteness", 20);

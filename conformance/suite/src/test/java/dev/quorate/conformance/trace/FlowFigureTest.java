@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the figure that {@code quorate show} draws for a trace. */
@@ -48,6 +49,7 @@ class FlowFigureTest {
         assertTrue(rows("raft/figure-8").contains("Step 16 stands above step 14 because neither affects the other."));
     }
 
+    @Tag("long")
     @Test
     void everyTraceFitsTheTerminalAndShowsEachStepThatReceivesAMessage() throws IOException {
         List<Path> files;

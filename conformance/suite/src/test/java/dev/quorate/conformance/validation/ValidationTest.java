@@ -30,10 +30,12 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that logs of the correct code are accepted, and that changed logs are refused with a useful message. */
+@Tag("long")
 class ValidationTest {
     @TempDir
     private Path folder;

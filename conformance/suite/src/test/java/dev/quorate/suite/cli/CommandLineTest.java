@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -146,6 +147,7 @@ class CommandLineTest {
                 "differs   nodes[n1].currentTerm: the trace 9, the code 1");
     }
 
+    @Tag("long")
     @Test
     void theCommittedTracesReplay() {
         assertEnds(0, run("replay", "../../traces"), "traces as expected");

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class SimulateCommandTest {
         assertEnds(0, validate(one), "validate: 1 log");
     }
 
+    @Tag("long")
     @Test
     void aLogWithCompactionsAndReadsIsValidAndHasShortLines() throws IOException {
         Path log = folder.resolve("log.ndjson");
@@ -79,6 +81,7 @@ class SimulateCommandTest {
                 "not sequentially consistent");
     }
 
+    @Tag("long")
     @Test
     void readsAfterASyncAreNotLinearizable() {
         // Few requests arrive. So a leader that is cut off may not notice, and still answers a sync.

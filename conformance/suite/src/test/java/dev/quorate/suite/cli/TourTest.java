@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class TourTest {
         return tests(stops);
     }
 
+    @Tag("long")
     @TestFactory
     Stream<DynamicTest> aCommandPrintsWhatTheFirstPagePromises() throws IOException {
         return tests(stops(Files.readAllLines(README)));

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,13 +40,14 @@ class GossipSimulationTest {
     /** One client, so that writes are rarely concurrent. */
     private static final Profile ALONE = BUSY.with(Setting.CLIENTS, 1);
 
+    @Tag("sized")
     @ParameterizedTest
     @CsvSource({
         "gossip, PUSH", "gossip, PULL", "gossip, PUSH_PULL",
         "gossip-vector, PUSH", "gossip-vector, PULL", "gossip-vector, PUSH_PULL"
     })
     void eachExchangeAloneIsEnough(String spec, Exchange exchange) {
-        Options options = options(4, 20_000, BUSY);
+        Options options = options(4, Boolean.getBoolean("quorate.full") ? 20_000 : 2_000, BUSY);
         Result result = Simulator.simulate(world(spec, options, exchange), options, new Observer<>() {}, line -> {});
 
         assertEquals(Optional.empty(), result.violation(), exchange::toString);

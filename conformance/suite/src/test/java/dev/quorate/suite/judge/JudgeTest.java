@@ -70,6 +70,7 @@ class JudgeTest {
         Run.of("judge", folder.toString()).assertEnds(2, "MyRaft.java:10: error: ';' expected");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '@', textBlock = """
             while (role != null) { }                   @ MyRaft.java:8 does not end
@@ -108,8 +109,14 @@ class JudgeTest {
         }
     }
 
-    /** Each mistake passes all stages before its own. */
     @Tag("long")
+    @Test
+    void theMistakeOfFigure8IsFound() throws IOException {
+        aMistakeIsFoundInItsStage(ExerciseStage.COMMITMENT, "termAt(match) == currentTerm &&", "", "MayCommit");
+    }
+
+    /** Each mistake passes all stages before its own. */
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '@', ignoreLeadingAndTrailingWhitespace = true, textBlock = """
             ELECTIONS   @ votedFor == null || votedFor.equals(m.from()) @ true                   @ HandleRequestVote

@@ -25,32 +25,40 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A few protocols stand for all. {@code quorate mutants} has the others. */
 class MutationTest {
     /** A mutant survives if it is neither noticed nor explained, so a check that gets worse fails. */
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"basic-paxos", "zab-paper"})
-    @Tag("long")
     void theStepsOfASpecNoticeMutantsOfTheCode(String spec) {
         Run.of("mutants", "--only", "code", spec).assertEnds(0, "0 survive  ok");
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos-log"})
-    @Tag("long")
     void theModelsOfASpecNoticeItsMutants(String spec) {
         Run.of("mutants", "--only", "spec", spec).assertEnds(0, "0 survive  ok");
     }
 
-    /** Nothing is explained here, so this also checks the mutants of Raft's code. */
-    @Test
     @Tag("long")
+    @Test
+    void theModelsOfASmallSpecNoticeItsMutants() {
+        theModelsOfASpecNoticeItsMutants("dns-cache");
+    }
+
+    /** Nothing is explained here, so this also checks the mutants of the code. */
+    @Tag("long")
+    @Tag("sized")
+    @Test
     void survivorsAndOutdatedExplanationsAreReported() {
+        String spec = Boolean.getBoolean("quorate.full") ? "raft" : "basic-paxos";
         Explanations explanations =
-                new Explanations(Map.of("raft", Map.of("code", Map.of("Raft.removed: a change", "Equivalent."))));
+                new Explanations(Map.of(spec, Map.of("code", Map.of("Raft.removed: a change", "Equivalent."))));
         Mutation mutation =
-                Mutation.of("raft", Target.CODE, Repository.CATALOG, explanations, Optional.empty(), line -> {});
+                Mutation.of(spec, Target.CODE, Repository.CATALOG, explanations, Optional.empty(), line -> {});
         assertEquals(List.of("Raft.removed: a change"), mutation.outdated());
         assertEquals(
                 Explanations.read(Repository.ROOT.resolve("specs/mutants.yaml"))
-                        .of("raft", Target.CODE)
+                        .of(spec, Target.CODE)
                         .keySet(),
                 mutation.survivors().stream().map(Survivor::name).collect(Collectors.toSet()));
         assertEquals(mutation.mutants() - 1, mutation.killed());

@@ -30,6 +30,7 @@ import dev.quorate.conformance.validation.Validation;
 import dev.quorate.conformance.value.Value;
 import dev.quorate.conformance.value.ValueParser;
 import dev.quorate.core.NodeId;
+import dev.quorate.suite.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs every check of the toolkit on a protocol with FIFO channels. */
 class RelayTest {
-    private static final Path SPECS = Path.of("src/test/resources/specs");
+    private static final Path SPECS = Repository.ROOT.resolve("conformance/suite/src/test/resources/specs");
     private static final List<Path> LIBRARY = List.of(SPECS.resolve("relay"));
 
     @TempDir
@@ -64,6 +66,7 @@ class RelayTest {
         assertTrue(error.getMessage().contains("the code does not do what the spec does"), error::getMessage);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             relay-wrong-order | false | Receive | network[<<
@@ -95,6 +98,7 @@ class RelayTest {
         assertTrue(story.contains(".itf.json"), story);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"small", "plain"})
     void theCodeConformsSaysTheEngineAndSoDoesTlc(String name) {
@@ -103,6 +107,7 @@ class RelayTest {
         assertEquals(Status.OK, outcome.status(), () -> String.join("\n", outcome.problems()));
     }
 
+    @Tag("long")
     @Test
     void aTraceIsReplayedAndAWrongTraceIsRefused() {
         Model model = model("plain");
@@ -167,6 +172,7 @@ class RelayTest {
         }
     }
 
+    @Tag("long")
     @Test
     void theLogsOfSimulationsAreBehavioursOfTheSpec() throws IOException {
         List<Path> logs = new ArrayList<>();

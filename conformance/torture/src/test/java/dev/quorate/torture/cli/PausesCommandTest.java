@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A short run of {@code quorate bench pauses}, and what it refuses. */
 class PausesCommandTest {
-    @Tag("long")
+    @Tag("full")
     @Test
     void theLongestTurnOfAReplicaIsMeasured(@TempDir Path folder) throws IOException {
         Path json = folder.resolve("report.json");

@@ -9,6 +9,7 @@ import dev.quorate.suite.cli.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class TortureCommandTest {
         torture("--dir", folder.toString()).assertEnds(2, "expected an empty folder, or a new one");
     }
 
+    @Tag("long")
     @Test
     void aShortRunIsReportedAndItsFilesAreKeptWhereTheyAreAskedFor() throws IOException {
         Path dir = folder.resolve("dir");

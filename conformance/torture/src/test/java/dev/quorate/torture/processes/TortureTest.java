@@ -69,8 +69,14 @@ class TortureTest {
         return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     }
 
+    @Test
+    void aClusterKeepsWhatItPromisesThoughItsServersAreKilledStoppedAndCutOff() throws IOException {
+        aClusterKeepsWhatItPromisesThoughItsServersAreKilledStoppedAndCutOff("raft");
+    }
+
+    @Tag("full")
     @ParameterizedTest
-    @ValueSource(strings = {"raft", "multi-paxos", "zab"})
+    @ValueSource(strings = {"multi-paxos", "zab"})
     void aClusterKeepsWhatItPromisesThoughItsServersAreKilledStoppedAndCutOff(String protocol) throws IOException {
         Result result = torture(
                 protocol,
@@ -106,6 +112,7 @@ class TortureTest {
         return story;
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aClusterKeepsALargeStateThoughItsDisksAreEmptiedOneAfterTheOther(String protocol) throws IOException {
@@ -116,10 +123,19 @@ class TortureTest {
         assertTrue(enough.test(result.counts()), story);
     }
 
-    /** These two show within seconds. What needs a rare order of events, the simulated servers find in PlantedBugsTest. */
-    @ParameterizedTest
-    @ValueSource(strings = {"unsaved-vote", "unsaved-log"})
-    void aFaultThatIsPlantedIsFound(String fault) throws IOException {
+    @Test
+    void aLogThatIsNotSavedIsFound() throws IOException {
+        assertFound("unsaved-log");
+    }
+
+    @Tag("full")
+    @Test
+    void aVoteThatIsNotSavedIsFound() throws IOException {
+        assertFound("unsaved-vote");
+    }
+
+    /** For faults that show within seconds. Those that need a rare order of events are in PlantedBugsTest. */
+    private void assertFound(String fault) throws IOException {
         Path classes = Files.createDirectory(folder.resolve("classes"));
         BugCatalog.find("server/" + fault).orElseThrow().plant().writeTo(classes);
         boolean found = false;

@@ -28,21 +28,29 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterSimulationTest {
     private static final List<NodeId> NODES = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
 
+    @Test
+    void aRaftClusterIsLinearizableInChaos() {
+        aClusterIsLinearizableWhateverItsDisksAndItsNetworkDo("raft", "chaos");
+    }
+
+    @Tag("long")
+    @Tag("sized")
     @ParameterizedTest
     @CsvSource({
-        "raft, calm, 5",
-        "raft, lossy, 5",
-        "raft, partitions, 5",
-        "raft, crashes, 5",
-        "raft, chaos, 5",
-        "multi-paxos, lossy, 5",
-        "multi-paxos, crashes, 5",
-        "multi-paxos, chaos, 5",
-        "zab, lossy, 5",
-        "zab, crashes, 5",
-        "zab, chaos, 1"
+        "raft, calm",
+        "raft, lossy",
+        "raft, partitions",
+        "raft, crashes",
+        "raft, chaos",
+        "multi-paxos, lossy",
+        "multi-paxos, crashes",
+        "multi-paxos, chaos",
+        "zab, lossy",
+        "zab, crashes",
+        "zab, chaos"
     })
-    void aClusterIsLinearizableWhateverItsDisksAndItsNetworkDo(String protocol, String profile, int seeds) {
+    void aClusterIsLinearizableWhateverItsDisksAndItsNetworkDo(String protocol, String profile) {
+        int seeds = Boolean.getBoolean("quorate.full") ? 5 : 1;
         for (int seed = 1; seed <= seeds; seed++) {
             Result result = ClusterSimulation.run(new Options(
                     new TracedProtocol(protocol, NODES, Optional.empty()), seed, 2000, Profile.of(profile), true));
@@ -53,13 +61,6 @@ class ClusterSimulationTest {
                     () -> "seed " + current + ", " + result.statistics().all());
             assertTrue(result.commands() > 500, () -> result.statistics().all().toString());
         }
-    }
-
-    /** With all these faults, Zab rarely has a leader, and needs a long time for its 2000 operations. */
-    @Tag("long")
-    @Test
-    void zabIsLinearizableInChaos() {
-        aClusterIsLinearizableWhateverItsDisksAndItsNetworkDo("zab", "chaos", 5);
     }
 
     @Tag("long")

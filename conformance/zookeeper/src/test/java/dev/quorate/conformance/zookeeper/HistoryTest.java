@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,10 +21,11 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Checks what clients see while servers fail: those of Quorate and those of ZooKeeper. */
+@Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 class HistoryTest {
     private static final int CLIENTS = 6;
-    private static final int FAULTS = 12;
+    private static final int FAULTS = Boolean.getBoolean("quorate.full") ? 12 : 4;
     private static final int ANSWERS = 100;
     private static final int LOOK_MILLIS = 100;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -37,6 +39,7 @@ class HistoryTest {
         void run() throws InterruptedException;
     }
 
+    @Tag("sized")
     @Test
     void clientsOfQuorateSeeOneOrderOfTransactions() throws Exception {
         try (FaultyCluster cluster = new FaultyCluster(
@@ -49,6 +52,7 @@ class HistoryTest {
         }
     }
 
+    @Tag("full")
     @Test
     void clientsOfZooKeeperSeeOneOrderOfTransactions() throws Exception {
         try (FaultyZooKeeper cluster = new FaultyZooKeeper(folder)) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs the tests of kazoo, a client in Python, on a cluster of three servers. Debian has them in its package {@code
  * python3-kazoo}. Without this package, the test is skipped, but not in CI.
  */
+@Tag("full")
 class KazooTest {
     /** Debian's own Python, which finds Debian's packages. */
     private static final String PYTHON = "/usr/bin/python3";

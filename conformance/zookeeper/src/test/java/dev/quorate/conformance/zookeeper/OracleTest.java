@@ -12,12 +12,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends the same random requests to ZooKeeper's server and to Quorate. All that clients see must be equal. */
+@Tag("long")
+@Tag("sized")
 class OracleTest {
-    private static final int RUNS = 20;
+    private static final int RUNS = Boolean.getBoolean("quorate.full") ? 20 : 5;
     private static final int REQUESTS = 200;
     private static final int CLIENTS = 2;
 

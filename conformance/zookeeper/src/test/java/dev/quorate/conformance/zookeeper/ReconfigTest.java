@@ -36,10 +36,12 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes the servers of a cluster with ZooKeeper's own client. All connections use TLS. */
+@Tag("full")
 @SuppressWarnings("try") // Closing a client may be interrupted.
 class ReconfigTest {
     private static final int TIMEOUT_MILLIS = 30_000;

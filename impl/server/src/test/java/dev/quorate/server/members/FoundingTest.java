@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -180,6 +181,7 @@ class FoundingTest {
                 IDS.stream().map(id -> Server.fresh(id, IDS.indexOf(id) + 1L)).toList(), losses, holders);
     }
 
+    @Tag("long")
     @Test
     void noAcknowledgedWriteIsLostInAnyOrderOfEvents() {
         Set<World> seen = explore(start(2, Set.of()), World::next, world -> !world.isWriteLost());

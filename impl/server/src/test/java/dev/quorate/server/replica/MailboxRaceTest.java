@@ -17,6 +17,7 @@ import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.StressOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.condition.JRE;
  *
  * <p>Not covered: more than two threads that add and one that takes, with more than three operations each.
  */
+@Tag("long")
 class MailboxRaceTest {
     /** With Lincheck 3.7 on JDK 25, a planted race was not found, so the check would be worthless. */
     static final String NEWER = "Lincheck's mode for any code does not see all of it on newer JVMs";

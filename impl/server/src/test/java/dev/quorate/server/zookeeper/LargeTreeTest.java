@@ -20,16 +20,14 @@ import org.apache.zookeeper.proto.GetAllChildrenNumberRequest;
 import org.apache.zookeeper.proto.GetAllChildrenNumberResponse;
 import org.apache.zookeeper.proto.MultiHeader;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Three server processes with a large tree. Their logs are compacted, a follower that was away receives a snapshot, and all
  * of them restart.
  */
-@Tag("long")
 class LargeTreeTest {
     private static final int CHILDREN = 1000;
     private static final int DATA = 500;
@@ -42,14 +40,25 @@ class LargeTreeTest {
     @TempDir
     private Path folder;
 
+    @Tag("long")
+    @Test
+    @Timeout(600)
+    void aFollowerThatWasAwayGetsTheWholeTree() throws Exception {
+        run(50, 340);
+    }
+
+    @Tag("full")
+    @Test
+    @Timeout(3600)
+    void aClusterHoldsAMillionZnodes() throws Exception {
+        run(1000, 1856);
+    }
+
     /**
      * @param parents the number of znodes with 1000 children each
      * @param heap the maximum heap of each server, in megabytes: twice the state, and 256
      */
-    @ParameterizedTest
-    @CsvSource({"50, 340", "1000, 1856"})
-    @Timeout(3600)
-    void aFollowerThatWasAwayGetsTheWholeTree(int parents, int heap) throws Exception {
+    private void run(int parents, int heap) throws Exception {
         List<Integer> ports = Ports.free(3);
         try (ServerProcesses servers = new ServerProcesses(
                 3,
