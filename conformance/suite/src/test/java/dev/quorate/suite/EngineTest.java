@@ -38,7 +38,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the engine with TLC, and checks that bugs planted in the engine are noticed. */
 class EngineTest {
-    private static final String COUNTERS = "src/test/resources/specs/counters/models/";
+    private static final String COUNTERS =
+            Repository.ROOT.resolve("conformance/suite/src/test/resources/specs/counters/models") + "/";
 
     /** The largest number of states for which TLC checks each step separately. */
     private static final long MOST_STATES = 150;
@@ -87,14 +88,8 @@ class EngineTest {
                 .filter(model -> states(model) <= MOST_STATES)
                 .map(model -> dynamicTest(
                         model.id(),
-                        () -> assertEquals(
-                                "",
-                                StepEngine.firstDifference(new StepEngine.Task(
-                                        model,
-                                        Repository.CATALOG.library(),
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        line -> {})))));
+                        () -> StepEngine.compare(new StepEngine.Task(
+                                model, Repository.CATALOG.library(), Optional.empty(), Optional.empty(), line -> {}))));
     }
 
     private static long states(Model model) {
@@ -144,7 +139,7 @@ class EngineTest {
         "lostStep, Relation, steps, specs/abstract/models/atomic-register-small.cfg",
         "firstEntry, Memo, on, specs/abstract/models/atomic-register-small.cfg",
         "oneRenaming, Symmetry, rename, specs/raft/models/split-vote.cfg",
-        "uncheckedInvariant, Formula, stillHolds, specs/abstract/models/atomic-register-stale-state.cfg",
+        "uncheckedInvariant, StateRules, stillHold, specs/abstract/models/atomic-register-stale-state.cfg",
         "uncheckedStep, Formula, holds, specs/paxos/models/fast-paxos-own-value.cfg",
         "unassignedVariable, Relation, move, conformance/suite/src/test/resources/specs/counters/models/forgetful.cfg"
     })
@@ -153,6 +148,22 @@ class EngineTest {
         Object found =
                 EngineBugs.plant(type, method, bug).call("dev.quorate.", Value.class, EngineTest.class, "find", cfg);
         assertNotEquals(find(cfg), found);
+    }
+
+    /** This bug changes neither the verdict nor the number of states, but any sample shows it. */
+    @Test
+    void aRunNoticesThatItsEngineIsWrong() {
+        String cfg = Repository.model("raft/two-nodes").file().toString();
+        Object found = EngineBugs.plant("Relation", "steps", "repeatedSteps")
+                .call("dev.quorate.", Value.class, EngineTest.class, "problemsOf", cfg);
+        assertTrue(
+                found.toString().startsWith("ENGINE_ERROR [The engine and TLC differ in the steps."), found::toString);
+    }
+
+    /** Checks a model and returns its status and its problems. */
+    public static String problemsOf(String cfg) {
+        ModelOutcome outcome = Repository.checks(TlcOptions.DEFAULT).check(ModelFile.read(Path.of(cfg)), line -> {});
+        return outcome.status() + " " + outcome.problems();
     }
 
     /** Checks a model and returns the result. */

@@ -1,5 +1,6 @@
 package dev.quorate.suite;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -62,6 +63,23 @@ class ResultCacheTest {
         assertEquals(Status.FAILED, run(true).status());
         assertEquals(Status.FAILED, run(true).status());
         assertEquals(4, checks, "a failure is not cached");
+    }
+
+    @Test
+    void aResultDoesNotCountIfAFileWasEditedDuringTheCheck() throws IOException {
+        Path module = folder.resolve("Counters.tla");
+        String text = Files.readString(module);
+        Checks plain = Repository.checks(TlcOptions.DEFAULT);
+        Model model = ModelFile.read(cfg);
+        new ResultCache(folder.resolve("checked"), true, plain).of(model, () -> {
+            assertDoesNotThrow(() -> Files.writeString(module, text + "\\* More."));
+            return plain.check(model, line -> {});
+        });
+        Files.writeString(module, text);
+        ResultCache later = new ResultCache(folder.resolve("checked"), true, plain);
+        assertTrue(later.of(model, () -> plain.check(model, line -> {}))
+                .checkedOn()
+                .isEmpty());
     }
 
     @Test

@@ -2,6 +2,7 @@ package tlc2.value.impl;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -14,6 +15,7 @@ public final class HiddenSet extends HiddenValue implements Reducible {
     private static final long serialVersionUID = 1L;
 
     private final transient Predicate<Value> contains;
+    private final transient Consumer<Value> compared;
     private final transient IntSupplier size;
     private final transient HiddenSet original;
     private final Value[] added;
@@ -24,11 +26,18 @@ public final class HiddenSet extends HiddenValue implements Reducible {
      *
      * @param look records a look at the set, and returns the exception to throw
      * @param contains tells whether the set contains a value; may throw as well
+     * @param compared receives values that TLC would have compared with the elements; may throw as well
      * @param size tells the number of elements; may throw as well
      * @param twin tells whether the set equals another hidden value
      */
-    public HiddenSet(Supplier<RuntimeException> look, Predicate<Value> contains, IntSupplier size, Twin twin) {
+    public HiddenSet(
+            Supplier<RuntimeException> look,
+            Predicate<Value> contains,
+            Consumer<Value> compared,
+            IntSupplier size,
+            Twin twin) {
         super(look, twin);
+        this.compared = compared;
         this.contains = contains;
         this.size = size;
         this.original = this;
@@ -39,6 +48,7 @@ public final class HiddenSet extends HiddenValue implements Reducible {
     private HiddenSet(HiddenSet original, List<Value> added, List<Value> removed) {
         super(original.look, original.twin);
         this.contains = original.contains;
+        this.compared = original.compared;
         this.size = original.size;
         this.original = original;
         this.added = added.toArray(new Value[0]);
@@ -110,6 +120,8 @@ public final class HiddenSet extends HiddenValue implements Reducible {
 
     @Override
     public boolean member(Value element) {
+        List.of(added).forEach(compared);
+        List.of(removed).forEach(compared);
         for (Value each : added) {
             if (each.equals(element)) {
                 return true;

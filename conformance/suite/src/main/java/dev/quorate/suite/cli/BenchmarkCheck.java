@@ -14,13 +14,16 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** Compares the speed of the engine with TLC. */
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
+        modelTransformer = BenchmarkCheck.Options.class,
         description = "Compare the speed of the engine with TLC, on the same models.")
 final class BenchmarkCheck implements Callable<Integer> {
     @Mixin
@@ -28,6 +31,13 @@ final class BenchmarkCheck implements Callable<Integer> {
 
     @Option(names = "--pairs", defaultValue = "3", description = "Number of runs of each. Default: ${DEFAULT-VALUE}.")
     private int pairs;
+
+    static final class Options implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            return UnusedOptions.remove(command, "--engine", "--json", "--output", "--traces");
+        }
+    }
 
     @Override
     public Integer call() {

@@ -14,7 +14,9 @@ import java.util.function.Consumer;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Model-checks specs. */
 @Command(
@@ -41,6 +43,9 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
     @Option(names = "--write-traces", description = "Update the committed traces after a change of a spec.")
     private boolean writeTraces;
 
+    @Spec
+    private CommandSpec command;
+
     private String extent = "";
 
     @Override
@@ -48,11 +53,13 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
         inputs.json().check();
         report.check();
         if (!inputs.files().isEmpty()) {
+            UnusedOptions.refuse(command, "on a folder of specs", "--size", "--traces", "--write-traces");
             return folder.check(inputs.files(), inputs, report);
         }
         folder.checkNotGiven();
         Catalog catalog = inputs.catalog();
         if (writeTraces) {
+            UnusedOptions.refuse(command, "with --write-traces", "--engine", "--json", "--output", "--report");
             return new TraceWriter(inputs).run(catalog).exitStatus();
         }
         Console console = new Console();

@@ -3,10 +3,11 @@ package dev.quorate.suite.cli;
 import dev.quorate.conformance.check.Checks;
 import dev.quorate.conformance.check.Engine;
 import dev.quorate.conformance.check.ModelOutcome;
+import dev.quorate.conformance.check.ParallelTasks;
 import dev.quorate.conformance.check.ResultCache;
 import dev.quorate.conformance.check.Status;
 import dev.quorate.conformance.model.BadInputException;
-import dev.quorate.conformance.tlc.TlcOptions;
+import dev.quorate.conformance.tlc.TlcResult.Verdict;
 import dev.quorate.suite.folder.FolderChecks;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,15 +43,16 @@ final class FolderOptions {
     /** Checks a folder, prints the results, and returns the exit status. */
     int check(List<Path> files, Inputs inputs, ReportOption report) {
         Console console = new Console();
-        // One worker finds the shortest counterexample.
-        TlcOptions tlc =
-                inputs.tlc().workers().isPresent() ? inputs.tlc() : inputs.tlc().withWorkers(1);
-        Checks checks = inputs.checks(List.of(), tlc);
+        Checks given = inputs.checks(List.of(), inputs.tlc());
+        // With --engine tlc, one model after the other gets all cores. Otherwise each gets one worker, which finds the
+        // shortest counterexample.
+        boolean isShared = given.engine() == Engine.TLC;
+        Checks checks = isShared ? given : given.withOneWorker();
         boolean isCacheUsed = !fresh && !tlcExit && checks.engine() == Engine.STEPS;
         ResultCache cache = new ResultCache(inputs.output().resolve("checked"), isCacheUsed, checks);
         FolderChecks specs = new FolderChecks(files, recursive, record, checks, cache);
         ModelRuns runs = new ModelRuns(console, FolderOptions::found);
-        runs.run(specs.models(), specs::check);
+        runs.run(specs.models(), isShared ? 1 : ParallelTasks.CORES, specs::check);
         specs.skipped().forEach((name, why) -> console.line("%s is skipped: %s", name, why));
         Status status = runs.status();
         if (record) {
@@ -78,7 +80,7 @@ final class FolderOptions {
     /** TLC has no status for a time limit. */
     private static int highest(List<ModelOutcome> outcomes) {
         return outcomes.stream()
-                .mapToInt(outcome -> outcome.status() == Status.UNDECIDED
+                .mapToInt(outcome -> outcome.result().verdict() == Verdict.UNDECIDED
                         ? Status.UNDECIDED.exitStatus()
                         : outcome.result().exitStatus())
                 .max()

@@ -13,11 +13,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The options of every command that checks models: which models to check, and how to run TLC. */
 public final class Inputs {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
     @Mixin
     private TlcInputs run;
 
@@ -100,7 +105,15 @@ public final class Inputs {
 
     Checks checks(List<Path> library, TlcOptions tlc) {
 
-        return new Checks(library, new Traces(traces), tlc, output, engine);
+        if (!tlc.jars().isEmpty() && engine != Engine.TLC) {
+            UnusedOptions.refuse(command, "with --tla2tools, because the engine needs the bundled TLC", "--engine");
+        }
+        Checks checks = new Checks(library, new Traces(traces), tlc, output, engine);
+        if (engine == Engine.BOTH) {
+            UnusedOptions.refuse(command, "with --engine both, which compares the searches of one worker", "--workers");
+            return checks.byBoth();
+        }
+        return checks;
     }
 
     Path output() {

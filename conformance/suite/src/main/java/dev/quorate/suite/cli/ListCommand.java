@@ -10,13 +10,35 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Lists specs, models and traces. */
-@Command(name = "list", mixinStandardHelpOptions = true, description = "List the models of each spec, and the traces.")
+@Command(
+        name = "list",
+        mixinStandardHelpOptions = true,
+        modelTransformer = ListCommand.Options.class,
+        description = "List the models of each spec, and the traces.")
 final class ListCommand implements Callable<Integer> {
     @Mixin
     private Inputs inputs;
+
+    static final class Options implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            return UnusedOptions.remove(
+                    command,
+                    "--engine",
+                    "--json",
+                    "--memory",
+                    "--output",
+                    "--size",
+                    "--timeout",
+                    "--tla2tools",
+                    "--workers");
+        }
+    }
 
     @Override
     public Integer call() {

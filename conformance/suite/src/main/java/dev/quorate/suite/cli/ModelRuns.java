@@ -35,8 +35,14 @@ public final class ModelRuns {
 
     /** Runs a check on each model, several at a time. */
     void run(List<Model> models, BiFunction<Model, Consumer<String>, ModelOutcome> check) {
+        run(models, ParallelTasks.CORES, check);
+    }
+
+    /** Runs a check on each model, on at most this many at a time. */
+    void run(List<Model> models, int atOnce, BiFunction<Model, Consumer<String>, ModelOutcome> check) {
         int width = models.stream().mapToInt(model -> model.id().length()).max().orElse(0);
         ParallelTasks.run(
+                atOnce,
                 ParallelTasks.longestFirst(models),
                 model -> {
                     console.progress(model.id());
@@ -132,6 +138,7 @@ public final class ModelRuns {
             case OK -> "ok";
             case FAILED -> "FAILED";
             case UNDECIDED -> "UNDECIDED";
+            case ENGINE_ERROR -> "ENGINE ERROR";
             case BAD_INPUT -> "BAD INPUT";
         };
     }

@@ -19,8 +19,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Measures what the checks notice when code or a spec is changed. */
 @Command(
@@ -54,6 +56,9 @@ final class MutantsCommand implements Callable<Integer> {
     @Mixin
     private JsonReport json;
 
+    @Spec
+    private CommandSpec command;
+
     private final Console console = new Console();
 
     /** The fields of the JSON report. */
@@ -63,6 +68,9 @@ final class MutantsCommand implements Callable<Integer> {
     public Integer call() {
         long start = System.nanoTime();
         json.check();
+        if (only == Target.CODE) {
+            UnusedOptions.refuse(command, "with --only code", "--resumable");
+        }
         Path home = Inputs.home().resolve("specs");
         Catalog catalog = Catalog.read(home);
         List<String> coded = catalog.specs().stream()

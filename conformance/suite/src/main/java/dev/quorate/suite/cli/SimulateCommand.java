@@ -20,8 +20,10 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Runs Java code in simulated clusters with faults, and checks its properties. */
 @Command(
@@ -111,6 +113,9 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider {
     @Mixin
     private JsonReport json;
 
+    @Spec
+    private CommandSpec command;
+
     @Override
     public Integer call() {
         if (settings.contains("help")) {
@@ -129,6 +134,7 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider {
         }
         json.check();
         if (replicas) {
+            UnusedOptions.refuse(command, "with --replicas", "--consistency", "--reads", "--run-steps");
             return ServiceLoader.load(ReplicaSimulation.class, ReplicaSimulation.class.getClassLoader())
                     .findFirst()
                     .orElseThrow(() -> new BadInputException("--replicas: needs conformance/torture on the class path"))

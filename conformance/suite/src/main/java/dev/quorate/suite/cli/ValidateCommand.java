@@ -12,8 +12,10 @@ import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Checks a log against its spec. */
 @Command(
@@ -43,10 +45,14 @@ public final class ValidateCommand implements Callable<Integer> {
             description = "Also tell how many states of the model the logs have reached. Needs a mapping file.")
     private boolean coverage;
 
+    @Spec
+    private CommandSpec command;
+
     @Override
     public Integer call() {
         inputs.json().check();
         if (LogCheck.isMapping(spec)) {
+            UnusedOptions.refuse(command, "with a mapping file, which names its spec", "--specs");
             return new MappedLogs(inputs, coverage).check(Path.of(spec), logs).exitStatus();
         } else if (coverage) {
             throw new BadInputException("--coverage: works only with a mapping file NAME.yaml in place of " + spec);

@@ -27,6 +27,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,6 +40,9 @@ import picocli.CommandLine.Option;
 final class VerifyCommand implements Callable<Integer> {
     /** These specs are checked first, because most people come for them. */
     private static final List<String> FIRST = List.of("basic-paxos", "raft", "multi-paxos", "zab", "raft-complete");
+
+    /** Plain TLC searches the smallest verified model of these specs, too, and must find what the engine finds. */
+    private static final List<String> CONFIRMED = List.of("basic-paxos", "raft", "zab");
 
     private static final int FIRST_MODELS = 60;
 
@@ -77,8 +81,10 @@ final class VerifyCommand implements Callable<Integer> {
                 specsWithCode(models, spec -> Binding.of(spec).isPresent()),
                 specsWithCode(models, spec -> MachineBinding.of(spec).isPresent()));
         SpecRuns specs = new SpecRuns(console, models);
-        List<Supplier<Runnable>> work =
-                new ArrayList<>(specs.work((model, progress) -> cache.of(model, () -> check(checks, model, progress))));
+        List<Model> confirmed = toConfirm(models, checks);
+        List<Supplier<Runnable>> work = new ArrayList<>(specs.work((model, progress) -> confirmed.contains(model)
+                ? cache.of(model, "confirmed", Checks.class, () -> check(checks.byBoth(), model, progress))
+                : cache.of(model, () -> check(checks, model, progress))));
         SimulationRuns simulations = new SimulationRuns(console, catalog, inputs, cache);
         ReplayRuns replays = new ReplayRuns(console);
         try (simulations) {
@@ -98,6 +104,9 @@ final class VerifyCommand implements Callable<Integer> {
                                 seconds, replays.summary(), simulations.results(), ModelRuns.report(specs.outcomes())));
         console.line("");
         console.line("specs and code   %s", specs.summary());
+        if (!confirmed.isEmpty()) {
+            console.line("plain TLC        %s", confirmation(confirmed, specs.outcomes()));
+        }
         console.line("simulation       %s", simulations.summary());
         console.line("traces           %s", replays.summary());
         report.write(
@@ -122,6 +131,28 @@ final class VerifyCommand implements Callable<Integer> {
     private static List<Claim> claims() {
         Path file = Inputs.home().resolve("specs").resolve("claims.yaml");
         return Files.exists(file) ? Claims.read(file).list() : List.of();
+    }
+
+    private static List<Model> toConfirm(List<Model> models, Checks checks) {
+        boolean isByEngine =
+                checks.engine() == Engine.STEPS && checks.tlc().jars().isEmpty();
+        return CONFIRMED.stream()
+                .filter(spec -> isByEngine)
+                .flatMap(spec -> models.stream()
+                        .filter(model -> model.spec().equals(spec)
+                                && model.expectation().violates().isEmpty())
+                        .min(Comparator.comparingLong(
+                                model -> model.expectation().distinct().orElse(Long.MAX_VALUE)))
+                        .stream())
+                .toList();
+    }
+
+    private static String confirmation(List<Model> confirmed, List<ModelOutcome> outcomes) {
+        boolean areOk = outcomes.stream()
+                .filter(outcome -> confirmed.contains(outcome.model()))
+                .allMatch(outcome -> outcome.status() == Status.OK);
+        return (areOk ? "confirms the engine on " : "has not confirmed all of ")
+                + confirmed.stream().map(Model::id).collect(Collectors.joining(", "));
     }
 
     private static ModelOutcome check(Checks checks, Model model, Consumer<String> progress) {

@@ -85,8 +85,8 @@ public final class FolderChecks {
                     file
                             + ": there is no module for this configuration. Its name should begin with the module's; or put  "
                             + name + ": {module: NAME}  into " + Manifest.NAME);
-        } else if (checks.tlc().jars().isEmpty() && hasPostcondition(file)) {
-            invalid.put(model, file + ": POSTCONDITION needs TLC 1.8 or later; choose it with --tla2tools");
+        } else if (checks.tlc().jars().isEmpty()) {
+            problemForBundledTlc(file).ifPresent(problem -> invalid.put(model, problem));
         }
         return model;
     }
@@ -98,8 +98,15 @@ public final class FolderChecks {
         return absolute.startsWith(here) ? here.relativize(absolute) : absolute;
     }
 
-    private static boolean hasPostcondition(Path file) {
-        return ModelFile.changed(file, Map.of()).contains("POSTCONDITION ");
+    private static Optional<String> problemForBundledTlc(Path file) {
+        try {
+            ModelFile.withoutAlias(file);
+        } catch (BadInputException e) {
+            return Optional.of(e.getMessage());
+        }
+        return ModelFile.changed(file, Map.of()).lines().anyMatch(line -> line.startsWith("POSTCONDITION "))
+                ? Optional.of(file + ": POSTCONDITION needs TLC 1.8 or later; choose it with --tla2tools")
+                : Optional.empty();
     }
 
     /** The models to check. */
@@ -122,7 +129,8 @@ public final class FolderChecks {
             return ModelOutcome.of(model, TlcResult.invalid(invalid.get(model)));
         }
         Optional<ManifestEntry> recorded = manifest.result(names.get(model));
-        Supplier<ModelOutcome> search = () -> judged(new PlainSearch(checks, model, progress).run(), recorded);
+        Supplier<ModelOutcome> search =
+                () -> checks.limited(model, () -> judged(new PlainSearch(checks, model, progress).run(), recorded));
         ModelOutcome outcome = recording ? search.get() : cache.of(model, recorded.toString(), getClass(), search);
         return ModelFile.unknownConstant(model.file(), model.module())
                 .map(outcome::withNote)
@@ -134,8 +142,8 @@ public final class FolderChecks {
         if (found.status() != Status.OK || recording) {
             return found;
         }
-        boolean isShortest = checks.tlc().workers().equals(OptionalInt.of(1));
-        List<String> problems = recorded.map(entry -> entry.differences(result, isShortest))
+
+        List<String> problems = recorded.map(entry -> entry.differences(result, isShortest(found)))
                 .orElseGet(() -> result.property().stream()
                         .map(property -> "violates " + property)
                         .toList());
@@ -149,6 +157,11 @@ public final class FolderChecks {
                     outcome.with("If the spec may end here, add this line to the configuration:  CHECK_DEADLOCK FALSE");
         }
         return result.trace().isEmpty() ? outcome : withStory(outcome);
+    }
+
+    /** Whether a counterexample is the shortest one. Several workers of TLC may find another first. */
+    private boolean isShortest(ModelOutcome outcome) {
+        return outcome.byTlc().isEmpty() || checks.tlc().workers().equals(OptionalInt.of(1));
     }
 
     private ModelOutcome withStory(ModelOutcome outcome) {
@@ -184,7 +197,8 @@ public final class FolderChecks {
         Map<String, ManifestEntry> results = new TreeMap<>();
         outcomes.stream()
                 .filter(outcome -> outcome.status() == Status.OK)
-                .forEach(outcome -> results.put(names.get(outcome.model()), ManifestEntry.of(outcome.result())));
+                .forEach(outcome -> results.put(
+                        names.get(outcome.model()), ManifestEntry.of(outcome.result(), isShortest(outcome))));
         return manifest.record(results);
     }
 }

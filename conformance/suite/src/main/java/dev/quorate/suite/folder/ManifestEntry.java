@@ -19,12 +19,19 @@ import java.util.OptionalLong;
  * @param generated the number of generated states, including duplicates
  */
 record ManifestEntry(Optional<String> violates, OptionalInt trace, OptionalLong distinct, OptionalLong generated) {
-    /** The entry for a verified or violated model. */
-    static ManifestEntry of(TlcResult result) {
+    /**
+     * The entry for a verified or violated model.
+     *
+     * @param isShortest whether the counterexample is the shortest one. If not, its length is left out.
+     */
+    static ManifestEntry of(TlcResult result, boolean isShortest) {
         boolean isComplete = result.verdict() == Verdict.VERIFIED;
         return new ManifestEntry(
                 result.property(),
-                isComplete || result.loop().isPresent() || result.trace().isEmpty()
+                isComplete
+                                || !isShortest
+                                || result.loop().isPresent()
+                                || result.trace().isEmpty()
                         ? OptionalInt.empty()
                         : OptionalInt.of(result.trace().size()),
                 isComplete ? OptionalLong.of(result.distinct()) : OptionalLong.empty(),
@@ -41,14 +48,14 @@ record ManifestEntry(Optional<String> violates, OptionalInt trace, OptionalLong 
      * @param isShortest whether the counterexample is the shortest one, which only one worker finds
      */
     List<String> differences(TlcResult result, boolean isShortest) {
-        ManifestEntry found = of(result);
+        ManifestEntry found = of(result, isShortest);
         if (!violates.equals(found.violates)) {
             return List.of("recorded %s, found %s".formatted(words(violates), words(found.violates)));
         }
         List<String> differences = new ArrayList<>();
         compare("distinct states", distinct, found.distinct, differences);
         compare("generated states", generated, found.generated, differences);
-        if (isShortest && trace.isPresent() && found.trace.isPresent() && !trace.equals(found.trace)) {
+        if (trace.isPresent() && found.trace.isPresent() && !trace.equals(found.trace)) {
             differences.add("recorded a counterexample of %d states, found one of %d"
                     .formatted(trace.getAsInt(), found.trace.getAsInt()));
         }

@@ -19,13 +19,14 @@ import java.util.function.Consumer;
  * property is violated, and which action each step of the counterexample is.
  */
 record PlainSearch(Checks checks, Model model, Consumer<String> progress) {
-    private static final String ALIAS = "ALIAS";
-
     ModelOutcome run() {
-        // The included version of TLC lacks ALIAS, which only changes how TLC prints a trace.
-        boolean hasAlias =
-                !ModelFile.changed(model.file(), Map.of()).equals(ModelFile.changed(model.file(), Map.of(ALIAS, "")));
-        ModelOutcome outcome = hasAlias ? with(Map.of(ALIAS, "")) : of(model);
+        if (!checks.tlc().jars().isEmpty()) {
+            // An official TLC gets the user's own files. It knows ALIAS, and names temporal properties.
+            return of(model);
+        }
+        // The bundled TLC lacks ALIAS, which only changes how TLC prints a trace.
+        ModelOutcome outcome =
+                ModelFile.withoutAlias(model.file()).map(this::with).orElseGet(() -> of(model));
         List<String> properties = model.configuration().properties();
         boolean isNamed = outcome.result().loop().isEmpty()
                 || properties.contains(outcome.result().property().orElse(""));
@@ -33,18 +34,21 @@ record PlainSearch(Checks checks, Model model, Consumer<String> progress) {
         return isNamed
                 ? outcome
                 : properties.stream()
-                        .map(property -> with(Map.of(ALIAS, "", "INVARIANT", "", "PROPERTY", property)))
+                        .map(property -> with(ModelFile.changed(
+                                model.file(), Map.of("ALIAS", "", "INVARIANT", "", "PROPERTY", property))))
                         .filter(each -> each.result().verdict() == Verdict.VIOLATED)
                         .findFirst()
                         .orElse(outcome);
     }
 
-    /** Searches with another configuration. */
-    private ModelOutcome with(Map<String, String> changes) {
+    /** Searches with another text of the configuration. */
+    private ModelOutcome with(String configuration) {
         try {
             Path file = Files.createTempFile("quorate-", ".cfg");
+            // After the time limit, the JVM does not wait for this thread.
+            file.toFile().deleteOnExit();
             try {
-                Files.writeString(file, ModelFile.changed(model.file(), changes));
+                Files.writeString(file, configuration);
                 return of(ModelFile.readPlain(file, model.spec(), model.module(), model.expectation()));
             } finally {
                 Files.delete(file);

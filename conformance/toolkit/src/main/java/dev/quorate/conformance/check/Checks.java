@@ -2,11 +2,13 @@ package dev.quorate.conformance.check;
 
 import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.binding.Code;
+import dev.quorate.conformance.engine.EngineError;
 import dev.quorate.conformance.engine.StepEngine;
 import dev.quorate.conformance.engine.StepEngine.Answer;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.Renaming;
+import dev.quorate.conformance.tlc.TimeLimit;
 import dev.quorate.conformance.tlc.TlcOptions;
 import dev.quorate.conformance.tlc.TlcResult;
 import dev.quorate.conformance.tlc.TlcRun;
@@ -33,6 +35,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Checks models and compares the results with what each model expects.
@@ -60,9 +63,12 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
      * workers each.
      */
     public Checks together(int models) {
-        return models < 2 || tlc.workers().isPresent()
-                ? this
-                : new Checks(library, traces, tlc.withWorkers(1), output, engine);
+        return models < 2 ? this : withOneWorker();
+    }
+
+    /** The same checks with one worker of TLC, unless the user chose a number. */
+    public Checks withOneWorker() {
+        return tlc.workers().isPresent() ? this : new Checks(library, traces, tlc.withWorkers(1), output, engine);
     }
 
     /** The same checks for specs whose modules are in one folder. */
@@ -70,12 +76,34 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
         return new Checks(List.of(folder), traces, tlc, output, engine);
     }
 
-    /** Model-checks a model. If a counterexample is expected, it must equal the committed one. */
-    public ModelOutcome check(Model model, Consumer<String> progress) {
-        return check(model, (result, sameTlc) -> withTrace(ModelOutcome.of(model, result, sameTlc)), progress);
+    /** The same checks, in which both the engine and TLC search. Only with one worker does TLC count as the engine does. */
+    public Checks byBoth() {
+        return new Checks(library, traces, tlc.withWorkers(1), output, Engine.BOTH);
     }
 
-    /** Model-checks a model, whatever result it expects. The status only says whether there is a verdict. */
+    /** Runs all phases of a check within the time limit. An error of the engine becomes the outcome. */
+    public ModelOutcome limited(Model model, Supplier<ModelOutcome> check) {
+        try {
+            return TimeLimit.within(
+                    tlc.timeout(),
+                    check,
+                    () -> ModelOutcome.of(model, TlcResult.tooLate(tlc.timeout().orElseThrow())));
+        } catch (EngineError e) {
+            return ModelOutcome.of(model, e);
+        }
+    }
+
+    /** Model-checks a model. If a counterexample is expected, it must equal the committed one. */
+    public ModelOutcome check(Model model, Consumer<String> progress) {
+        return limited(
+                model,
+                () -> check(model, (result, sameTlc) -> withTrace(ModelOutcome.of(model, result, sameTlc)), progress));
+    }
+
+    /**
+     * Model-checks a model, whatever result it expects. The status only says whether there is a verdict. This is one
+     * phase of a check, so call it inside {@link #limited}.
+     */
     public ModelOutcome search(Model model, Consumer<String> progress) {
         return check(model, (result, sameTlc) -> ModelOutcome.of(model, result), progress);
     }
@@ -92,6 +120,10 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
 
     /** Model-checks a model, and checks the Java code against it in the same run. */
     public ModelOutcome conform(Model model, Consumer<String> progress) {
+        return limited(model, () -> conformNow(model, progress));
+    }
+
+    private ModelOutcome conformNow(Model model, Consumer<String> progress) {
         CodeChecker checker = Conformance.checkerOf(model);
         Answer answer = ask(model, Optional.of(checker), progress);
         if (engine == Engine.STEPS && answer.result().isPresent()) {
@@ -182,16 +214,18 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
                 : Answer.refused("--tla2tools selects another TLC");
     }
 
-    /** Reports a problem if TLC and the engine disagree. */
+    /** Throws an {@link EngineError} if TLC and the engine disagree. */
     private ModelOutcome agreed(ModelOutcome outcome, Answer answer, Consumer<String> progress) {
         TlcResult byTlc = outcome.result();
         if (answer.result().isEmpty()
                 || byTlc.verdict() == TlcResult.Verdict.INVALID
                 || byTlc.verdict() == TlcResult.Verdict.UNDECIDED) {
             return outcome;
+        } else if (answer.result().get().verdict() == TlcResult.Verdict.UNDECIDED) {
+            return ModelOutcome.of(outcome.model(), answer.result().get());
         }
-        List<String> differences =
-                new ArrayList<>(Disagreement.between(byTlc, answer.result().get()));
+        List<String> differences = new ArrayList<>(
+                Disagreement.between(outcome.model(), byTlc, answer.result().get()));
         if (outcome.report().isPresent()
                 && answer.report().isPresent()
                 && (outcome.report().get().divergenceCount() == 0)
@@ -201,10 +235,9 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
         if (differences.isEmpty()) {
             return outcome;
         }
-        String first = StepEngine.firstDifference(
-                new StepEngine.Task(outcome.model(), library, Optional.empty(), tlc.timeout(), progress));
-        return outcome.with("TLC and the engine disagree: " + String.join("; ", differences)
-                + (first.isEmpty() ? "" : "\nThe first difference: " + first));
+        // This throws the first difference, if single states show one.
+        StepEngine.compare(new StepEngine.Task(outcome.model(), library, Optional.empty(), tlc.timeout(), progress));
+        throw new EngineError("The engine and TLC disagree: " + String.join("; ", differences));
     }
 
     /**

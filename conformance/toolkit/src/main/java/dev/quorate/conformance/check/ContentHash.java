@@ -38,7 +38,7 @@ final class ContentHash {
      * Modules and operators whose values depend on more than the spec: on other files, or on the time. Random values do
      * not, because TLC always gets the same seed.
      */
-    private static final Set<String> IMPURE = Set.of("IOUtils", "Json", "CSV", "JavaTime");
+    private static final Set<String> IMPURE = Set.of("IOUtils", "Json", "CSV", "JavaTime", "TLCGet");
 
     private static final Pattern CLASS = Pattern.compile("(dev/quorate|tlc2)/[\\w/$]+");
     private static final String TLC = ContentHash.class
@@ -55,6 +55,9 @@ final class ContentHash {
 
     private final Map<Path, Module> modules = new ConcurrentHashMap<>();
     private final Map<String, Code> classes = new ConcurrentHashMap<>();
+
+    /** When each file was last changed before it was hashed, and its length. */
+    private final Map<Path, List<Long>> stamps = new ConcurrentHashMap<>();
 
     /**
      * A module.
@@ -145,6 +148,7 @@ final class ContentHash {
 
     private String hashOf(Path file) {
         return once("file " + file, () -> {
+            stamps.putIfAbsent(file, stampOf(file));
             try {
                 return Files.exists(file) ? hash(Files.readAllBytes(file)) : "none";
             } catch (IOException e) {
@@ -165,13 +169,13 @@ final class ContentHash {
                 }
             }
         }
-        return found + "\n";
+        return root.getFileName() + " " + found + "\n";
     }
 
     private Module moduleOf(Path file) {
         Set<String> words =
                 WORD.matcher(read(file)).results().map(MatchResult::group).collect(Collectors.toSet());
-        boolean isPure = Collections.disjoint(words, IMPURE);
+        boolean isPure = Collections.disjoint(words, IMPURE) && !hasJavaCode(file);
         List<Path> places = new ArrayList<>(List.of(file.getParent()));
         places.addAll(library);
         List<Path> uses = new ArrayList<>();
@@ -184,6 +188,31 @@ final class ContentHash {
             }
         }
         return new Module(isPure ? hashOf(file) : UUID.randomUUID().toString(), uses);
+    }
+
+    /**
+     * Whether Java code may replace operators of a module. Such code can depend on anything. TLC looks for a class with
+     * the module's name beside the modules, and on the class path.
+     */
+    private boolean hasJavaCode(Path module) {
+        String name = module.getFileName().toString().replaceFirst("tla$", "class");
+        ClassLoader classPath = ContentHash.class.getClassLoader();
+        return Stream.concat(Stream.of(module.getParent()), library.stream())
+                        .anyMatch(folder -> Files.exists(folder.resolve(name)))
+                || classPath.getResource(name) != null
+                || classPath.getResource("tlc2/module/" + name) != null;
+    }
+
+    /** Whether these files and all modules are as they were when they were hashed. If not, a check may have read others. */
+    boolean isCurrent(List<Path> files) {
+        return stamps.entrySet().stream()
+                .filter(file -> files.contains(file.getKey())
+                        || file.getKey().toString().endsWith(".tla"))
+                .allMatch(file -> stampOf(file.getKey()).equals(file.getValue()));
+    }
+
+    private static List<Long> stampOf(Path file) {
+        return List.of(file.toFile().lastModified(), file.toFile().length());
     }
 
     private Set<String> modulesIn(Path folder) {

@@ -1,5 +1,6 @@
 package dev.quorate.conformance.check;
 
+import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.tlc.TlcResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,26 +9,30 @@ import java.util.List;
 final class Disagreement {
     private Disagreement() {}
 
-    static List<String> between(TlcResult tlc, TlcResult engine) {
+    static List<String> between(Model model, TlcResult tlc, TlcResult engine) {
         List<String> differences = new ArrayList<>();
-        compare(
-                "the violated property",
-                tlc.property().orElse("none"),
-                engine.property().orElse("none"),
-                differences);
-        compare("distinct states", tlc.distinct(), engine.distinct(), differences);
-        compare("generated states", tlc.generated(), engine.generated(), differences);
-        if (tlc.depth() != 0) {
-            // For a violated temporal property, TLC does not report the depth.
-            compare("depth", tlc.depth(), engine.depth(), differences);
-        }
         if (tlc.loop().isEmpty() || engine.loop().isEmpty()) {
-            // A graph may have many loops, and each tool reports the first one that it finds.
+            // Neither says which of several temporal properties is violated. A graph may have many loops, and each
+            // reports the first one that it finds.
+            compare(
+                    "the violated property",
+                    tlc.property().map(model::nameOf).orElse("none"),
+                    engine.property().orElse("none"),
+                    differences);
             compare(
                     "states of the counterexample",
                     tlc.trace().size(),
                     engine.trace().size(),
                     differences);
+        }
+        if (tlc.generated() != 0) {
+            // TLC reports no counts if an initial state violates a property.
+            compare("distinct states", tlc.distinct(), engine.distinct(), differences);
+            compare("generated states", tlc.generated(), engine.generated(), differences);
+        }
+        if (tlc.depth() != 0) {
+            // For a violated temporal property, TLC does not report the depth.
+            compare("depth", tlc.depth(), engine.depth(), differences);
         }
         return differences;
     }

@@ -1,11 +1,13 @@
 package dev.quorate.conformance.check;
 
+import dev.quorate.conformance.engine.EngineError;
 import dev.quorate.conformance.model.Expectation;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.tlc.TlcResult;
 import dev.quorate.conformance.transition.Conformance;
 import dev.quorate.conformance.transition.ConformanceReport;
 import dev.quorate.conformance.transition.Divergence;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +62,13 @@ public record ModelOutcome(
             case UNDECIDED -> of(model, result, List.of(result.message()), Status.UNDECIDED);
             case VERIFIED, VIOLATED -> of(model, result, List.of(), Status.OK);
         };
+    }
+
+    /** The outcome if the engine and TLC differ. */
+    static ModelOutcome of(Model model, EngineError error) {
+        String message = error.getMessage()
+                + "\nThis is a bug in Quorate; please report it. With --engine tlc, TLC checks the model alone.";
+        return of(model, TlcResult.undecided(message, 0, Duration.ZERO), List.of(message), Status.ENGINE_ERROR);
     }
 
     private static ModelOutcome of(Model model, TlcResult result, List<String> problems, Status status) {

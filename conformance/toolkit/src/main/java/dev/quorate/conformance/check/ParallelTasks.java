@@ -13,6 +13,9 @@ import java.util.function.Function;
 
 /** Runs many tasks in parallel, as many at a time as there are cores. */
 public final class ParallelTasks {
+    /** The number of tasks that run at a time by default. */
+    public static final int CORES = Runtime.getRuntime().availableProcessors();
+
     private ParallelTasks() {}
 
     /** Sorts models by their number of states, largest first, so that the cores finish at about the same time. */
@@ -31,8 +34,12 @@ public final class ParallelTasks {
      * @param done receives each result as soon as it is ready, on the caller's thread
      */
     public static <T, R> void run(List<T> things, Function<T, R> task, Consumer<R> done) {
-        ExecutorService cores =
-                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+        run(CORES, things, task, done);
+    }
+
+    /** Runs at most this many tasks at a time. */
+    public static <T, R> void run(int atOnce, List<T> things, Function<T, R> task, Consumer<R> done) {
+        ExecutorService cores = Executors.newFixedThreadPool(atOnce);
         try {
             CompletionService<R> outcomes = new ExecutorCompletionService<>(cores);
             things.forEach(thing -> outcomes.submit(() -> task.apply(thing)));

@@ -38,6 +38,10 @@ public final class ResultCache {
     private final boolean isUsed;
     private final Traces traces;
     private final List<Path> jars;
+
+    /** Who searches. Several workers need not find the shortest counterexample, so less is compared. */
+    private final String search;
+
     private final ContentHash hash;
 
     /**
@@ -52,6 +56,7 @@ public final class ResultCache {
         this.isUsed = isUsed;
         traces = checks.traces();
         jars = checks.tlc().jars();
+        search = checks.engine() + " " + checks.tlc().workers().orElse(1);
         hash = new ContentHash(checks.library());
     }
 
@@ -67,7 +72,7 @@ public final class ResultCache {
      * @param judge the class that compares the result with it
      */
     public ModelOutcome of(Model model, String expected, Class<?> judge, Supplier<ModelOutcome> check) {
-        String key = hash.add(expected)
+        String key = hash.add(expected + " " + search)
                 .add(jars)
                 .add(model.file())
                 .addModules(model.module())
@@ -79,7 +84,8 @@ public final class ResultCache {
         Path file = folder.resolve(model.spec()).resolve(model.name() + ".json");
         return read(file, key).map(found -> outcome(model, found)).orElseGet(() -> {
             ModelOutcome outcome = check.get();
-            if (outcome.status() == Status.OK) {
+            // If somebody has edited a file during the check, the result may not belong to the key.
+            if (outcome.status() == Status.OK && hash.isCurrent(List.of(model.file(), traces.fileOf(model)))) {
                 write(file, key, node(outcome));
             }
             return outcome;
@@ -105,13 +111,15 @@ public final class ResultCache {
         }
 
         public void store(ObjectNode report) {
-            write(file, key, report);
+            if (hash.isCurrent(List.of())) {
+                write(file, key, report);
+            }
         }
     }
 
     /** The report of simulating a protocol and validating its log. */
     public Stored simulation(Binding<?, ?, ?> binding) {
-        return new Stored(binding, "simulation", hash.addTraceModules(), Simulated.class);
+        return new Stored(binding, "simulation", hash.addTraceModules().add(jars), Simulated.class);
     }
 
     /** The report of replaying these traces. */

@@ -6,6 +6,8 @@ public enum Status {
     OK(0),
     /** Time or memory ran out. This never counts as passed. */
     UNDECIDED(3),
+    /** The engine has found something else than TLC. This is a bug in Quorate, so there is no verdict. */
+    ENGINE_ERROR(3),
     /** A check failed. */
     FAILED(1),
     /** The input is invalid. */

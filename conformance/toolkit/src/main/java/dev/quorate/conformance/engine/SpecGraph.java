@@ -1,6 +1,7 @@
 package dev.quorate.conformance.engine;
 
 import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.conformance.tlc.TimeLimit;
 import dev.quorate.conformance.tlc.TlcLoader;
 import dev.quorate.conformance.value.Value;
 import dev.quorate.conformance.value.Words;
@@ -128,6 +129,7 @@ public final class SpecGraph implements AutoCloseable {
             evaluator.open(module, configuration);
             return new SpecGraph(evaluator);
         } catch (BadInputException e) {
+            TimeLimit.check();
             IDLE.push(evaluator);
             throw e;
         }
@@ -166,7 +168,10 @@ public final class SpecGraph implements AutoCloseable {
     @Override
     public void close() {
         evaluator.close();
-        IDLE.push(evaluator);
+        // An interruption may have left this copy of TLC in any state.
+        if (!Thread.currentThread().isInterrupted()) {
+            IDLE.push(evaluator);
+        }
     }
 
     private static Evaluator newEvaluator() {

@@ -1,6 +1,7 @@
 package dev.quorate.conformance.engine;
 
 import dev.quorate.conformance.model.Model;
+import dev.quorate.conformance.tlc.TimeLimit;
 import dev.quorate.conformance.tlc.TlcLoader;
 import dev.quorate.conformance.tlc.TlcResult;
 import dev.quorate.conformance.transition.CodeChecker;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * The engine: a fast model checker for specs of distributed protocols. It reports the same verdicts, state counts and
@@ -72,6 +72,11 @@ public final class StepEngine {
             Optional<SpecSteps> steps,
             Optional<ConformanceReport> report,
             List<Map<String, Value>> pathToDivergence) {
+        /** A result without a check of code. */
+        public static Answer of(TlcResult result) {
+            return new Answer(Optional.of(result), "", Optional.empty(), Optional.empty(), List.of());
+        }
+
         /** The engine cannot guarantee the same result as TLC for this model. */
         public static Answer refused(String why) {
             return new Answer(Optional.empty(), why, Optional.empty(), Optional.empty(), List.of());
@@ -83,33 +88,46 @@ public final class StepEngine {
      * load it.
      */
     public interface Searcher {
-        Answer search(Task task);
-
-        String firstDifference(Task task);
-    }
-
-    /** Checks a model. Thread-safe. */
-    public static Answer check(Task task) {
-        return with(searcher -> searcher.search(task));
+        Answer search(Task task, boolean comparesEverything);
     }
 
     /**
-     * Finds the difference between engine and TLC that is closest to an initial state. For this, TLC evaluates every
-     * state in full. Returns an empty string if they agree on every state and step.
+     * Checks a model. TLC evaluates a sample of the states again, without the engine's shortcuts. Thread-safe.
+     *
+     * @throws EngineError if TLC finds something else
      */
-    public static String firstDifference(Task task) {
-        return with(searcher -> searcher.firstDifference(task));
+    public static Answer check(Task task) {
+        return check(task, false);
     }
 
-    private static <T> T with(Function<Searcher, T> search) {
+    /**
+     * Checks a model, and lets TLC evaluate every state again.
+     *
+     * @throws EngineError with the difference that is closest to an initial state
+     */
+    public static Answer compare(Task task) {
+        return check(task, true);
+    }
+
+    private static Answer check(Task task, boolean comparesEverything) {
+        return TimeLimit.within(
+                task.limit(),
+                () -> search(task, comparesEverything),
+                () -> Answer.of(TlcResult.tooLate(task.limit().orElseThrow())));
+    }
+
+    private static Answer search(Task task, boolean comparesEverything) {
         Searcher searcher = IDLE.poll();
         if (searcher == null) {
             searcher = newSearcher();
         }
         try {
-            return search.apply(searcher);
+            return searcher.search(task, comparesEverything);
         } finally {
-            IDLE.push(searcher);
+            // An interruption may have left this copy of TLC in any state.
+            if (!Thread.currentThread().isInterrupted()) {
+                IDLE.push(searcher);
+            }
         }
     }
 

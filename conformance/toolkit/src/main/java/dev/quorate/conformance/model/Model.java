@@ -44,13 +44,15 @@ public record Model(
      * @param properties the names after PROPERTY
      * @param invariants the names after INVARIANT
      * @param constraints the names after CONSTRAINT and ACTION_CONSTRAINT
+     * @param mergesStates whether there is a VIEW or a SYMMETRY, with which one state stands for others
      */
     public record Configuration(
             Map<String, Value> constants,
             List<String> symmetric,
             List<String> properties,
             List<String> invariants,
-            List<String> constraints) {}
+            List<String> constraints,
+            boolean mergesStates) {}
 
     /** The name on the command line: {@code spec/name}. */
     public String id() {

@@ -58,12 +58,20 @@ public final class ModelFile {
             "symmetry",
             "conform",
             "unreached");
-    private static final Pattern COMMENT = Pattern.compile("\\\\\\*.*|(?s:\\(\\*.*?\\*\\))");
+    /** What can begin or end a comment or a string. */
+    private static final Pattern MARK = Pattern.compile("\\\\\\*|\\(\\*|\\*\\)|\"");
+
+    private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
+    private static final Pattern ALIAS = Pattern.compile("\\bALIAS\\b\\s*(\\w*)\\s*(\\S*)");
+
     private static final Pattern TAG = Pattern.compile("@(\\S+)\\s*(.*)");
-    private static final Pattern SECTION = Pattern.compile(
-            "(?<![\\w])(CONSTANTS?|INIT|NEXT|SPECIFICATION|INVARIANTS?|PROPERTY|PROPERTIES|CONSTRAINTS?|"
-                    + "ACTION_CONSTRAINTS?|SYMMETRY|VIEW|CHECK_DEADLOCK|ALIAS|POSTCONDITION|TYPE|TYPE_CONSTRAINT|"
-                    + "_PERIODIC)(?![\\w])");
+    private static final List<String> KEYWORDS =
+            List.of(("CONSTANT CONSTANTS INIT NEXT SPECIFICATION INVARIANT INVARIANTS PROPERTY"
+                            + " PROPERTIES CONSTRAINT CONSTRAINTS ACTION_CONSTRAINT ACTION_CONSTRAINTS SYMMETRY VIEW CHECK_DEADLOCK ALIAS"
+                            + " POSTCONDITION TYPE TYPE_CONSTRAINT _PERIODIC")
+                    .split(" "));
+    private static final Pattern SECTION = Pattern.compile("\\b(" + String.join("|", KEYWORDS) + ")\\b");
+
     /** With a name in brackets, a constant gets the value only in that module. */
     private static final Pattern ASSIGNMENT = Pattern.compile("(\\w+)\\s*(=|<-)\\s*(?:\\[\\s*\\w+\\s*])?\\s*");
 
@@ -152,8 +160,73 @@ public final class ModelFile {
         }
     }
 
+    /** Replaces comments, which may be nested, by spaces. Everything else keeps its place. */
     static String withoutComments(String text) {
-        return COMMENT.matcher(text).replaceAll(" ");
+        StringBuilder code = new StringBuilder(text);
+        Matcher mark = MARK.matcher(text);
+        int depth = 0;
+        int start = 0;
+        int at = 0;
+        while (mark.find(at)) {
+            at = mark.end();
+            if (mark.group().equals("(*")) {
+                start = depth++ == 0 ? mark.start() : start;
+            } else if (depth > 0) {
+                if (mark.group().equals("*)") && --depth == 0) {
+                    blank(code, start, at);
+                } else if (mark.group().equals("\\*")) {
+                    // The star may begin the end of the comment.
+                    at--;
+                }
+            } else if (mark.group().equals("\\*")) {
+                int end = text.indexOf('\n', at);
+                at = end < 0 ? text.length() : end;
+                blank(code, mark.start(), at);
+            } else {
+                Matcher string = STRING.matcher(text).region(mark.start(), text.length());
+                at = string.lookingAt() ? string.end() : at;
+            }
+        }
+        return code.toString();
+    }
+
+    private static void blank(StringBuilder text, int from, int to) {
+        for (int i = from; i < to; i++) {
+            text.setCharAt(i, text.charAt(i) == '\n' ? '\n' : ' ');
+        }
+    }
+
+    /** Replaces strings by spaces, because they may contain keywords. */
+    private static String withoutStrings(String code) {
+        return STRING.matcher(code)
+                .replaceAll(string -> " ".repeat(string.group().length()));
+    }
+
+    /**
+     * The text of a configuration without ALIAS and the one name behind it. Everything else keeps its place.
+     *
+     * @return empty if it has no ALIAS
+     * @throws BadInputException if something else than a keyword follows that name
+     */
+    public static Optional<String> withoutAlias(Path file) {
+        StringBuilder text = new StringBuilder(readText(file));
+        Matcher alias = ALIAS.matcher(withoutStrings(withoutComments(text.toString())));
+        boolean isFound = false;
+        for (int at = 0; alias.find(at); at = alias.end(1)) {
+            String next = alias.group(2);
+            boolean hasName = !alias.group(1).isEmpty()
+                    && !SECTION.matcher(alias.group(1)).matches();
+            if (!hasName || !(next.isEmpty() || SECTION.matcher(next).lookingAt())) {
+                long line = text.substring(0, alias.end()).lines().count();
+                String problem = hasName
+                        ? "expected a keyword, found " + next + Similar.to(next, KEYWORDS)
+                        : "expected a name after ALIAS";
+                throw new BadInputException("%s:%d: %s".formatted(file, line, problem));
+            }
+            blank(text, alias.start(), alias.end(1));
+            isFound = true;
+        }
+        return isFound ? Optional.of(text.toString()) : Optional.empty();
     }
 
     private void readComments(String text) {
@@ -178,7 +251,7 @@ public final class ModelFile {
 
     private void readSections(String text) {
         String code = withoutComments(text);
-        Matcher section = SECTION.matcher(code);
+        Matcher section = SECTION.matcher(withoutStrings(code));
         String name = null;
         int start = 0;
         while (section.find()) {
@@ -259,7 +332,8 @@ public final class ModelFile {
                 names("INVARIANT"),
                 Stream.of("CONSTRAINT", "ACTION_CONSTRAINT")
                         .flatMap(section -> names(section).stream())
-                        .toList());
+                        .toList(),
+                sections.containsKey("VIEW") || sections.containsKey("SYMMETRY"));
     }
 
     private Expectation expectation() {

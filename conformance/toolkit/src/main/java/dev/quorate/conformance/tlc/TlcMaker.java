@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.Enumerable;
 import tlc2.value.impl.FcnLambdaValue;
 import tlc2.value.impl.FcnRcdValue;
 import tlc2.value.impl.IntValue;
@@ -179,7 +180,9 @@ public final class TlcMaker {
         } else if (value instanceof FcnLambdaValue lazy) {
             return whole(lazy.toFcnRcd(), known);
         }
-        return make(TlcValues.toValue(value));
+        // A set that cannot be enumerated, such as Nat, has only one form.
+        Object set = value instanceof Enumerable ? ((tlc2.value.impl.Value) value).toSetEnum() : null;
+        return set == null ? value : whole(set, known);
     }
 
     private static Object whole(FcnRcdValue function, Object known) {

@@ -28,8 +28,8 @@ final class TlcOutput {
     private static final Pattern STATISTICS =
             Pattern.compile("([\\d,]+) states generated(?: \\([^)]*\\))?, ([\\d,]+) distinct states found");
     private static final Pattern DEPTH = Pattern.compile("depth of the complete state graph search is ([\\d,]+)");
-    private static final Pattern NAMED =
-            Pattern.compile("(?:Invariant|Action property|property) (\\w+) (?:is|was) violated");
+    private static final Pattern NAMED = Pattern.compile(
+            "(?:Invariant|Action property|property|properties) (\\w+)(?:[\\w, ]* were| is| was) violated");
     /**
      * Lines that do not help the author of a spec: stack traces of TLC and its parser, and the names of the files that
      * it reads.
@@ -46,6 +46,7 @@ final class TlcOutput {
     private static final int BACK_TO_STATE = 2122;
     private static final int FINAL_STATISTICS = 2199;
     private static final int DEPTH_OF_SEARCH = 2194;
+    private static final int CHECKS_LIVENESS = 2212;
     private static final int PROGRESS = 2200;
     private static final int SUCCESS = 2193;
     private static final int ERROR_CLASS = 1;
@@ -62,6 +63,7 @@ final class TlcOutput {
     private final List<String> unmarked = new ArrayList<>();
     private final List<Map<String, Value>> trace = new ArrayList<>();
     private OptionalInt loop = OptionalInt.empty();
+    private boolean checksLiveness;
     private long generated;
     private long distinct;
     private int depth;
@@ -114,6 +116,7 @@ final class TlcOutput {
                 addState(text.substring(text.indexOf('\n') + 1));
             }
             case SUCCESS -> isCompleted = true;
+            case CHECKS_LIVENESS -> checksLiveness = true;
             case STUTTERING -> loop = OptionalInt.of(trace.size() - 1);
             case BACK_TO_STATE -> {
                 Matcher back = BACK.matcher(text);
@@ -163,6 +166,14 @@ final class TlcOutput {
         Verdict verdict = errors.stream().anyMatch(error -> error.contains(" in the configuration file at line "))
                 ? Verdict.INVALID
                 : verdict(exitStatus);
+        if (verdict == Verdict.VERIFIED
+                && checksLiveness
+                && model.configuration().mergesStates()) {
+            return stopped(
+                    "TLC has found no violation, but with a VIEW or a SYMMETRY it can miss those of liveness"
+                            + " properties. Check them in a model without VIEW and SYMMETRY",
+                    time);
+        }
         return new TlcResult(
                 verdict,
                 exitStatus == 0 && verdict != Verdict.VERIFIED ? GENERAL_ERROR : exitStatus,

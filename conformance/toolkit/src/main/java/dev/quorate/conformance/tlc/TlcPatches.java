@@ -78,6 +78,13 @@ final class TlcPatches {
             before(LIVE + "LNConj.toDNF(", LIVENESS + "refuseTooManyCases", "this"),
             result(LIVE + "TBPar.isLocallyConsistent(", LIVENESS + "isConsistent", "this"),
             call(LIVE + "TableauDiskGraph.recordNode(", LIVE + "TableauNodePtrTable.put", LIVENESS + "record"),
+            // No bugs: a shortcut of the engine, and its time limit. Nearly every long evaluation creates values.
+            call(
+                    TOOL + "getNextStatesImpl(",
+                    TOOL + "getNextStates",
+                    "tlc2/tool/impl/ActionLets.getNextStates",
+                    "pred"),
+            before(VALUE + "Value.<init>(", "dev/quorate/conformance/tlc/TimeLimit.check"),
             // No bugs: these two classes would not notice the engine's hidden values.
             result(VALUE + "ModelValue.equals(", "tlc2/value/impl/Hidden.equalsModelValue", "this", "obj"),
             result(VALUE + "ModelValue.compareTo(", "tlc2/value/impl/Hidden.compareToModelValue", "this", "obj"),

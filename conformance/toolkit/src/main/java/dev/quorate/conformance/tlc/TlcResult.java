@@ -50,6 +50,17 @@ public record TlcResult(
                 OptionalInt.empty());
     }
 
+    /** The result of a search that did not end. */
+    public static TlcResult undecided(String why, long distinct, Duration time) {
+        return new TlcResult(
+                Verdict.UNDECIDED, -1, Optional.empty(), why, 0, distinct, 0, time, List.of(), OptionalInt.empty());
+    }
+
+    /** The result of a search that says nothing before its time is over. */
+    public static TlcResult tooLate(Duration limit) {
+        return undecided(TimeLimit.message(Optional.of(limit)), 0, limit);
+    }
+
     /** The same result with more words for its trace: the states may have gained the variable {@code event}. */
     public TlcResult withTrace(List<Map<String, Value>> states) {
         return new TlcResult(verdict, exitStatus, property, message, generated, distinct, depth, time, states, loop);

@@ -37,6 +37,8 @@ public final class TlcRun {
      */
     private static final List<String> QUICK = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
+    private static final long WATCH_NANOS = 50_000_000;
+
     private final Model model;
     private final List<Path> library;
     private final TlcOptions options;
@@ -113,26 +115,19 @@ public final class TlcRun {
             Process process = workspace.start(command(classpath(workspace.folder), workspace.folder));
             TlcOutput output = new TlcOutput(progress);
             AtomicBoolean timedOut = new AtomicBoolean();
-            Thread timer = timer(process, timedOut);
+            watch(process, start, timedOut);
             try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
                 for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                     output.line(line);
                 }
             }
-            int status = process.waitFor();
-            timer.interrupt();
+            int status = process.onExit().join().exitValue();
             Duration time = Duration.ofNanos(System.nanoTime() - start);
             return timedOut.get()
-                    ? output.stopped(
-                            "the time limit of "
-                                    + options.timeout().orElseThrow().toSeconds() + " s is over",
-                            time)
+                    ? output.stopped(TimeLimit.message(options.timeout()), time)
                     : output.result(model, status, time);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot run TLC: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while TLC was running", e);
         }
     }
 
@@ -216,23 +211,25 @@ public final class TlcRun {
         }
     }
 
-    private Thread timer(Process process, AtomicBoolean timedOut) {
-        Thread timer = new Thread(
+    /** Ends TLC when the time is over, or when this thread is interrupted. It cannot notice that while it reads. */
+    private void watch(Process process, long start, AtomicBoolean timedOut) {
+        Thread owner = Thread.currentThread();
+        Duration limit = options.timeout().orElse(Duration.ofDays(10_000));
+        Thread watch = new Thread(
                 () -> {
-                    try {
-                        Thread.sleep(options.timeout()
-                                .orElse(Duration.ofDays(10_000))
-                                .toMillis());
-                        timedOut.set(true);
-                        process.destroyForcibly();
-                    } catch (InterruptedException e) {
-                        // TLC has finished in time.
+                    while (process.isAlive()) {
+                        if (owner.isInterrupted()
+                                || Duration.ofNanos(System.nanoTime() - start).compareTo(limit) > 0) {
+                            timedOut.set(true);
+                            // Leaves the output open, which the owner is reading.
+                            process.toHandle().destroyForcibly();
+                        }
+                        LockSupport.parkNanos(WATCH_NANOS);
                     }
                 },
                 "TLC timer");
-        timer.setDaemon(true);
-        timer.start();
-        return timer;
+        watch.setDaemon(true);
+        watch.start();
     }
 
     /** The temporary folder and the process of one run. Both are removed when this JVM ends, even after Ctrl-C. */

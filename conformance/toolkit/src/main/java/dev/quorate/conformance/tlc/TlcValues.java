@@ -107,7 +107,10 @@ public final class TlcValues {
         } else if (value instanceof FcnLambdaValue lazy) {
             return fingerprint(lazy.toFcnRcd());
         }
-        return Fingerprint.of(toValue(value));
+        if (value instanceof tlc2.value.impl.Value lazy && lazy.toSetEnum() != null) {
+            return fingerprint(lazy.toSetEnum());
+        }
+        throw new IllegalArgumentException("TLC cannot keep this value in a state: " + value);
     }
 
     /**

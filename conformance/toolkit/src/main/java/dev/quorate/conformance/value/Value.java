@@ -69,6 +69,21 @@ public sealed interface Value {
         }
 
         @Override
+        public boolean equals(Object other) {
+            return other instanceof SetValue set && elements.equals(set.elements);
+        }
+
+        /** Java adds the hashes of the elements. Then the 131,072 subsets of 1..17 would share 154 hashes. */
+        @Override
+        public int hashCode() {
+            int hash = 0;
+            for (Value element : elements) {
+                hash += (int) Fingerprint.mix(element.hashCode());
+            }
+            return hash;
+        }
+
+        @Override
         public String toString() {
             return elements.stream().map(Value::toString).sorted().collect(Collectors.joining(", ", "{", "}"));
         }

@@ -9,11 +9,11 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
-import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Value;
 
 /** Analyses the expressions of a spec before they are evaluated on states. */
@@ -35,26 +35,41 @@ record Expressions(Tool tool, Layout layout) {
         return (Value) tool.eval(constant, context, TLCState.Empty);
     }
 
-    boolean isTrue(SemanticNode constant, Context context) {
-        return ((BoolValue) value(constant, context)).val;
+    /**
+     * How often TLC continues after a constant conjunct of an action: never if it is false, and perhaps several times if
+     * it is a disjunction.
+     */
+    int solutions(SemanticNode constant, Context context) {
+        return tool.getNextStates(new Action(constant, context), TLCState.Empty).size();
     }
 
     /** The variable whose elements a quantifier ranges over, if that variable holds sets; otherwise null. */
-    Variable setOf(OpApplNode quantifier) {
+    Variable setOf(OpApplNode quantifier, Context context) {
         ExprNode[] bounds = quantifier.getBdedQuantBounds();
         if (bounds.length != 1
                 || quantifier.getBdedQuantSymbolLists()[0].length != 1
                 || quantifier.isBdedQuantATuple()[0]) {
             return null;
         }
-        if (bodyOf(bounds[0]) instanceof OpApplNode bound && bound.getOperator() instanceof OpDeclNode) {
-            for (Variable variable : layout.variables) {
-                if (variable.name() == bound.getOperator().getName() && variable.table() instanceof SetTable) {
-                    return variable;
-                }
+        Variable variable = variableOf(bounds[0], context);
+        return variable != null && variable.table() instanceof SetTable ? variable : null;
+    }
+
+    /** The variable that an expression stands for, after all substitutions; null if it is something else. */
+    private Variable variableOf(SemanticNode expression, Context context) {
+        SymbolNode declaration = tool.getVar(expression, context, false, tool.getId());
+        for (Variable variable : layout.variables) {
+            if (variable.declaration().equals(declaration)) {
+                return variable;
             }
         }
         return null;
+    }
+
+    /** Whether an instance gives a variable or a constant in some expressions another meaning. */
+    boolean isSubstituted(List<? extends SemanticNode> expressions, Context context) {
+        return Definitions.usedBy(tool, expressions).stream()
+                .anyMatch(symbol -> symbol instanceof OpDeclNode && context.lookup(symbol) != null);
     }
 
     List<Context> contexts(OpApplNode quantifier, Context context, TLCState state) {
@@ -74,23 +89,20 @@ record Expressions(Tool tool, Layout layout) {
     }
 
     /** The cells of the variables in a tuple, as a bit set. Returns 0 if the expression is not a tuple of variables. */
-    long cellsOf(SemanticNode expression) {
+    long cellsOf(SemanticNode expression, Context context) {
+        Variable variable = variableOf(expression, context);
+        if (variable != null) {
+            return ((1L << (variable.end() - variable.first())) - 1) << variable.first();
+        }
         long cells = 0;
-        if (bodyOf(expression) instanceof OpApplNode application) {
-            for (Variable variable : layout.variables) {
-                if (variable.name() == application.getOperator().getName()) {
-                    int count = variable.domain() == null ? 1 : variable.domain().values.length;
-                    return ((1L << count) - 1) << variable.first();
+        if (bodyOf(expression) instanceof OpApplNode tuple
+                && tuple.getOperator().getName().toString().equals("$Tuple")) {
+            for (ExprOrOpArgNode part : tuple.getArgs()) {
+                long more = cellsOf(part, context);
+                if (more == 0) {
+                    return 0;
                 }
-            }
-            if (application.getOperator().getName().toString().equals("$Tuple")) {
-                for (ExprOrOpArgNode part : application.getArgs()) {
-                    long more = cellsOf(part);
-                    if (more == 0) {
-                        return 0;
-                    }
-                    cells |= more;
-                }
+                cells |= more;
             }
         }
         return cells;

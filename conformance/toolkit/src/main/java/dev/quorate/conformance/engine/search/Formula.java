@@ -25,7 +25,7 @@ import tlc2.value.impl.Value;
  * An invariant, a constraint or a step property, split into its conjuncts. Each conjunct reads only a small part of the
  * state, so it is evaluated only once for all states that agree in that part.
  */
-final class Formula implements StepProperty {
+final class Formula {
     private final Evaluator evaluator;
     private final Conjunct[] conjuncts;
 
@@ -75,22 +75,16 @@ final class Formula implements StepProperty {
         return true;
     }
 
-    /** Whether the formula holds in a state, given that it held in the previous one. */
-    boolean stillHolds(int[] after, long changes) {
-        for (Conjunct conjunct : conjuncts) {
-            if ((conjunct.cells() & changes) != 0 && !conjunct.holds(after, after)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     Conjunct[] conjuncts() {
         return conjuncts;
     }
 
-    @Override
-    public boolean holds(int[] before, int[] after, long changes) {
+    /**
+     * Whether the formula holds for a step.
+     *
+     * @param changes the cells that the step changes, as a bit set
+     */
+    boolean holds(int[] before, int[] after, long changes) {
         // This must come first: it records which cells each conjunct reads in this state.
         findNotIdle(before);
         for (int i = 0; i < conjuncts.length; i++) {
@@ -103,13 +97,13 @@ final class Formula implements StepProperty {
         return true;
     }
 
-    @Override
-    public long cells() {
+    /** The cells that the formula has read so far, as a bit set. */
+    long cells() {
         return read(Conjunct::cells);
     }
 
-    @Override
-    public long values() {
+    /** Those whose values it has read. Of the others, it only knows whether a step changes them. */
+    long values() {
         return read(Conjunct::values);
     }
 
@@ -308,7 +302,7 @@ final class Formula implements StepProperty {
                     return;
                 }
                 case "$BoundedForall" -> {
-                    Variable set = evaluator.expressions.setOf(application);
+                    Variable set = evaluator.expressions.setOf(application, context);
                     if (set != null) {
                         found.add(new ForEachElement(application, context, set));
                         return;

@@ -75,21 +75,6 @@ final class FoundStates {
         return tables[(int) (print >>> (Long.SIZE - TABLE_BITS))];
     }
 
-    /**
-     * Reads only the first place where a fingerprint may be. The processor can fetch several of them from memory at
-     * once.
-     */
-    long first(long print) {
-        long[] places = tableOf(print).places;
-        return places[Table.first(places, print)];
-    }
-
-    /** Whether a state was found. */
-    boolean contains(long print) {
-        long[] places = tableOf(print).places;
-        return places[Table.find(places, print)] != 0;
-    }
-
     /** Adds a state. Returns whether it is new. */
     boolean add(long print, long from) {
         return tableOf(print).add(print, from);

@@ -30,7 +30,6 @@ final class Layout {
     final Variable[] variables;
     final Cell[] cells;
     final Symmetry symmetry;
-    final Shapes shapes;
 
     /** The cells that hold sets, as a bit set. */
     final long sets;
@@ -62,7 +61,11 @@ final class Layout {
      * @param first the index of its first cell
      * @param domain its value in some state, if it has a cell for each argument; otherwise null
      */
-    record Variable(UniqueString name, int first, FcnRcdValue domain, ValueTable table) {
+    record Variable(OpDeclNode declaration, int first, FcnRcdValue domain, ValueTable table) {
+        UniqueString name() {
+            return declaration.getName();
+        }
+
         int end() {
             return first + (domain == null ? 1 : domain.values.length);
         }
@@ -196,7 +199,7 @@ final class Layout {
      */
     Layout(TLCState initial, OpDeclNode[] declared, Set<String> seen, Shapes shapes, Symmetry symmetry) {
         this.initial = initial;
-        this.shapes = shapes;
+
         this.symmetry = symmetry;
         variables = new Variable[declared.length];
         List<Cell> found = new ArrayList<>();
@@ -214,7 +217,7 @@ final class Layout {
             if (!inOnePiece && value instanceof FcnRcdValue function && isSmall(function)) {
                 function.normalize();
                 ValueTable table = new ValueTable(name.toString(), symmetry, byField);
-                variables[i] = new Variable(name, found.size(), function, table);
+                variables[i] = new Variable(declared[i], found.size(), function, table);
                 for (Object argument : TlcValues.keys(function)) {
                     found.add(new Cell(table, isSeen ? pairs(place, (tlc2.value.impl.Value) argument) : null));
                 }
@@ -222,7 +225,7 @@ final class Layout {
                 ValueTable table = !inOnePiece && value instanceof SetEnumValue
                         ? new SetTable(name.toString(), symmetry)
                         : new ValueTable(name.toString(), symmetry, byField);
-                variables[i] = new Variable(name, found.size(), null, table);
+                variables[i] = new Variable(declared[i], found.size(), null, table);
                 found.add(new Cell(table, isSeen ? place : null));
             }
         }
@@ -263,7 +266,7 @@ final class Layout {
     int[] numbers(TLCState state) {
         int[] numbers = new int[cells.length];
         for (Variable variable : variables) {
-            tlc2.value.impl.Value value = (tlc2.value.impl.Value) state.lookup(variable.name);
+            tlc2.value.impl.Value value = (tlc2.value.impl.Value) state.lookup(variable.name());
             if (variable.domain == null) {
                 numbers[variable.first] = variable.table.number(value);
             } else {
@@ -287,7 +290,7 @@ final class Layout {
     /** The results of a variable's function, in the order of its cells. */
     static tlc2.value.impl.Value[] resultsOf(Variable variable, tlc2.value.impl.Value value) {
         if (!(value.toFcnRcd() instanceof FcnRcdValue function) || !hasSameDomain(function, variable.domain)) {
-            throw new Relayout(variable.name.toString(), "it does not keep its domain: " + value);
+            throw new Relayout(variable.name().toString(), "it does not keep its domain: " + value);
         }
         return function.values;
     }
@@ -302,7 +305,7 @@ final class Layout {
     Map<String, Value> values(int[] state) {
         Map<String, Value> values = new TreeMap<>();
         for (Variable variable : variables) {
-            values.put(variable.name.toString(), TlcValues.toValue(valueOf(variable, state)));
+            values.put(variable.name().toString(), TlcValues.toValue(valueOf(variable, state)));
         }
         return values;
     }
@@ -320,7 +323,7 @@ final class Layout {
     TLCState whole(int[] state) {
         TLCState made = newState();
         for (Variable variable : variables) {
-            made.bind(variable.name, valueOf(variable, state));
+            made.bind(variable.name(), valueOf(variable, state));
         }
         return made;
     }

@@ -1,6 +1,7 @@
 package dev.quorate.conformance.engine.search;
 
 import dev.quorate.conformance.engine.search.Formula.Evaluator;
+import dev.quorate.conformance.tlc.TimeLimit;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import tlc2.tool.Action;
 import tlc2.tool.TLCState;
+import tlc2.tool.impl.Tool;
 import tlc2.tool.liveness.FairCycle;
 import tlc2.tool.liveness.FairFormula;
 import tlc2.tool.liveness.LiveExprNode;
@@ -33,6 +35,8 @@ final class Liveness {
     private final Evaluator evaluator;
     private final Relation next;
     private final LiveGraph graph;
+    private final SelfCheck selfCheck;
+    private final OrderOfSolution[] solutions;
 
     /** The nodes of the product of state graph and tableau. */
     private final Long2IntOpenHashMap numbers = new Long2IntOpenHashMap();
@@ -117,7 +121,7 @@ final class Liveness {
                         state,
                         move -> found[0] |= move.changes(evaluator.expressions().layout(), state, cells));
             } catch (EngineRefusal e) {
-                // The action may leave a variable without a value in this state.
+                // For example, the action leaves a variable without a value in this state.
                 return byTlc.holds(number, number);
             }
             return found[0];
@@ -125,22 +129,26 @@ final class Liveness {
     }
 
     /**
-     * A liveness check on a finished graph.
+     * Prepares the check of a graph, which may still grow until {@link #check} is called.
      *
      * @param next the next-state relation that the graph was created with
      */
-    Liveness(Evaluator evaluator, Relation next, LiveGraph graph) {
+    Liveness(Evaluator evaluator, Relation next, LiveGraph graph, SelfCheck selfCheck) {
+        this.selfCheck = selfCheck;
         this.evaluator = evaluator;
         this.next = next;
         this.graph = graph;
+        // Before the search, because TLC may refuse the formula.
+        solutions = tlc2.tool.liveness.Liveness.processLiveness(
+                evaluator.expressions().tool());
     }
 
     /** Returns the first counterexample that is found. */
     Optional<Lasso> check() {
-        for (OrderOfSolution solution : tlc2.tool.liveness.Liveness.processLiveness(
-                evaluator.expressions().tool())) {
-            statePredicates = predicates(solution.getCheckState(), false);
-            stepPredicates = predicates(solution.getCheckAction(), true);
+        for (OrderOfSolution solution : solutions) {
+            statePredicates = checked(solution.getCheckState(), false);
+            stepPredicates = checked(solution.getCheckAction(), true);
+            evaluateEverywhere();
             multiply(solution.getTableau());
             for (PossibleErrorModel model : solution.getPems()) {
                 Optional<Lasso> found = check(new FairCycle(solution, model));
@@ -152,10 +160,42 @@ final class Liveness {
         return Optional.empty();
     }
 
-    private Predicate[] predicates(LiveExprNode[] formulas, boolean ofSteps) {
+    /**
+     * Evaluates each predicate in each state, so that its errors show as they do in TLC. On steps that change the state,
+     * that would take five times as long; there it is only evaluated if the verdict depends on it.
+     */
+    private void evaluateEverywhere() {
+        for (int state = 0; state < graph.size(); state++) {
+            TimeLimit.check();
+            for (Predicate[] predicates : List.of(statePredicates, stepPredicates)) {
+                for (Predicate predicate : predicates) {
+                    predicate.holds(state, state);
+                }
+            }
+        }
+    }
+
+    /** Predicates of which TLC evaluates a sample again. */
+    private Predicate[] checked(LiveExprNode[] formulas, boolean ofSteps) {
         return Arrays.stream(formulas)
-                .map(formula -> predicate(formula, ofSteps))
+                .map(formula -> checked(formula, predicate(formula, ofSteps)))
                 .toArray(Predicate[]::new);
+    }
+
+    private Predicate checked(LiveExprNode formula, Predicate predicate) {
+        Tool tool = evaluator.expressions().tool();
+        return (from, to) -> {
+            boolean holds = predicate.holds(from, to);
+            if (selfCheck.isDue()) {
+                selfCheck.compare(
+                        formula,
+                        holds,
+                        graph.state(from),
+                        graph.state(to),
+                        (before, after) -> formula.eval(tool, before, after));
+            }
+            return holds;
+        };
     }
 
     private Predicate predicate(LiveExprNode formula, boolean ofSteps) {
@@ -164,14 +204,17 @@ final class Liveness {
             Predicate negated = predicate(not.formula(), ofSteps);
             return (from, to) -> !negated.holds(from, to);
         } else if (parts instanceof FairFormula.Or or) {
-            Predicate[] any = predicates(or.formulas().toArray(new LiveExprNode[0]), ofSteps);
+            Predicate[] any =
+                    or.formulas().stream().map(each -> predicate(each, ofSteps)).toArray(Predicate[]::new);
             return (from, to) -> Arrays.stream(any).anyMatch(each -> each.holds(from, to));
         }
         Predicate whole = new Whole(formula, ofSteps);
         if (parts instanceof FairFormula.Enabled enabled) {
             Expressions expressions = evaluator.expressions();
-            long cells = expressions.cellsOf(enabled.subscript());
-            if (cells != 0) {
+            long cells = expressions.cellsOf(enabled.subscript(), enabled.context());
+            // In an instance, ENABLED asks for values of the instance's variables, which are not those of the spec.
+            if (cells != 0
+                    && !expressions.isSubstituted(List.of(enabled.action(), enabled.subscript()), enabled.context())) {
                 Action action = new Action(enabled.action(), enabled.context());
                 return new Enabled(expressions.isNext(action) ? next : new Relation(expressions, action), cells, whole);
             }
@@ -194,6 +237,7 @@ final class Liveness {
             }
         }
         for (int node = 0; node < states.size(); node++) {
+            TimeLimit.check();
             IntArrayList next = new IntArrayList();
             int place = places.getInt(node);
             for (int state : graph.successors(states.getInt(node))) {
@@ -259,6 +303,7 @@ final class Liveness {
             }
         }
         for (IntOpenHashSet component : Components.of(allowed)) {
+            TimeLimit.check();
             Optional<Lasso> lasso = lasso(component, allowed, wanted);
             if (lasso.isPresent()) {
                 return lasso;

@@ -42,11 +42,6 @@ final class Move {
         numbers = all.toIntArray();
     }
 
-    /** Equal for steps that make the same change. */
-    IntArrayList key() {
-        return IntArrayList.wrap(numbers);
-    }
-
     /** Applies the step to a state. */
     void apply(Layout layout, int[] from, int[] to) {
         applyBriefly(layout, from, to);
@@ -72,7 +67,14 @@ final class Move {
     boolean changes(Layout layout, int[] from, long some) {
         int[] to = new int[from.length];
         applyBriefly(layout, from, to);
-        return (Layout.changes(from, to) & some) != 0;
+        long changes = Layout.changes(from, to) & some;
+        for (long left = changes; left != 0; left &= left - 1) {
+            int cell = Long.numberOfTrailingZeros(left);
+            if (layout.cells[cell].table.difference(from[cell], to[cell]) == ValueTable.Difference.INCOMPARABLE) {
+                throw new EngineRefusal("a step changes the type of " + layout.cells[cell].table.variable);
+            }
+        }
+        return changes != 0;
     }
 
     /** The cells that get a new value. */

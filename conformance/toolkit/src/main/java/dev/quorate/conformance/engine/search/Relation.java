@@ -7,9 +7,7 @@ import dev.quorate.conformance.value.Fingerprint;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import tla2sany.semantic.ExprOrOpArgNode;
@@ -42,11 +40,6 @@ final class Relation {
     private final Formula.Evaluator guards;
     private final List<Branch> branches = new ArrayList<>();
     private final Recorder recorder;
-
-    /** One object for all steps that make the same change, so that they stay in the processor's caches. */
-    private final Map<IntArrayList, Move> moveOf = new HashMap<>();
-
-    private final Map<List<Move>, Move[]> movesOf = new HashMap<>();
 
     /** The relation of a single action. */
     Relation(Expressions expressions, Action action) {
@@ -108,14 +101,12 @@ final class Relation {
             StateVec next = tool.getNextStates(action, from);
             Move[] moves = new Move[next.size()];
             for (int i = 0; i < moves.length; i++) {
-                Move move = move(from, next.elementAt(i), action.pred);
-                // A recorder stores something in each step.
-                moves[i] = recorder == null ? moveOf.computeIfAbsent(move.key(), key -> move) : move;
+                moves[i] = move(from, next.elementAt(i), action.pred);
             }
             if (recorder != null && moves.length > 0) {
                 recorder.record(action.pred.getLocation() + " " + action.con, sight, state, moves);
             }
-            return recorder == null ? movesOf.computeIfAbsent(List.of(moves), known -> moves) : moves;
+            return moves;
         }
     }
 
@@ -168,49 +159,6 @@ final class Relation {
         }
     }
 
-    /**
-     * \E x \in v : P(x), where v is a variable that holds a set. The branches for each element are created only once.
-     */
-    private final class ElementChoice implements Branch {
-        private final OpApplNode formula;
-        private final Context context;
-        private final Action whole;
-        private final int cell;
-        private final SetTable sets;
-        private final Slots<Branch[]> known = new Slots<>();
-
-        ElementChoice(OpApplNode formula, Context context, Action whole, Variable variable) {
-            this.formula = formula;
-            this.context = context;
-            this.whole = whole;
-            cell = variable.first();
-            sets = (SetTable) variable.table();
-        }
-
-        @Override
-        public void steps(int[] state, Consumer<Move> steps) {
-            for (int element : sets.members(state[cell])) {
-                for (Branch branch : of(element)) {
-                    branch.steps(state, steps);
-                }
-            }
-        }
-
-        private Branch[] of(int element) {
-            Branch[] branches = known.get(element);
-            return branches != null ? branches : create(element);
-        }
-
-        private Branch[] create(int element) {
-            List<Branch> found = new ArrayList<>();
-            FormalParamNode name = formula.getBdedQuantSymbolLists()[0][0];
-            split(formula.getArgs()[0], context.cons(name, sets.elements.value(element)), whole, found);
-            Branch[] branches = found.toArray(new Branch[0]);
-            known.set(element, branches);
-            return branches;
-        }
-    }
-
     /** g /\ A, where g is about the state before the step. So A is not evaluated again for each state that g reads. */
     private record Guarded(Formula guard, List<Branch> rest) implements Branch {
         @Override
@@ -251,13 +199,17 @@ final class Relation {
                     return;
                 }
                 case "$ConjList", "\\land" -> {
-                    List<ExprOrOpArgNode> left = new ArrayList<>();
-                    for (ExprOrOpArgNode argument : arguments) {
-                        if (!Expressions.isConstant(argument)) {
-                            left.add(argument);
-                        } else if (!expressions.isTrue(argument, context)) {
+                    // TLC evaluates conjuncts in order, and one of them may fail. So only the first ones can be left
+                    // out.
+                    List<ExprOrOpArgNode> left = List.of(arguments);
+                    while (left.size() > 1 && Expressions.isConstant(left.get(0))) {
+                        int solutions = expressions.solutions(left.get(0), context);
+                        if (solutions == 0) {
                             return;
+                        } else if (solutions > 1) {
+                            break;
                         }
+                        left = left.subList(1, left.size());
                     }
                     if (left.size() == 1) {
                         split(left.get(0), context, whole, found);
@@ -269,10 +221,7 @@ final class Relation {
                     }
                 }
                 case "$BoundedExists" -> {
-                    Variable set = expressions.setOf(application);
-                    if (set != null) {
-                        found.add(new ElementChoice(application, context, whole, set));
-                    } else if (Expressions.isConstant(application.getBdedQuantBounds())) {
+                    if (Expressions.isConstant(application.getBdedQuantBounds())) {
                         for (Context each : expressions.contexts(application, context, TLCState.Empty)) {
                             split(arguments[0], each, whole, found);
                         }

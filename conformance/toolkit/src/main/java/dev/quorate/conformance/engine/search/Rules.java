@@ -43,21 +43,9 @@ record Rules(
                         .toArray(Formula[]::new),
                 new StepRules(
                         Arrays.stream(tool.getImpliedActions())
-                                .map(each -> StepProperty.of(evaluator, each.pred, each.con))
-                                .toArray(StepProperty[]::new),
+                                .map(each -> Formula.ofSteps(evaluator, each.pred, each.con))
+                                .toArray(Formula[]::new),
                         layout));
-    }
-
-    /** The first property that a step violates. */
-    OptionalInt violatedBy(int[] before, int[] after, long changes) {
-        StepProperty[] properties = ofSteps.properties;
-        for (int i = 0; i < properties.length; i++) {
-            if (!properties[i].holds(before, after, changes)) {
-                return OptionalInt.of(i);
-            }
-        }
-        ofSteps.learn(before, after, changes);
-        return OptionalInt.empty();
     }
 
     /** The first invariant that does not hold in a state. */
@@ -72,12 +60,7 @@ record Rules(
 
     /** The first invariant that does not hold after a step. All invariants held before. */
     OptionalInt violatedBy(int[] after, long changes) {
-        for (int i = 0; i < invariants.length && !together.stillHold(after, changes); i++) {
-            if (!invariants[i].stillHolds(after, changes)) {
-                return OptionalInt.of(i);
-            }
-        }
-        return OptionalInt.empty();
+        return together.stillHold(after, changes) ? OptionalInt.empty() : violatedBy(after);
     }
 
     /** Whether the constraints allow an initial state. */

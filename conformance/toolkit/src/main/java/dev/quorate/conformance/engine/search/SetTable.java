@@ -31,7 +31,29 @@ final class SetTable extends ValueTable {
 
     SetTable(String variable, Symmetry symmetry) {
         super(variable, symmetry, false);
-        elements = new ValueTable(variable, symmetry, false);
+        elements = new ValueTable(variable, symmetry, false) {
+            @Override
+            void admit(Value element) {
+                // Sets compare their elements by number here. That would hide TLC's error for values of different
+                // types.
+                try {
+                    place(element);
+                } catch (RuntimeException e) {
+                    throw new Relayout(variable, "TLC cannot compare its elements: " + e.getMessage());
+                }
+            }
+
+            @Override
+            void added(int number) {
+                rank(number);
+            }
+        };
+    }
+
+    @Override
+    Difference difference(int one, int other) {
+        // The set with number 0 results from a change, so it differs from the one before.
+        return one == other ? Difference.SAME : Difference.DIFFERENT;
     }
 
     @Override

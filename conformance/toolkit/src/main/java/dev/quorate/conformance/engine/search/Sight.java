@@ -1,6 +1,7 @@
 package dev.quorate.conformance.engine.search;
 
 import dev.quorate.conformance.engine.search.Layout.Variable;
+import dev.quorate.conformance.engine.search.ValueTable.Difference;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -67,9 +68,9 @@ final class Sight {
         /** The value that an attempt sees in place of this hidden part; null if no attempt has needed it yet. */
         private Value hidden;
 
-        /** Whether it only compares the state before the step with the one after it. */
+        /** Whether it only asks if the step changes the cell. That does not tell whether it changes a certain field. */
         boolean isComparison() {
-            return time == Time.BOTH;
+            return time == Time.BOTH && field < 0;
         }
 
         private Look(Time time, int cell, int field, int element) {
@@ -131,8 +132,13 @@ final class Sight {
         return switch (look.time) {
             case BEFORE -> find(look, before);
             case AFTER -> find(look, after);
-            case BOTH -> find(look, before) == find(look, after) ? 1 : 0;
+            case BOTH -> difference(look, before, after).number;
         };
+    }
+
+    private Difference difference(Look look, int[] before, int[] after) {
+        ValueTable table = layout.cells[look.cell].table;
+        return (look.field < 0 ? table : table.fields()[look.field]).difference(find(look, before), find(look, after));
     }
 
     private int find(Look look, int[] state) {
@@ -154,14 +160,6 @@ final class Sight {
         attempt++;
         for (Look look : looks) {
             look.shown = attempt;
-        }
-    }
-
-    /** Starts an attempt that can see everything. */
-    void showAll() {
-        show(List.of());
-        for (Place place : places.get(Time.BEFORE)) {
-            place.whole.shown = attempt;
         }
     }
 
@@ -253,6 +251,7 @@ final class Sight {
                     ? new HiddenSet(
                             () -> touch(look),
                             element -> ask(look, sets.elements.number(element)) == 1,
+                            sets.elements::number,
                             () -> ask(look, Look.SIZE),
                             other -> isSame(look, other))
                     : new HiddenValue(() -> touch(look), other -> isSame(look, other));
@@ -278,7 +277,9 @@ final class Sight {
         if (!isShown(both)) {
             throw touch(both);
         }
-        return find(both, before) == find(both, after);
+        // Let TLC see values of different types, so that it reports the error.
+        Difference found = difference(both, before, after);
+        return found == Difference.INCOMPARABLE ? null : found == Difference.SAME;
     }
 
     /** The answer to an evaluation's question about a hidden set. */

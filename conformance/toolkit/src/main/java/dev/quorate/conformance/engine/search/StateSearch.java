@@ -1,13 +1,12 @@
 package dev.quorate.conformance.engine.search;
 
 import dev.quorate.conformance.engine.StepEngine.Task;
+import dev.quorate.conformance.tlc.TimeLimit;
 import dev.quorate.conformance.transition.MachineChecker;
 import dev.quorate.conformance.transition.SpecSteps;
 import dev.quorate.conformance.transition.StepChecker;
 import dev.quorate.conformance.value.Value;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
-import it.unimi.dsi.fastutil.longs.LongArrayList;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,9 +35,6 @@ final class StateSearch {
     /** The number of states between two looks at the limits. */
     private static final int BLOCK = 256;
 
-    /** The number of steps whose next states are looked up together. */
-    private static final int MOST_WAITING = 256;
-
     private final Tool tool;
     private final Layout layout;
     private final Relation relation;
@@ -49,18 +45,17 @@ final class StateSearch {
     /** Null unless the code of a state machine is checked. */
     private final EventRecorder events;
 
-    /** Null unless every state is also compared with TLC. */
-    private Comparison comparison;
+    private final SelfCheck selfCheck;
 
     /** Null if there is no temporal property. */
     private final LiveGraph live;
 
     private final Liveness liveness;
     private final Consumer<String> progress;
-    private final long limit;
+
     private final long most;
-    private final long start = System.nanoTime();
-    private long lastProgress = start;
+
+    private long lastProgress = System.nanoTime();
     private boolean isStopped;
     private final FoundStates states = new FoundStates();
     private long generated;
@@ -82,24 +77,6 @@ final class StateSearch {
     private final long[] sums;
     private final long[] stepSums;
     private final List<Move> moves = new ArrayList<>();
-
-    /** The states whose steps are waiting, and their fingerprints. */
-    private final List<int[]> origins = new ArrayList<>();
-
-    private final LongArrayList originPrints = new LongArrayList();
-
-    /** The steps that may lead to new states, in order, and the indexes of their origins. */
-    private final List<Move> waiting = new ArrayList<>();
-
-    private final IntArrayList originOf = new IntArrayList();
-
-    /** The fingerprints of the states that they lead to. */
-    private final LongArrayList prints = new LongArrayList();
-
-    /** How many steps, including others, there are up to each of them. */
-    private final IntArrayList counts = new IntArrayList();
-
-    private int count;
 
     /**
      * A violated property, with the shortest trace to it.
@@ -123,10 +100,11 @@ final class StateSearch {
      * @param recorder records each local step; null if they are not needed
      * @param task has the limits, and receives progress messages
      */
-    StateSearch(Tool tool, Layout layout, Recorder recorder, Task task) {
+    StateSearch(Tool tool, Layout layout, Recorder recorder, SelfCheck selfCheck, Task task) {
+        this.selfCheck = selfCheck;
         this.recorder = recorder;
         events = task.code().orElse(null) instanceof MachineChecker ? new EventRecorder(layout) : null;
-        limit = task.limit().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+
         most = task.most();
         progress = task.progress();
         checksDeadlock = tool.getModelConfig().getCheckDeadlock();
@@ -138,7 +116,7 @@ final class StateSearch {
         live = tool.livenessIsTrue() ? null : new LiveGraph();
         liveness = live == null
                 ? null
-                : new Liveness(new Formula.Evaluator(expressions, new Sight(layout, false)), relation, live);
+                : new Liveness(new Formula.Evaluator(expressions, new Sight(layout, false)), relation, live, selfCheck);
         sums = new long[layout.symmetry.size()];
         stepSums = new long[sums.length];
         next = new int[layout.cells.length];
@@ -159,13 +137,6 @@ final class StateSearch {
 
     int depth() {
         return depth;
-    }
-
-    /**
-     * Compares every state with TLC. {@link #run} then throws a {@link Comparison.Difference} at the first difference.
-     */
-    void compare() {
-        comparison = new Comparison(tool, layout);
     }
 
     /** Searches the whole graph, or up to the first violation. */
@@ -200,13 +171,14 @@ final class StateSearch {
             lastProgress = now;
             progress.accept(String.format("%,d states generated, %,d distinct", generated(), distinct()));
         }
-        if (now - start > limit || distinct() > most) {
+        TimeLimit.check();
+        if (distinct() > most) {
             isStopped = true;
             throw new Stop();
         }
     }
 
-    /** Whether the search has ended because of a limit. */
+    /** Whether the search has ended because there are too many states. */
     boolean isStopped() {
         return isStopped;
     }
@@ -214,8 +186,8 @@ final class StateSearch {
     /** Checks the initial states, and finds those within the model's constraints. */
     private void begin() {
         StateVec initial = tool.getInitStates();
-        generated += initial.size();
         for (int i = 0; i < initial.size(); i++) {
+            generated++;
             int[] state = layout.numbers(initial.elementAt(i));
             long print = print(state);
             boolean isIn = rules.allow(state);
@@ -228,8 +200,11 @@ final class StateSearch {
                 found.addElements(found.size(), state);
             }
             if (isNew) {
-                rules.violatedBy(state)
-                        .ifPresent(name -> stop(tool.getInvNames()[name], () -> List.of(layout.values(state))));
+                OptionalInt violated = rules.violatedBy(state);
+                if (violated.isPresent() || selfCheck.isDue()) {
+                    selfCheck.ofInvariants(state, violated);
+                }
+                violated.ifPresent(name -> stop(tool.getInvNames()[name], () -> List.of(layout.values(state))));
                 for (int j = 0; j < tool.getImpliedInits().length; j++) {
                     Action property = tool.getImpliedInits()[j];
                     if (!tool.isValid(property, initial.elementAt(i))) {
@@ -251,12 +226,10 @@ final class StateSearch {
         int width = next.length;
         for (int at = 0; at < all.size(); at += width) {
             if (at % (BLOCK * width) == 0) {
-                lookUp();
                 report();
             }
             expand(Arrays.copyOfRange(all.elements(), at, at + width));
         }
-        lookUp();
     }
 
     private void expand(int[] state) {
@@ -265,135 +238,23 @@ final class StateSearch {
         if (recorder != null) {
             recorder.expand(state, print);
         }
-        if (comparison != null) {
-            comparison.ofSteps(state, relation);
-        }
-        boolean isPrepared;
-        try {
-            moves.clear();
-            relation.steps(state, moves::add);
-            isPrepared = comparison == null && live == null && prepare(state, print);
-        } catch (RuntimeException | StackOverflowError e) {
-            // One of the waiting steps may violate a property, which comes first.
-            lookUp();
-            throw e;
-        }
+        moves.clear();
+        relation.steps(state, moves::add);
         if (events != null) {
             events.record(state, print, moves);
         }
-        if (!isPrepared) {
-            lookUp();
-            for (Move move : moves) {
-                move.applyBriefly(layout, state, next);
-                step(state, print, move, printOfNext(state));
-            }
+        boolean isDeadlock = checksDeadlock && moves.isEmpty();
+        boolean isSample = isDeadlock || selfCheck.isDue();
+        if (isSample) {
+            selfCheck.ofSteps(state, moves);
         }
-        if (checksDeadlock && moves.isEmpty()) {
-            lookUp();
+        for (Move move : moves) {
+            move.applyBriefly(layout, state, next);
+            step(state, print, move, isSample);
+        }
+        if (isDeadlock) {
             stop("deadlock", () -> pathTo(print));
-        } else if (waiting.size() >= MOST_WAITING) {
-            lookUp();
         }
-    }
-
-    /**
-     * Prepares the steps from a state for {@link #lookUp}, if there is no problem.
-     *
-     * @return whether it was done; if not, each step must be looked at in turn, to find the first problem
-     */
-    private boolean prepare(int[] state, long print) {
-        int first = waiting.size();
-        boolean isDone;
-        try {
-            isDone = prepareAll(state);
-        } catch (RuntimeException | StackOverflowError e) {
-            isDone = false;
-        }
-        if (isDone) {
-            count += moves.size();
-            origins.add(state);
-            originPrints.add(print);
-        } else {
-            waiting.subList(first, waiting.size()).clear();
-            originOf.size(first);
-            prints.size(first);
-            counts.size(first);
-        }
-        return isDone;
-    }
-
-    private boolean prepareAll(int[] state) {
-        long before = rules.ofSteps().printOf(state);
-        for (int i = 0; i < moves.size(); i++) {
-            moves.get(i).applyBriefly(layout, state, next);
-            long changes = Layout.changes(state, next);
-            boolean isIn = rules.allow(state, next, changes);
-            if (violatedProperty(state, before, changes).isPresent()
-                    || (!isIn && !rules.together().stillHold(next, changes))) {
-                return false;
-            } else if (isIn) {
-                waiting.add(moves.get(i));
-                originOf.add(origins.size());
-                prints.add(printOfNext(state));
-                counts.add(count + i + 1);
-            }
-        }
-        return true;
-    }
-
-    /**
-     * Looks up the states that the waiting steps lead to. The processor fetches many of them from memory at once,
-     * which takes much less time than one after the other.
-     */
-    private void lookUp() {
-        long[] places = new long[waiting.size()];
-        for (int i = 0; i < places.length; i++) {
-            places[i] = states.first(prints.getLong(i));
-        }
-        int done = 0;
-        try {
-            for (int i = 0; i < places.length; i++) {
-                Move move = waiting.get(i);
-                long to = prints.getLong(i);
-                done = counts.getInt(i);
-                if (places[i] == to || states.contains(to)) {
-                    record(move);
-                    continue;
-                }
-                int[] state = origins.get(originOf.getInt(i));
-                long from = originPrints.getLong(originOf.getInt(i));
-                move.applyBriefly(layout, state, next);
-                if (isNew(from, move, to)) {
-                    checkInvariants(from, Layout.changes(state, next));
-                    found.addElements(found.size(), next);
-                }
-            }
-            done = count;
-        } finally {
-            generated += done;
-        }
-        origins.clear();
-        originPrints.clear();
-        waiting.clear();
-        originOf.clear();
-        prints.clear();
-        counts.clear();
-        count = 0;
-    }
-
-    /** Notes that a step stays within the model's constraints. */
-    private void record(Move move) {
-        if (recorder != null) {
-            move.isWithin = true;
-            edges++;
-            environmentEdges += move.isLocal ? 0 : 1;
-        }
-    }
-
-    private OptionalInt violatedProperty(int[] state, long before, long changes) {
-        return rules.ofSteps().areKnown(before, next, changes)
-                ? OptionalInt.empty()
-                : rules.violatedBy(state, next, changes);
     }
 
     private long printOfNext(int[] state) {
@@ -401,14 +262,19 @@ final class StateSearch {
         return layout.print(next, stepSums);
     }
 
-    /** Handles a step to the state in {@link #next}. */
-    private void step(int[] state, long from, Move move, long to) {
+    /**
+     * Handles a step to the state in {@link #next}.
+     *
+     * @param isSample whether TLC evaluates everything again. It always does so for a violation.
+     */
+    private void step(int[] state, long from, Move move, boolean isSample) {
         generated++;
         long changes = Layout.changes(state, next);
         boolean isIn = rules.allow(state, next, changes);
-        if (comparison != null) {
-            comparison.ofConstraints(state, next, isIn);
+        if (isSample) {
+            selfCheck.ofConstraints(state, next, isIn);
         }
+        long to = isIn ? printOfNext(state) : 0;
         boolean isNew = !isIn || isNew(from, move, to);
         if (live != null && isIn) {
             if (isNew) {
@@ -417,13 +283,17 @@ final class StateSearch {
             live.addStep(from, to);
         }
         if (isNew) {
-            checkInvariants(from, changes);
+            OptionalInt invariant = rules.violatedBy(next, changes);
+            if (isSample || invariant.isPresent()) {
+                selfCheck.ofInvariants(next, invariant);
+            }
+            invariant.ifPresent(name -> stop(tool.getInvNames()[name], () -> pathTo(from, next)));
         }
-        violatedProperty(state, rules.ofSteps().printOf(state), changes)
-                .ifPresent(name -> stop(tool.getImpliedActNames()[name], () -> pathTo(from, next)));
-        if (comparison != null) {
-            comparison.ofProperties(state, next);
+        OptionalInt violated = rules.ofSteps().violatedBy(state, next, changes);
+        if (isSample || violated.isPresent()) {
+            selfCheck.ofProperties(state, next, violated);
         }
+        violated.ifPresent(name -> stop(tool.getImpliedActNames()[name], () -> pathTo(from, next)));
         if (isIn && isNew) {
             found.addElements(found.size(), next);
         }
@@ -431,17 +301,17 @@ final class StateSearch {
 
     /** Handles a step within the model's constraints. Returns whether the state in {@link #next} is new. */
     private boolean isNew(long from, Move move, long to) {
-        record(move);
+        if (recorder != null) {
+            move.isWithin = true;
+            edges++;
+            environmentEdges += move.isLocal ? 0 : 1;
+        }
         if (!states.add(to, from)) {
             return false;
         }
         layout.settle(next);
         depth = level + 1;
         return true;
-    }
-
-    private void checkInvariants(long from, long changes) {
-        rules.violatedBy(next, changes).ifPresent(name -> stop(tool.getInvNames()[name], () -> pathTo(from, next)));
     }
 
     private void stop(String property, Supplier<List<Map<String, Value>>> trace) {

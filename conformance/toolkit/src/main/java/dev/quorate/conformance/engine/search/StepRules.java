@@ -1,67 +1,75 @@
 package dev.quorate.conformance.engine.search;
 
-import dev.quorate.conformance.value.Fingerprint;
+import java.util.OptionalInt;
 
 /**
- * Several properties of steps. Remembers for which steps they all hold, by the values of the cells that they read. If
- * they read a set, which has too many values to remember, nothing is remembered.
+ * Several properties of steps. Remembers for which steps they all hold, under everything that they have read of a step.
+ * If they read a set, which has too many values to remember, nothing is remembered.
  */
 final class StepRules {
-    final StepProperty[] properties;
+    private final Formula[] properties;
+    private final Layout layout;
 
-    /** The cells that hold sets, as a bit set. */
-    private final long sets;
+    /** The cells whose values the properties have read so far, as a bit set. */
+    private long values;
 
-    private final Verdicts verdicts = new Verdicts();
-    private Reads reads = new Reads(0, 0);
+    /** The other cells that they have read. Of these, they only know whether a step changes them. */
+    private long compared;
 
-    /**
-     * What the properties have read so far, as bit sets.
-     *
-     * @param values the cells whose values they know; 0 if nothing can be remembered
-     * @param changes the cells of which they know whether a step changes them
-     */
-    private record Reads(long values, long changes) {}
+    /** The steps for which all properties hold; null if nothing is remembered. */
+    private KeyCache known;
 
-    StepRules(StepProperty[] properties, Layout layout) {
+    StepRules(Formula[] properties, Layout layout) {
         this.properties = properties;
-        sets = layout.sets;
+        this.layout = layout;
     }
 
-    /** What {@link #areKnown} needs to know about the state before the step. */
-    long printOf(int[] before) {
-        long values = reads.values;
-        return StateRules.print(values, before, values);
+    /** The first property that a step violates. */
+    OptionalInt violatedBy(int[] before, int[] after, long changes) {
+        if (properties.length == 0 || (known != null && keyOf(before, after).contains())) {
+            return OptionalInt.empty();
+        }
+        for (int i = 0; i < properties.length; i++) {
+            if (!properties[i].holds(before, after, changes)) {
+                return OptionalInt.of(i);
+            }
+        }
+        if ((values & layout.sets) == 0) {
+            learn(before, after);
+        }
+        return OptionalInt.empty();
     }
 
-    /** Whether a step is known to satisfy all properties. */
-    boolean areKnown(long before, int[] after, long changes) {
-        if (properties.length == 0) {
-            return true;
+    private void learn(int[] before, int[] after) {
+        long read = 0;
+        long seen = 0;
+        for (Formula property : properties) {
+            read |= property.values();
+            seen |= property.cells();
         }
-        Reads now = reads;
-        return now.values != 0 && Boolean.TRUE.equals(verdicts.find(print(now, before, after, changes)));
+        if (known == null || read != values || (seen & ~read) != compared) {
+            // Old keys are about other cells, so they must go.
+            values = read;
+            compared = seen & ~read;
+            int length = 2 * Long.bitCount(values) + Long.bitCount(compared);
+            known = (values & layout.sets) == 0 ? new KeyCache(length) : null;
+        }
+        if (known != null) {
+            keyOf(before, after).add();
+        }
     }
 
-    private static long print(Reads reads, long before, int[] after, long changes) {
-        long print = Fingerprint.mix(before + (changes & (reads.values | reads.changes)));
-        return StateRules.print(print, after, reads.values & changes);
-    }
-
-    /** Remembers that a step satisfies all properties. They have just been evaluated. */
-    void learn(int[] before, int[] after, long changes) {
-        long values = 0;
-        long compared = 0;
-        for (StepProperty property : properties) {
-            values |= property.values();
-            compared |= property.cells();
+    private KeyCache keyOf(int[] before, int[] after) {
+        int at = 0;
+        for (long left = values; left != 0; left &= left - 1) {
+            int cell = Long.numberOfTrailingZeros(left);
+            known.key[at++] = before[cell];
+            known.key[at++] = after[cell];
         }
-        Reads now = new Reads((values & sets) == 0 ? values : 0, compared);
-        if (!now.equals(reads)) {
-            reads = now;
+        for (long left = compared; left != 0; left &= left - 1) {
+            int cell = Long.numberOfTrailingZeros(left);
+            known.key[at++] = layout.cells[cell].table.difference(before[cell], after[cell]).number;
         }
-        if (now.values != 0) {
-            verdicts.learn(print(now, printOf(before), after, changes), true);
-        }
+        return known;
     }
 }

@@ -67,6 +67,7 @@ class ValueTable {
 
     private int add(Value value) {
         value.deepNormalize();
+        admit(value);
         long[] renamings = symmetry.prints(value);
         int number = numbers.size();
         numbers.put(renamings[0], number);
@@ -76,11 +77,20 @@ class ValueTable {
         }
         System.arraycopy(renamings, 0, prints, at, renamings.length);
         values.add(value);
-        takeApart(value, number);
+        added(number);
         return number;
     }
 
-    private void takeApart(Value value, int number) {
+    /** Throws a {@link Relayout} if a new value does not fit the table. It has no number yet, so this may be repeated. */
+    void admit(Value value) {
+        if (fields != null && !(value instanceof RecordValue record && Arrays.equals(record.names, shape().names))) {
+            throw new Relayout(variable, "records of different shapes: " + values.get(0) + " and " + value);
+        }
+    }
+
+    /** Numbers the fields of a new value. */
+    void added(int number) {
+        Value value = value(number);
         if (number == 0 && byField && value instanceof RecordValue record) {
             ValueTable[] tables = new ValueTable[record.names.length];
             Arrays.setAll(tables, i -> new ValueTable(variable, symmetry, false));
@@ -89,9 +99,7 @@ class ValueTable {
         if (fields == null) {
             return;
         }
-        if (!(value instanceof RecordValue record) || !Arrays.equals(record.names, shape().names)) {
-            throw new Relayout(variable, "records of different shapes: " + values.get(0) + " and " + value);
-        }
+        RecordValue record = (RecordValue) value;
         int at = number * fields.length;
         if (at + fields.length > fieldNumbers.length) {
             fieldNumbers = Arrays.copyOf(fieldNumbers, Math.max(fieldNumbers.length * 2, at + fields.length));
@@ -137,6 +145,34 @@ class ValueTable {
         return after;
     }
 
+    /** What TLC finds if it asks whether two values are equal. */
+    enum Difference {
+        SAME(0),
+        DIFFERENT(1),
+        /** An error, such as for a number and a string. */
+        INCOMPARABLE(2);
+
+        /** Stands for it in a key. */
+        final int number;
+
+        Difference(int number) {
+            this.number = number;
+        }
+    }
+
+    Difference difference(int one, int other) {
+        try {
+            // TLC may fail in only one direction, such as for a record and a sequence.
+            return one == other
+                            || value(one).equals(value(other))
+                            || value(other).equals(value(one))
+                    ? Difference.SAME
+                    : Difference.DIFFERENT;
+        } catch (RuntimeException e) {
+            return Difference.INCOMPARABLE;
+        }
+    }
+
     /** Compares two values as TLC does. */
     final int compare(int one, int other) {
         if (one == other) {
@@ -160,26 +196,28 @@ class ValueTable {
         }
     }
 
-    private void rank(int number) {
-        if (number >= ranks.length) {
-            ranks = Arrays.copyOf(ranks, Math.max(64, 2 * number));
-        } else if (ranks[number] != 0) {
-            return;
-        }
+    /** The position of a value among those with a rank. Fails if TLC cannot compare it with all of them. */
+    final int place(Value value) {
         int from = 0;
         int to = ranked.size();
         while (from < to) {
             int middle = (from + to) >>> 1;
-            int order = value(number).compareTo(value(ranked.getInt(middle)));
-            if (order == 0) {
-                ranks[number] = ranks[ranked.getInt(middle)];
-                return;
-            } else if (order < 0) {
+            if (value.compareTo(value(ranked.getInt(middle))) < 0) {
                 to = middle;
             } else {
                 from = middle + 1;
             }
         }
+        return from;
+    }
+
+    final void rank(int number) {
+        if (number >= ranks.length) {
+            ranks = Arrays.copyOf(ranks, Math.max(64, 2 * number));
+        } else if (ranks[number] != 0) {
+            return;
+        }
+        int from = place(value(number));
         ranked.add(from, number);
         long before = from == 0 ? 0 : ranks[ranked.getInt(from - 1)];
         long after = from + 1 == ranked.size() ? before + 2 * DISTANCE : ranks[ranked.getInt(from + 1)];

@@ -1,0 +1,134 @@
+package dev.quorate.suite.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.quorate.suite.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tlc2.TLC;
+
+/** Specs for which {@code quorate check} once said ok, or never ended. {@code BundledTlcTest} has those of TLC. */
+class WrongVerdictsTest {
+    private static final Path CASES = Repository.ROOT.resolve("conformance/suite/src/test/resources/wrong-verdicts");
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            FieldChange  | 1 | Frozen, after 2 steps
+            VerdictKey   | 1 | Inv, after 5 steps
+            FairMapping  | 1 | violates Refines
+            FairConstant | 1 | violates Refines
+            Keywords     | 1 | violates Inv
+            PowerSet     | 1 | violates Inv
+            AliasTypo    | 2 | AliasTypo.cfg:4: expected a keyword, found INVARAINT
+            LostAssert   | 2 | x is too large
+            ViewLive     | 1 | violates Reaches
+            """)
+    void theVerdictIsRight(String name, int status, String message) {
+        check(CASES, name).assertEnds(status, message);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            MixedMember | 2 | Attempted to compare
+            MixedChange | 2 | Attempted to check equality
+            Infinite    | 2 | no verdict
+            Level       | 1 | checked by TLC: it uses T!TLCGet
+            ViewFair    | 3 | in a model without VIEW and SYMMETRY
+            """)
+    void tlcGetsWhatTheEngineCannotCheck(String name, int status, String message) {
+        check(CASES, name).assertEnds(status, message);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource({
+        "FieldChange, both, 1, violates Frozen",
+        "FairMapping, both, 1, violates Refines",
+        "AliasTypo, tlc, 2, INVARAINT",
+        "ViewFair, tlc, 3, without VIEW",
+        "Limit, tlc, 0, verified"
+    })
+    void theOtherEnginesAgree(String name, String engine, int status, String message) {
+        check(CASES, name, "--engine", engine).assertEnds(status, message);
+    }
+
+    /** The test's own limit only ends a hang. */
+    @Timeout(120)
+    @ParameterizedTest
+    @ValueSource(strings = {"steps", "tlc"})
+    void theTimeLimitEndsOneLongEvaluation(String engine) {
+        check(CASES, "Endless", "--timeout", "1s", "--engine", engine).assertEnds(3, "the time limit of 1 s is over");
+    }
+
+    @Test
+    void aJavaOverrideMakesACachedResultVoid() throws Exception {
+        Path specs = copy("Limit.tla", "Limit.cfg");
+        check(specs, "Limit").assertEnds(0, "verified");
+        check(specs, "Limit").assertEnds(0, "unchanged since");
+        Path source = Files.copy(CASES.resolve("Limit.java.txt"), specs.resolve("Limit.java"));
+        int status = ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-proc:none", "-cp", bundledJar().toString(), source.toString());
+        assertEquals(0, status);
+        check(specs, "Limit").assertEnds(1, "violates Inv");
+    }
+
+    /** The bundled jar stands for an official one. It does not know ALIAS, so it shows that it got the user's file. */
+    @Tag("long")
+    @Test
+    void anOfficialJarGetsTheUsersFiles() throws Exception {
+        check(CASES, "Keywords", "--tla2tools", bundledJar().toString()).assertEnds(2, "line 4");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            list --json report.json                          | Unknown option
+            list --workers 7                                 | Unknown option
+            bench check --engine tlc                         | Unknown option
+            check --distributed raft/small                   | Unknown option
+            check --size large src                           | --size has no effect on a folder
+            check --write-traces --engine tlc raft/small     | --engine has no effect with --write-traces
+            check --engine both --workers 2 raft/small       | --workers has no effect
+            verify --engine steps --tla2tools tla2tools.jar  | --engine has no effect
+            simulate raft --replicas --reads lease           | --reads has no effect with --replicas
+            validate --specs specs queue.yaml queue.log      | --specs has no effect
+            mutants raft --only code --resumable target      | --resumable has no effect
+            """)
+    void anOptionWithoutEffectIsRefused(String command, String message) {
+        Run.of(command.split(" ")).assertEnds(2, message);
+    }
+
+    private static Path bundledJar() throws Exception {
+        return Path.of(
+                TLC.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    }
+
+    private Path copy(String... files) throws IOException {
+        Path specs = Files.createDirectory(folder.resolve("specs"));
+        for (String file : files) {
+            Files.copy(CASES.resolve(file), specs.resolve(file));
+        }
+        return specs;
+    }
+
+    private Run check(Path specs, String name, String... options) {
+        List<String> arguments = new ArrayList<>(
+                List.of("check", specs.resolve(name + ".cfg").toString(), "--output", folder.toString()));
+        arguments.addAll(List.of(options));
+        return Run.of(arguments.toArray(String[]::new));
+    }
+}
