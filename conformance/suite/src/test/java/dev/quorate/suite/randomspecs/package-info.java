@@ -1,0 +1,6 @@
+/**
+ * Compares the engine with TLC on random specs.
+ *
+ * <p>Start at {@code RandomSpecsProperties}. {@code SpecGenerator} draws modules, and {@code Terms} their expressions.
+ */
+package dev.quorate.suite.randomspecs;
