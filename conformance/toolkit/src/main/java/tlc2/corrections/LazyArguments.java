@@ -29,7 +29,8 @@ public final class LazyArguments {
             super(lazy.expr, lazy.con, lazy.getCostModel());
             setValue(value);
             this.value = value;
-            this.now = snapshot(now);
+            // While TLC assigns the next state, the present one stays as it is.
+this.now = next instanceof TLCStateMut && next != TLCState.Empty ? now : snapshot(now);
             this.next = snapshot(next);
         }
     }

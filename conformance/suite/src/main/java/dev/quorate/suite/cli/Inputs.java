@@ -91,7 +91,11 @@ public final class Inputs {
         return areFiles ? selectors.stream().map(Path::of).toList() : List.of();
     }
 
-    List<String> selectors() {
+    Size size() {
+return size;
+}
+
+List<String> selectors() {
         return selectors;
     }
 

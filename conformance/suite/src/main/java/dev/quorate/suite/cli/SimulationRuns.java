@@ -1,5 +1,6 @@
 package dev.quorate.suite.cli;
 
+import dev.quorate.conformance.model.Size;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.conformance.binding.Binding;
@@ -35,8 +36,12 @@ import java.util.function.Supplier;
 final class SimulationRuns implements AutoCloseable {
     private static final int NODES = 5;
     private static final long SEED = 1;
-    private static final long STEPS = 180_000;
-    private static final long LOGGED_STEPS = 20_000;
+    private static final long STEPS = 45_000;
+private static final long LOGGED_STEPS = 5_000;
+
+/** Beside medium or large models, simulations are this many times as long. */
+private static final int LONGER = 4;
+
     private static final long RUN_STEPS = 5_000;
 
     private final Console console;
@@ -45,6 +50,7 @@ final class SimulationRuns implements AutoCloseable {
     private final Path output;
     private final ResultCache cache;
     private final Path folder;
+private final int length;
     private final List<Binding<?, ?, ?>> bindings = new ArrayList<>();
 
     /** The JSON report of each spec. */
@@ -63,6 +69,7 @@ final class SimulationRuns implements AutoCloseable {
         library = catalog.library();
         tlc = inputs.tlc();
         output = inputs.output();
+length = inputs.size() == Size.SMALL ? 1 : LONGER;
         try {
             folder = Files.createTempDirectory("quorate-verify-");
         } catch (IOException e) {
@@ -73,7 +80,7 @@ final class SimulationRuns implements AutoCloseable {
     /** Creates the tasks. Protocols that have not changed since their last simulation need none. */
     List<Supplier<Runnable>> work(List<Binding<?, ?, ?>> all) {
         for (Binding<?, ?, ?> binding : all) {
-            Optional<JsonNode> known = cache.simulation(binding).report();
+            Optional<JsonNode> known = cache.simulation(binding, length * STEPS).report();
             report.put(
                     binding.spec(),
                     known.map(found -> (ObjectNode) found)
@@ -90,7 +97,7 @@ final class SimulationRuns implements AutoCloseable {
         CountDownLatch logged = new CountDownLatch(bindings.size());
         bindings.forEach(binding -> work.add(() -> {
             try {
-                Simulated simulated = simulate(binding, SEED, LOGGED_STEPS, Optional.of(file(binding)));
+                Simulated simulated = simulate(binding, SEED, length * LOGGED_STEPS, Optional.of(file(binding)));
                 return () -> simulated(binding.spec(), simulated);
             } finally {
                 logged.countDown();
@@ -98,7 +105,7 @@ final class SimulationRuns implements AutoCloseable {
         }));
         work.add(() -> validate(logged));
         bindings.forEach(binding -> work.add(() -> {
-            Simulated simulated = simulate(binding, SEED + 1, STEPS, Optional.empty());
+            Simulated simulated = simulate(binding, SEED + 1, length * STEPS, Optional.empty());
             return () -> simulated(binding.spec(), simulated);
         }));
         return work;
@@ -143,7 +150,7 @@ final class SimulationRuns implements AutoCloseable {
         report.forEach(this::print);
         for (Binding<?, ?, ?> binding : bindings) {
             if (!failed.containsKey(binding.spec())) {
-                cache.simulation(binding).store(report.get(binding.spec()));
+                cache.simulation(binding, length * STEPS).store(report.get(binding.spec()));
             }
         }
     }

@@ -83,7 +83,7 @@ final class VerifyCommand implements Callable<Integer> {
         SpecRuns specs = new SpecRuns(console, models);
         List<Model> confirmed = toConfirm(models, checks);
         List<Supplier<Runnable>> work = new ArrayList<>(specs.work((model, progress) -> confirmed.contains(model)
-                ? cache.of(model, "confirmed", Checks.class, () -> check(checks.byBoth(), model, progress))
+                ? cache.of(model, "confirmed", Checks.class, () -> confirm(checks, model, progress))
                 : cache.of(model, () -> check(checks, model, progress))));
         SimulationRuns simulations = new SimulationRuns(console, catalog, inputs, cache);
         ReplayRuns replays = new ReplayRuns(console);
@@ -153,6 +153,11 @@ final class VerifyCommand implements Callable<Integer> {
                 .allMatch(outcome -> outcome.status() == Status.OK);
         return (areOk ? "confirms the engine on " : "has not confirmed all of ")
                 + confirmed.stream().map(Model::id).collect(Collectors.joining(", "));
+    }
+
+    private static ModelOutcome confirm(Checks checks, Model model, Consumer<String> progress) {
+        ModelOutcome byBoth = checks.byBoth().check(model, progress);
+        return byBoth.status() == Status.OK ? check(checks, model, progress) : byBoth;
     }
 
     private static ModelOutcome check(Checks checks, Model model, Consumer<String> progress) {

@@ -121,9 +121,9 @@ final class ContentHash {
         return growing;
     }
 
-    /** Adds the modules that TLC uses to validate logs. */
-    Growing addTraceModules() {
-        Growing growing = new Growing();
+    /** Begins with a text, and the modules that TLC uses to validate logs. */
+Growing addTraceModules(String text) {
+Growing growing = add(text);
         for (Path folder : library) {
             try (Stream<Path> files = Files.list(folder)) {
                 files.filter(file -> file.getFileName().toString().matches("Trace.*\\.(tla|cfg)"))

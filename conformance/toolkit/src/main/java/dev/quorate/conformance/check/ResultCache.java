@@ -117,9 +117,9 @@ public final class ResultCache {
         }
     }
 
-    /** The report of simulating a protocol and validating its log. */
-    public Stored simulation(Binding<?, ?, ?> binding) {
-        return new Stored(binding, "simulation", hash.addTraceModules().add(jars), Simulated.class);
+    /** The report of simulating a protocol for this many steps, and validating its log. */
+    public Stored simulation(Binding<?, ?, ?> binding, long steps) {
+        return new Stored(binding, "simulation", hash.addTraceModules("steps " + steps).add(jars), Simulated.class);
     }
 
     /** The report of replaying these traces. */

@@ -1,5 +1,6 @@
 package dev.quorate.conformance.engine.search;
 
+import java.util.function.Predicate;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
@@ -52,27 +53,41 @@ final class Definitions {
                         tool.getImpliedTemporals())
                 .flatMap(Arrays::stream)
                 .forEach(action -> roots.add(action.pred));
-        for (int i = 0; i < tool.getInitStateSpec().size(); i++) {
-            Action initial = tool.getInitStateSpec().elementAt(i);
-            roots.add(initial.pred);
-        }
         Stream.of(tool.getModelConstraints(), tool.getActionConstraints(), tool.getAssumptions())
                 .forEach(expressions -> Collections.addAll(roots, expressions));
         roots.add(tool.getNextStateSpec().pred);
-        for (SymbolNode symbol : usedBy(tool, roots)) {
+        refuseOthers(tool, roots, Definitions::isPure);
+        // The initial states are evaluated only once, so they may be random.
+        List<SemanticNode> initial = new ArrayList<>();
+        for (int i = 0; i < tool.getInitStateSpec().size(); i++) {
+            initial.add(tool.getInitStateSpec().elementAt(i).pred);
+        }
+        refuseOthers(tool, initial, method -> isPure(method) || isRandom(method));
+    }
+
+    private static void refuseOthers(Tool tool, List<SemanticNode> expressions, Predicate<Method> isAllowed) {
+        for (SymbolNode symbol : usedBy(tool, expressions)) {
             Object meaning = tool.lookup(symbol, Context.Empty, false);
-            if (meaning instanceof EvaluatingValue || (meaning instanceof MethodValue java && !isPure(java))) {
+            if (meaning instanceof EvaluatingValue
+                    || (meaning instanceof MethodValue java && !isAllowed.test(methodOf(java)))) {
                 throw new EngineRefusal("it uses " + symbol.getName() + ", which is written in Java");
             }
         }
     }
 
-    private static boolean isPure(MethodValue operator) {
+    private static boolean isPure(Method method) {
+        return TRANSPARENT.contains(method.getDeclaringClass().getName()) && !IMPURE.contains(method.getName());
+    }
+
+    private static boolean isRandom(Method method) {
+        return method.getDeclaringClass().getName().startsWith("tlc2.module.") && method.getName().startsWith("Random");
+    }
+
+    private static Method methodOf(MethodValue operator) {
         try {
             Field field = MethodValue.class.getDeclaredField("md");
             field.setAccessible(true);
-            Method method = (Method) field.get(operator);
-            return TRANSPARENT.contains(method.getDeclaringClass().getName()) && !IMPURE.contains(method.getName());
+            return (Method) field.get(operator);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("unsupported version of TLC: cannot read its operators", e);
         }

@@ -1,5 +1,7 @@
 package dev.quorate.conformance.engine.search;
 
+import tlc2.value.RandomEnumerableValues;
+import tlc2.tool.StateVec;
 import dev.quorate.conformance.engine.EngineError;
 import dev.quorate.conformance.engine.StepEngine;
 import dev.quorate.conformance.engine.StepEngine.Answer;
@@ -48,7 +50,9 @@ public final class ModelSearch implements StepEngine.Searcher {
         long start = System.nanoTime();
         try {
 
-            Tool tool = Specs.read(task.model(), task.library());
+            // The same random initial states as TLC, which gets this seed.
+RandomEnumerableValues.setSeed(0);
+Tool tool = Specs.read(task.model(), task.library());
             ActionLets.remember(true);
             refuseWhatTlcMustCheck(tool);
             double share = comparesEverything ? SelfCheck.EVERYTHING : SelfCheck.SAMPLES;
@@ -99,12 +103,13 @@ public final class ModelSearch implements StepEngine.Searcher {
     private Answer inLayout(Task task, Tool tool, double share, long start) {
         Symmetry symmetry = Symmetry.of(tool);
         Layout.Shapes shapes = new Layout.Shapes(new HashSet<>(), new HashSet<>());
-        while (true) {
-            try {
-                TLCState initial = tool.getInitStates().elementAt(0);
+        StateVec initials = tool.getInitStates();
+TLCState initial = initials.elementAt(0);
+while (true) {
+try {
                 Layout layout = new Layout(initial, initial.getVars(), seen(tool, initial), shapes, symmetry);
                 Recorder recorder = task.code().orElse(null) instanceof StepChecker ? new Recorder(layout) : null;
-                current = new StateSearch(tool, layout, recorder, new SelfCheck(tool, layout, share, start), task);
+                current = new StateSearch(tool, initials, layout, recorder, new SelfCheck(tool, layout, share, start), task);
                 return answer(task, current, current.run(), start);
             } catch (Relayout e) {
                 if (!shapes.learn(e)) {

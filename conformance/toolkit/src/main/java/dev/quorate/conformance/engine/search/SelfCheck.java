@@ -30,11 +30,15 @@ final class SelfCheck {
     /** The share with which a sample is always due. */
     static final double EVERYTHING = Double.POSITIVE_INFINITY;
 
-    private final Tool tool;
+    /** Reading the clock takes longer than most look-ups, so this many questions get the same answer. */
+private static final int PAUSE = 16;
+
+private final Tool tool;
     private final Layout layout;
     private final double share;
     private final long start;
     private long spent;
+private int pause;
 
     /**
      * Prepares the comparisons of one search.
@@ -49,7 +53,12 @@ final class SelfCheck {
     }
 
     boolean isDue() {
-        return spent < share * (System.nanoTime() - start);
+        if (--pause > 0) {
+            return false;
+        }
+        boolean isDue = spent < share * (System.nanoTime() - start);
+        pause = isDue ? 0 : PAUSE;
+        return isDue;
     }
 
     /** Checks that these are the steps from a state, in this order. */

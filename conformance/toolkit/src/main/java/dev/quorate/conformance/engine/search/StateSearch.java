@@ -36,6 +36,7 @@ final class StateSearch {
     private static final int BLOCK = 256;
 
     private final Tool tool;
+private final StateVec initial;
     private final Layout layout;
     private final Relation relation;
     private final Rules rules;
@@ -100,7 +101,7 @@ final class StateSearch {
      * @param recorder records each local step; null if they are not needed
      * @param task has the limits, and receives progress messages
      */
-    StateSearch(Tool tool, Layout layout, Recorder recorder, SelfCheck selfCheck, Task task) {
+    StateSearch(Tool tool, StateVec initial, Layout layout, Recorder recorder, SelfCheck selfCheck, Task task) {
         this.selfCheck = selfCheck;
         this.recorder = recorder;
         events = task.code().orElse(null) instanceof MachineChecker ? new EventRecorder(layout) : null;
@@ -109,6 +110,7 @@ final class StateSearch {
         progress = task.progress();
         checksDeadlock = tool.getModelConfig().getCheckDeadlock();
         this.tool = tool;
+this.initial = initial;
         this.layout = layout;
         Expressions expressions = new Expressions(tool, layout);
         relation = new Relation(expressions, recorder);
@@ -185,7 +187,7 @@ final class StateSearch {
 
     /** Checks the initial states, and finds those within the model's constraints. */
     private void begin() {
-        StateVec initial = tool.getInitStates();
+        
         for (int i = 0; i < initial.size(); i++) {
             generated++;
             int[] state = layout.numbers(initial.elementAt(i));
@@ -347,7 +349,7 @@ final class StateSearch {
                 break;
             }
         }
-        StateVec initial = tool.getInitStates();
+        
         long first = prints.pop();
         int[] at = null;
         for (int i = 0; i < initial.size() && at == null; i++) {
