@@ -30,7 +30,9 @@ final class SpecGenerator {
     /** What a spec is mainly about. If each had a little of everything, its first violation would hide the others. */
     private enum Focus {
         EVERYTHING,
-        STATES,
+/** Two flags or program counters, and one short condition on them. */
+CONTROL,
+STATES,
         STEPS,
         LIVENESS,
         REFINEMENT
@@ -61,7 +63,7 @@ final class SpecGenerator {
     SpecGenerator(Choices choices) {
         this.choices = choices;
         focus = choices.any(List.of(Focus.values()));
-        nodes = choices.any("{1, 2}", "{1, 2}", "{1, 2}", "{n1, n2}", "{n1, n2, n3}");
+        nodes = focus == Focus.CONTROL ? "{1, 2}" : choices.any("{1, 2}", "{1, 2}", "{n1, n2}", "{n1, n2, n3}");
         assertions = choices.any(List.of(0, 0, 0, 0, 0, 40));
         constants = choices.any(List.of(0, 10, 50));
         List<Type> types =
@@ -72,8 +74,8 @@ final class SpecGenerator {
                 choices.any(types),
                 choices.any(List.of(Type.INT, Type.BOOL)),
                 choices.any(List.of(Type.RECORD, Type.PHASES)));
-        for (int i = 0, count = 1 + choices.any(List.of(0, 1, 1, 1, 2, 2, 2, 3)); i < count; i++) {
-            Type type = choices.any(favourites);
+        for (int i = 0, count = focus == Focus.CONTROL ? 2 : 1 + choices.any(List.of(0, 1, 1, 1, 2, 2, 2, 3)); i < count; i++) {
+            Type type = choices.any(focus == Focus.CONTROL ? List.of(Type.BOOL, Type.PHASES) : favourites);
             variables.add(new Name(type.name + (i + 1), type));
         }
         List<Name> named =
@@ -118,7 +120,7 @@ final class SpecGenerator {
     private void behaviour() {
         variables.forEach(variable -> start.add(initial(variable)));
         define("Init", bullets("/\\", start));
-        choices.some(6, 75, this::action);
+        choices.some(focus == Focus.CONTROL ? 12 : 6, 75, this::action);
         List<String> next = new ArrayList<>(actions);
         if (next.isEmpty()) {
             next.add("UNCHANGED vars");
@@ -140,8 +142,8 @@ final class SpecGenerator {
     /** Defines an action, perhaps with a parameter. */
     private String action() {
         String name = "A" + (actions.size() + 1);
-        if (choices.chance(60)) {
-            Name set = choices.chance(40) ? new Name("Node", Type.NODE) : states.set();
+        if (choices.chance(focus == Focus.CONTROL ? 10 : 60)) {
+Name set = choices.chance(40) ? new Name("Node", Type.NODE) : states.set();
             define(name + "(p)", body(states.with("p", set.type())));
             actions.add("(\\E q \\in %s : %s(q))".formatted(set.text(), name));
         } else {
@@ -166,8 +168,9 @@ final class SpecGenerator {
                             () -> "IF %s THEN %s ELSE %s"
                                     .formatted(terms.condition(), rest.apply(terms), rest.apply(terms)))));
         } else {
-            Set<Name> changed = new LinkedHashSet<>(List.of(choices.any(variables)));
-            changed.addAll(choices.some(2, 25, () -> choices.any(variables)));
+            // The actions take turns, so that most variables change somewhere.
+Set<Name> changed = new LinkedHashSet<>(List.of(variables.get(actions.size() % variables.size())));
+changed.addAll(choices.some(2, 25, () -> choices.any(variables)));
             changed.forEach(variable -> conjuncts.add(assignment(terms, variable)));
             conjuncts.add("UNCHANGED "
                     + tuple(variables.stream()
@@ -229,14 +232,9 @@ final class SpecGenerator {
                 choices.some(1, 30, () -> use("CONSTRAINT", invariant()));
                 choices.some(1, 20, () -> use("ACTION_CONSTRAINT", stepCondition()));
             }
-            case STATES ->
-                use(
-                        choices.any("INVARIANT", "CONSTRAINT"),
-                        choices.oneOf(
-                                () -> states.deep(0).atom() + " \\/ "
-                                        + states.deep(0).atom(),
-                                this::invariant));
-            case STEPS -> use("PROPERTY", stepProperty());
+            case CONTROL -> use(choices.any("CONSTRAINT", "INVARIANT"), clause());
+case STATES -> use(choices.any("INVARIANT", "CONSTRAINT"), invariant());
+case STEPS -> use("PROPERTY", stepProperty());
             case LIVENESS, REFINEMENT -> choices.some(1, 10, () -> use("CONSTRAINT", invariant()));
         }
         if (isLive) {
@@ -247,6 +245,13 @@ final class SpecGenerator {
                             : choices.any("Live", "Live", "Live", "Fairer"));
             configuration.add("PROPERTY " + TEMPORAL);
         }
+    }
+
+    /** A disjunction about two variables. TLC reads the second only in some states. */
+    private String clause() {
+        int first = choices.below(variables.size());
+        Name second = variables.get(Math.floorMod(first - 1, variables.size()));
+        return states.deep(0).about(variables.get(first)) + " \\/ " + states.deep(0).about(second);
     }
 
     private String stepProperty() {

@@ -137,8 +137,7 @@ record Terms(Choices choices, List<Name> names, int depth) {
     }
 
     private String compare(String number) {
-        return number
-                + choices.any(" = ", " # ", " < ", " >= ")
+        return number + choices.any(" = ", " # ", " # ", " <= ", " >= ", " < ")
                 + (choices.chance(40) ? inner().of(Type.INT) : literal(Type.INT));
     }
 
@@ -211,7 +210,7 @@ record Terms(Choices choices, List<Name> names, int depth) {
         return switch (type) {
             case INT -> choices.any("0", "1", "2", "1", "(N - 1)");
             case BOOL -> choices.any("FALSE", "TRUE");
-            case PHASE -> choices.any("\"idle\"", "\"wait\"", "\"write\"");
+            case PHASE -> choices.any("\"idle\"", "\"wait\"", "\"write\"", "\"done\"");
             case RECORD -> choices.any(type.zero, "[b |-> 1, a |-> 0]");
             case SET -> choices.any("{}", "{1}", "{0, 2}", "(1..2)");
             case VOTES -> choices.any("{}", "{}", "Node");

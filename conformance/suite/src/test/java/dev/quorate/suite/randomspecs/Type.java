@@ -5,7 +5,7 @@ enum Type {
     /** 0, 1 or 2. */
     INT("count", "0"),
     BOOL("flag", "FALSE"),
-    /** One of three strings. */
+    /** One of four strings. */
     PHASE("phase", "\"idle\""),
     /** An element of {@code Node}, or {@code Nil}. */
     OWNER("owner", "Nil"),
