@@ -1,5 +1,8 @@
 package tlc2.corrections;
 
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
@@ -7,8 +10,10 @@ import tlc2.tool.EvalControl;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateFun;
+import tlc2.tool.impl.EngineMode;
 import tlc2.util.Context;
 import tlc2.value.IValue;
+import tlc2.value.impl.LazyValue;
 
 /**
  * Issue 725. Inside ENABLED, a primed variable is bound by the ENABLED, so the substitution of an INSTANCE does not apply
@@ -34,6 +39,43 @@ public final class Closures {
 
     /** What an argument that is just a name stands for. For a variable, the search ends at the nearest ENABLED. */
     public static Object lookUpArgument(Context context, SymbolNode name) {
-        return context.lookup(name, name.getKind() == ASTConstants.VariableDeclKind);
+        Object meaning = context.lookup(name, isVariable(name));
+        // Plain TLC has no such definitions in its context, and makes a new argument.
+        return meaning instanceof EngineMode.Definition ? null : meaning;
+    }
+
+    /**
+     * The context inside ENABLED. Arguments and LET definitions from outside bring their own contexts along, which must
+     * be inside the ENABLED as well.
+     */
+    public static Context enterEnabled(Context context) {
+        return enter(context, new IdentityHashMap<>());
+    }
+
+    private static Context enter(Context context, IdentityHashMap<LazyValue, LazyValue> moved) {
+        Context inside = Context.branch(context);
+        if (context.lookupName(name -> name != null && isVariable(name)) == null) {
+            // No instance substitutes a variable.
+            return inside;
+        }
+        // A context shows its names only to a search.
+        Set<SymbolNode> names = new LinkedHashSet<>();
+        context.lookup(name -> {
+            names.add(name);
+            return false;
+        });
+        for (SymbolNode name : names) {
+            if (name != null && !isVariable(name) && context.lookup(name) instanceof LazyValue lazy) {
+                if (!moved.containsKey(lazy)) {
+                    moved.put(lazy, new LazyValue(lazy.expr, enter(lazy.con, moved), false, lazy.getCostModel()));
+                }
+                inside = inside.cons(name, moved.get(lazy));
+            }
+        }
+        return inside;
+    }
+
+    private static boolean isVariable(SymbolNode name) {
+        return name.getKind() == ASTConstants.VariableDeclKind;
     }
 }

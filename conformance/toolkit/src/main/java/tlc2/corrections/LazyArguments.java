@@ -5,6 +5,7 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateMut;
+import tlc2.tool.impl.EngineMode;
 import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
 import tlc2.value.impl.Value;
@@ -30,7 +31,7 @@ public final class LazyArguments {
             setValue(value);
             this.value = value;
             // While TLC assigns the next state, the present one stays as it is.
-this.now = next instanceof TLCStateMut && next != TLCState.Empty ? now : snapshot(now);
+            this.now = next instanceof TLCStateMut && next != TLCState.Empty ? now : snapshot(now);
             this.next = snapshot(next);
         }
     }
@@ -50,6 +51,11 @@ this.now = next instanceof TLCStateMut && next != TLCState.Empty ? now : snapsho
             return isPartOf(known.now, now) && isPartOf(known.next, next) ? known.value : null;
         }
         return lazy.getValue();
+    }
+
+    /** The same for an expression that is used as an action. */
+    public static Value recallAsAction(LazyValue lazy, TLCState now, TLCState next) {
+        return lazy instanceof EngineMode.Definition ? null : recall(lazy, now, next);
     }
 
     /** The same in the initial predicate, where there is no next state. */

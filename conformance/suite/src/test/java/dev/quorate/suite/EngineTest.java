@@ -150,11 +150,11 @@ class EngineTest {
         assertNotEquals(find(cfg), found);
     }
 
-    /** This bug changes neither the verdict nor the number of states, but any sample shows it. */
+    /** Without the check, this model would be verified with one state. */
     @Test
     void aRunNoticesThatItsEngineIsWrong() {
         String cfg = Repository.model("raft/two-nodes").file().toString();
-        Object found = EngineBugs.plant("Relation", "steps", "repeatedSteps")
+        Object found = EngineBugs.plant("Relation", "steps", "noSteps")
                 .call("dev.quorate.", Value.class, EngineTest.class, "problemsOf", cfg);
         assertTrue(
                 found.toString().startsWith("ENGINE_ERROR [The engine and TLC differ in the steps."), found::toString);

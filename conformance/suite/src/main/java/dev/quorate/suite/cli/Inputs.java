@@ -50,7 +50,7 @@ public final class Inputs {
     @Option(
             names = "--workers",
             paramLabel = "N",
-            description = "Number of TLC workers, unless the model sets it. Default: one per core.")
+            description = "Number of workers whenever TLC searches, unless the model sets it. Default: one per core.")
     private Integer workers;
 
     @Option(
@@ -92,10 +92,10 @@ public final class Inputs {
     }
 
     Size size() {
-return size;
-}
+        return size;
+    }
 
-List<String> selectors() {
+    List<String> selectors() {
         return selectors;
     }
 

@@ -1,6 +1,5 @@
 package dev.quorate.suite.cli;
 
-import dev.quorate.conformance.model.Size;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.conformance.binding.Binding;
@@ -8,6 +7,7 @@ import dev.quorate.conformance.check.ResultCache;
 import dev.quorate.conformance.check.Simulated;
 import dev.quorate.conformance.check.Status;
 import dev.quorate.conformance.model.Catalog;
+import dev.quorate.conformance.model.Size;
 import dev.quorate.conformance.simulation.Profile;
 import dev.quorate.conformance.simulation.ReadMode;
 import dev.quorate.conformance.simulation.Simulator.Options;
@@ -37,10 +37,10 @@ final class SimulationRuns implements AutoCloseable {
     private static final int NODES = 5;
     private static final long SEED = 1;
     private static final long STEPS = 45_000;
-private static final long LOGGED_STEPS = 5_000;
+    private static final long LOGGED_STEPS = 5_000;
 
-/** Beside medium or large models, simulations are this many times as long. */
-private static final int LONGER = 4;
+    /** Beside medium or large models, simulations are this many times as long. */
+    private static final int LONGER = 4;
 
     private static final long RUN_STEPS = 5_000;
 
@@ -50,7 +50,7 @@ private static final int LONGER = 4;
     private final Path output;
     private final ResultCache cache;
     private final Path folder;
-private final int length;
+    private final int length;
     private final List<Binding<?, ?, ?>> bindings = new ArrayList<>();
 
     /** The JSON report of each spec. */
@@ -69,7 +69,7 @@ private final int length;
         library = catalog.library();
         tlc = inputs.tlc();
         output = inputs.output();
-length = inputs.size() == Size.SMALL ? 1 : LONGER;
+        length = inputs.size() == Size.SMALL ? 1 : LONGER;
         try {
             folder = Files.createTempDirectory("quorate-verify-");
         } catch (IOException e) {

@@ -9,6 +9,7 @@ import dev.quorate.conformance.model.Expectation;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.ModelFile;
 import dev.quorate.conformance.tlc.TlcResult;
+import dev.quorate.conformance.tlc.TlcResult.Verdict;
 import dev.quorate.conformance.trace.Trace;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,6 +133,9 @@ public final class FolderChecks {
         Supplier<ModelOutcome> search =
                 () -> checks.limited(model, () -> judged(new PlainSearch(checks, model, progress).run(), recorded));
         ModelOutcome outcome = recording ? search.get() : cache.of(model, recorded.toString(), getClass(), search);
+        if (outcome.result().verdict() == Verdict.VERIFIED && outcome.result().distinct() == 0) {
+            return outcome.withNote("no initial state is within the model, so only its assumptions were checked");
+        }
         return ModelFile.unknownConstant(model.file(), model.module())
                 .map(outcome::withNote)
                 .orElse(outcome);

@@ -32,6 +32,12 @@ class WrongVerdictsTest {
             FairMapping  | 1 | violates Refines
             FairConstant | 1 | violates Refines
             Keywords     | 1 | violates Inv
+            Hook         | 1 | violates deadlock
+            EnabledLet   | 1 | violates Inv
+            EnabledArg   | 1 | violates Inv
+            Repeated     | 0 | verified
+            Guarded      | 0 | verified
+            Hash         | 1 | trace     not saved
             PowerSet     | 1 | violates Inv
             AliasTypo    | 2 | AliasTypo.cfg:4: expected a keyword, found INVARAINT
             LostAssert   | 2 | x is too large
@@ -47,6 +53,8 @@ class WrongVerdictsTest {
             MixedMember | 2 | Attempted to compare
             MixedChange | 2 | Attempted to check equality
             Infinite    | 2 | no verdict
+            Text        | 1 | violates Inv
+            OldMac      | 3 | in a model without VIEW and SYMMETRY
             Level       | 1 | checked by TLC: it uses T!TLCGet
             ViewFair    | 3 | in a model without VIEW and SYMMETRY
             """)
@@ -58,6 +66,8 @@ class WrongVerdictsTest {
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource({
         "FieldChange, both, 1, violates Frozen",
+        "Repeated, both, 0, verified",
+        "EnabledLet, both, 1, violates Inv",
         "FairMapping, both, 1, violates Refines",
         "AliasTypo, tlc, 2, INVARAINT",
         "ViewFair, tlc, 3, without VIEW",

@@ -30,9 +30,9 @@ final class SpecGenerator {
     /** What a spec is mainly about. If each had a little of everything, its first violation would hide the others. */
     private enum Focus {
         EVERYTHING,
-/** Two flags or program counters, and one short condition on them. */
-CONTROL,
-STATES,
+        /** Two flags or program counters, and one short condition on them. */
+        CONTROL,
+        STATES,
         STEPS,
         LIVENESS,
         REFINEMENT
@@ -74,7 +74,9 @@ STATES,
                 choices.any(types),
                 choices.any(List.of(Type.INT, Type.BOOL)),
                 choices.any(List.of(Type.RECORD, Type.PHASES)));
-        for (int i = 0, count = focus == Focus.CONTROL ? 2 : 1 + choices.any(List.of(0, 1, 1, 1, 2, 2, 2, 3)); i < count; i++) {
+        for (int i = 0, count = focus == Focus.CONTROL ? 2 : 1 + choices.any(List.of(0, 1, 1, 1, 2, 2, 2, 3));
+                i < count;
+                i++) {
             Type type = choices.any(focus == Focus.CONTROL ? List.of(Type.BOOL, Type.PHASES) : favourites);
             variables.add(new Name(type.name + (i + 1), type));
         }
@@ -143,7 +145,7 @@ STATES,
     private String action() {
         String name = "A" + (actions.size() + 1);
         if (choices.chance(focus == Focus.CONTROL ? 10 : 60)) {
-Name set = choices.chance(40) ? new Name("Node", Type.NODE) : states.set();
+            Name set = choices.chance(40) ? new Name("Node", Type.NODE) : states.set();
             define(name + "(p)", body(states.with("p", set.type())));
             actions.add("(\\E q \\in %s : %s(q))".formatted(set.text(), name));
         } else {
@@ -169,8 +171,8 @@ Name set = choices.chance(40) ? new Name("Node", Type.NODE) : states.set();
                                     .formatted(terms.condition(), rest.apply(terms), rest.apply(terms)))));
         } else {
             // The actions take turns, so that most variables change somewhere.
-Set<Name> changed = new LinkedHashSet<>(List.of(variables.get(actions.size() % variables.size())));
-changed.addAll(choices.some(2, 25, () -> choices.any(variables)));
+            Set<Name> changed = new LinkedHashSet<>(List.of(variables.get(actions.size() % variables.size())));
+            changed.addAll(choices.some(2, 25, () -> choices.any(variables)));
             changed.forEach(variable -> conjuncts.add(assignment(terms, variable)));
             conjuncts.add("UNCHANGED "
                     + tuple(variables.stream()
@@ -233,8 +235,8 @@ changed.addAll(choices.some(2, 25, () -> choices.any(variables)));
                 choices.some(1, 20, () -> use("ACTION_CONSTRAINT", stepCondition()));
             }
             case CONTROL -> use(choices.any("CONSTRAINT", "INVARIANT"), clause());
-case STATES -> use(choices.any("INVARIANT", "CONSTRAINT"), invariant());
-case STEPS -> use("PROPERTY", stepProperty());
+            case STATES -> use(choices.any("INVARIANT", "CONSTRAINT"), invariant());
+            case STEPS -> use("PROPERTY", stepProperty());
             case LIVENESS, REFINEMENT -> choices.some(1, 10, () -> use("CONSTRAINT", invariant()));
         }
         if (isLive) {
@@ -251,7 +253,8 @@ case STEPS -> use("PROPERTY", stepProperty());
     private String clause() {
         int first = choices.below(variables.size());
         Name second = variables.get(Math.floorMod(first - 1, variables.size()));
-        return states.deep(0).about(variables.get(first)) + " \\/ " + states.deep(0).about(second);
+        return states.deep(0).about(variables.get(first)) + " \\/ "
+                + states.deep(0).about(second);
     }
 
     private String stepProperty() {

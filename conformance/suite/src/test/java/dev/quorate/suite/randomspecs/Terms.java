@@ -137,7 +137,8 @@ record Terms(Choices choices, List<Name> names, int depth) {
     }
 
     private String compare(String number) {
-        return number + choices.any(" = ", " # ", " # ", " <= ", " >= ", " < ")
+        return number
+                + choices.any(" = ", " # ", " # ", " <= ", " >= ", " < ")
                 + (choices.chance(40) ? inner().of(Type.INT) : literal(Type.INT));
     }
 

@@ -305,11 +305,13 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
      * @param show the command that shows the trace
      */
     public ModelOutcome withStory(ModelOutcome outcome, Trace trace, String repeat, String show) {
-        Path file = save(outcome.model(), trace);
-        return outcome.with(counterexample(outcome.model(), outcome.result())
-                .repeat(repeat)
-                .trace(file, show)
-                .toString());
+        Failure story = counterexample(outcome.model(), outcome.result()).repeat(repeat);
+        try {
+            return outcome.with(story.trace(save(outcome.model(), trace), show).toString());
+        } catch (IllegalArgumentException e) {
+            // ITF cannot express every value.
+            return outcome.with(story + "\ntrace     not saved: " + e.getMessage());
+        }
     }
 
     /** The last step of a counterexample. For a liveness property, this is the last one before the loop. */

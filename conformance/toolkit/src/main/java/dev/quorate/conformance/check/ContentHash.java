@@ -40,6 +40,9 @@ final class ContentHash {
      */
     private static final Set<String> IMPURE = Set.of("IOUtils", "Json", "CSV", "JavaTime", "TLCGet");
 
+    private static final List<String> STANDARD =
+            List.of("Naturals", "Integers", "Sequences", "FiniteSets", "Bags", "TLC", "Strings");
+
     private static final Pattern CLASS = Pattern.compile("(dev/quorate|tlc2)/[\\w/$]+");
     private static final String TLC = ContentHash.class
             .getResource("/tlc2/TLC.class")
@@ -50,8 +53,8 @@ final class ContentHash {
     private final List<Path> library;
     private final Map<String, String> known = new ConcurrentHashMap<>();
 
-    /** The names of the modules in each folder. */
-    private final Map<Path, Set<String>> folders = new ConcurrentHashMap<>();
+    /** The names of the files in each folder with each suffix. */
+    private final Map<String, Set<String>> folders = new ConcurrentHashMap<>();
 
     private final Map<Path, Module> modules = new ConcurrentHashMap<>();
     private final Map<String, Code> classes = new ConcurrentHashMap<>();
@@ -122,8 +125,8 @@ final class ContentHash {
     }
 
     /** Begins with a text, and the modules that TLC uses to validate logs. */
-Growing addTraceModules(String text) {
-Growing growing = add(text);
+    Growing addTraceModules(String text) {
+        Growing growing = add(text);
         for (Path folder : library) {
             try (Stream<Path> files = Files.list(folder)) {
                 files.filter(file -> file.getFileName().toString().matches("Trace.*\\.(tla|cfg)"))
@@ -180,7 +183,7 @@ Growing growing = add(text);
         places.addAll(library);
         List<Path> uses = new ArrayList<>();
         for (Path folder : places) {
-            for (String name : modulesIn(folder)) {
+            for (String name : namesIn(folder, ".tla")) {
                 // The first folder that has a module hides those of the same name in the others.
                 if (words.remove(name)) {
                     uses.add(folder.resolve(name + ".tla"));
@@ -191,16 +194,18 @@ Growing growing = add(text);
     }
 
     /**
-     * Whether Java code may replace operators of a module. Such code can depend on anything. TLC looks for a class with
-     * the module's name beside the modules, and on the class path.
+     * Whether Java code may replace operators of a module, or of one that it uses. Such code can depend on anything. TLC
+     * looks for a class with the name of a module beside the modules, and on the class path.
      */
     private boolean hasJavaCode(Path module) {
-        String name = module.getFileName().toString().replaceFirst("tla$", "class");
+        boolean isBeside = Stream.concat(Stream.of(module.getParent()), library.stream())
+                .anyMatch(folder -> !namesIn(folder, ".class").isEmpty());
+        String name = module.getFileName().toString().replaceFirst("\\.tla$", "");
         ClassLoader classPath = ContentHash.class.getClassLoader();
-        return Stream.concat(Stream.of(module.getParent()), library.stream())
-                        .anyMatch(folder -> Files.exists(folder.resolve(name)))
-                || classPath.getResource(name) != null
-                || classPath.getResource("tlc2/module/" + name) != null;
+        return isBeside
+                || classPath.getResource("tlc2/module/" + name + ".class") != null
+                || Stream.concat(Stream.of(name), STANDARD.stream())
+                        .anyMatch(each -> classPath.getResource(each + ".class") != null);
     }
 
     /** Whether these files and all modules are as they were when they were hashed. If not, a check may have read others. */
@@ -215,12 +220,12 @@ Growing growing = add(text);
         return List.of(file.toFile().lastModified(), file.toFile().length());
     }
 
-    private Set<String> modulesIn(Path folder) {
-        return folders.computeIfAbsent(folder, each -> {
-            try (Stream<Path> files = Files.list(each)) {
+    private Set<String> namesIn(Path folder, String suffix) {
+        return folders.computeIfAbsent(folder + " " + suffix, each -> {
+            try (Stream<Path> files = Files.list(folder)) {
                 return files.map(file -> file.getFileName().toString())
-                        .filter(name -> name.endsWith(".tla"))
-                        .map(name -> name.substring(0, name.length() - ".tla".length()))
+                        .filter(name -> name.endsWith(suffix))
+                        .map(name -> name.substring(0, name.length() - suffix.length()))
                         .collect(Collectors.toCollection(TreeSet::new));
             } catch (IOException e) {
                 throw new UncheckedIOException(folder + ": cannot list the folder", e);

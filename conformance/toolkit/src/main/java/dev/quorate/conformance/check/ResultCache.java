@@ -119,7 +119,8 @@ public final class ResultCache {
 
     /** The report of simulating a protocol for this many steps, and validating its log. */
     public Stored simulation(Binding<?, ?, ?> binding, long steps) {
-        return new Stored(binding, "simulation", hash.addTraceModules("steps " + steps).add(jars), Simulated.class);
+        return new Stored(
+                binding, "simulation", hash.addTraceModules("steps " + steps).add(jars), Simulated.class);
     }
 
     /** The report of replaying these traces. */

@@ -61,6 +61,7 @@ public final class ModelFile {
     /** What can begin or end a comment or a string. */
     private static final Pattern MARK = Pattern.compile("\\\\\\*|\\(\\*|\\*\\)|\"");
 
+    private static final Pattern LINE_END = Pattern.compile("[\r\n]");
     private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
     private static final Pattern ALIAS = Pattern.compile("\\bALIAS\\b\\s*(\\w*)\\s*(\\S*)");
 
@@ -179,8 +180,8 @@ public final class ModelFile {
                     at--;
                 }
             } else if (mark.group().equals("\\*")) {
-                int end = text.indexOf('\n', at);
-                at = end < 0 ? text.length() : end;
+                Matcher end = LINE_END.matcher(text);
+                at = end.find(at) ? end.start() : text.length();
                 blank(code, mark.start(), at);
             } else {
                 Matcher string = STRING.matcher(text).region(mark.start(), text.length());

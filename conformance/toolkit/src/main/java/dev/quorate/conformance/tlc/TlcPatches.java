@@ -41,11 +41,12 @@ final class TlcPatches {
             // 798
             call(TOOL + "evalApplImpl(", LAZY + "setValue", ARGUMENTS + "remember", "s0", "s1"),
             call(TOOL + "evalApplImpl(", LAZY + "getValue", ARGUMENTS + "recall", "s0", "s1"),
-            call(TOOL + "getNextStatesApplImpl(", LAZY + "getValue", ARGUMENTS + "recall", "s0", "s1"),
+            call(TOOL + "getNextStatesApplImpl(", LAZY + "getValue", ARGUMENTS + "recallAsAction", "s0", "s1"),
             call(TOOL + "getInitStatesAppl(", LAZY + "getValue", ARGUMENTS + "recallInInit", "ps"),
             // 725
             call(VALUE + "OpLambdaValue.apply(", EVAL, CLOSURES + "evaluate"),
             call(LAMBDA + ".apply(", EVAL, CLOSURES + "evaluate"),
+            call(TOOL + "evalApplImpl(", "tlc2/util/Context.branch", CLOSURES + "enterEnabled"),
             call(
                     "tlc2/tool/impl/SymbolNodeValueLookupProvider.getVal(",
                     "tlc2/util/Context.lookup",
@@ -78,12 +79,13 @@ final class TlcPatches {
             before(LIVE + "LNConj.toDNF(", LIVENESS + "refuseTooManyCases", "this"),
             result(LIVE + "TBPar.isLocallyConsistent(", LIVENESS + "isConsistent", "this"),
             call(LIVE + "TableauDiskGraph.recordNode(", LIVE + "TableauNodePtrTable.put", LIVENESS + "record"),
-            // No bugs: a shortcut of the engine, and its time limit. Nearly every long evaluation creates values.
+            // No bugs: what the engine needs, and the time limit. Nearly every long evaluation creates values.
             call(
                     TOOL + "getNextStatesImpl(",
                     TOOL + "getNextStates",
-                    "tlc2/tool/impl/ActionLets.getNextStates",
+                    "tlc2/tool/impl/EngineMode.getNextStates",
                     "pred"),
+            before("tlc2/module/TLC.ToString(", "tlc2/tool/impl/EngineMode.checkToString", "v"),
             before(VALUE + "Value.<init>(", "dev/quorate/conformance/tlc/TimeLimit.check"),
             // No bugs: these two classes would not notice the engine's hidden values.
             result(VALUE + "ModelValue.equals(", "tlc2/value/impl/Hidden.equalsModelValue", "this", "obj"),

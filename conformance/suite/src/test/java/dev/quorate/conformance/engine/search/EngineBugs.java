@@ -46,10 +46,8 @@ public final class EngineBugs {
         all.stream().limit(2).forEach(found);
     }
 
-    /** Each step is found twice. */
-    static void repeatedSteps(Original<Void> steps, Relation relation, int[] state, Consumer<Move> found) {
-        steps.call(state, found.andThen(found));
-    }
+    /** No step is found. */
+    static void noSteps(Relation relation, int[] state, Consumer<Move> found) {}
 
     /** A table has the same result for all states. */
     static Object firstEntry(Original<Object> on, Memo<?> memo, int[] state) {
@@ -114,7 +112,7 @@ public final class EngineBugs {
         boolean isDropped = formula instanceof OpApplNode conjunction
                 && conjunction.getOperator().getName().toString().equals("$ConjList")
                 && Arrays.stream(conjunction.getArgs())
-                        .anyMatch(each -> Expressions.isConstant(each) && expressions.solutions(each, context) == 0);
+                        .anyMatch(each -> expressions.isConstant(each) && expressions.solutions(each, context) == 0);
         if (!isDropped) {
             split.call(formula, context, whole, found);
         }

@@ -1,6 +1,5 @@
 package dev.quorate.conformance.engine.search;
 
-import java.util.function.Predicate;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
@@ -12,6 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
@@ -19,7 +19,6 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tla2sany.semantic.ThmOrAssumpDefNode;
-import tlc2.tool.Action;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.EvaluatingValue;
@@ -80,7 +79,8 @@ final class Definitions {
     }
 
     private static boolean isRandom(Method method) {
-        return method.getDeclaringClass().getName().startsWith("tlc2.module.") && method.getName().startsWith("Random");
+        return method.getDeclaringClass().getName().startsWith("tlc2.module.")
+                && method.getName().startsWith("Random");
     }
 
     private static Method methodOf(MethodValue operator) {

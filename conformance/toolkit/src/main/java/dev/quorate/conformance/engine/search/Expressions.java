@@ -2,9 +2,13 @@ package dev.quorate.conformance.engine.search;
 
 import dev.quorate.conformance.engine.search.Layout.Variable;
 import dev.quorate.conformance.tlc.SpecActions;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
+import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
@@ -17,18 +21,39 @@ import tlc2.util.Context;
 import tlc2.value.impl.Value;
 
 /** Analyses the expressions of a spec before they are evaluated on states. */
-record Expressions(Tool tool, Layout layout) {
+final class Expressions {
+    private final Tool tool;
+    private final Layout layout;
+    private final IdentityHashMap<SemanticNode, Boolean> constants = new IdentityHashMap<>();
+
+    Expressions(Tool tool, Layout layout) {
+        this.tool = tool;
+        this.layout = layout;
+    }
+
+    Tool tool() {
+        return tool;
+    }
+
+    Layout layout() {
+        return layout;
+    }
+
     static boolean isBuiltIn(OpDefNode definition) {
         return tlc2.tool.BuiltInOPs.getOpCode(definition.getName()) != 0;
     }
 
-    static boolean isConstant(ExprOrOpArgNode... expressions) {
-        for (ExprOrOpArgNode expression : expressions) {
-            if (!(expression instanceof ExprNode) || expression.getLevel() != 0) {
-                return false;
-            }
-        }
-        return true;
+    /** The parser's level is not enough: the configuration may replace a constant definition by an action. */
+    boolean isConstant(ExprOrOpArgNode... expressions) {
+        return Arrays.stream(expressions)
+                .allMatch(each -> each instanceof ExprNode
+                        && each.getLevel() == LevelConstants.ConstantLevel
+                        && constants.computeIfAbsent(each, this::usesNoVariable));
+    }
+
+    private boolean usesNoVariable(SemanticNode expression) {
+        return Definitions.usedBy(tool, List.of(expression)).stream()
+                .noneMatch(symbol -> symbol.getKind() == ASTConstants.VariableDeclKind);
     }
 
     Value value(SemanticNode constant, Context context) {

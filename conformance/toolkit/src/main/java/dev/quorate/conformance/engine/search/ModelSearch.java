@@ -1,7 +1,5 @@
 package dev.quorate.conformance.engine.search;
 
-import tlc2.value.RandomEnumerableValues;
-import tlc2.tool.StateVec;
 import dev.quorate.conformance.engine.EngineError;
 import dev.quorate.conformance.engine.StepEngine;
 import dev.quorate.conformance.engine.StepEngine.Answer;
@@ -29,10 +27,12 @@ import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.output.EC;
+import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
-import tlc2.tool.impl.ActionLets;
+import tlc2.tool.impl.EngineMode;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
+import tlc2.value.RandomEnumerableValues;
 
 /** Checks models one after the other. This is the entry point of the engine. */
 public final class ModelSearch implements StepEngine.Searcher {
@@ -51,9 +51,9 @@ public final class ModelSearch implements StepEngine.Searcher {
         try {
 
             // The same random initial states as TLC, which gets this seed.
-RandomEnumerableValues.setSeed(0);
-Tool tool = Specs.read(task.model(), task.library());
-            ActionLets.remember(true);
+            RandomEnumerableValues.setSeed(0);
+            Tool tool = Specs.read(task.model(), task.library());
+            EngineMode.set(true);
             refuseWhatTlcMustCheck(tool);
             double share = comparesEverything ? SelfCheck.EVERYTHING : SelfCheck.SAMPLES;
             return inLayout(task, tool, share, start);
@@ -72,8 +72,9 @@ Tool tool = Specs.read(task.model(), task.library());
             }
             // Let TLC report an error: it knows the location in the spec, and prints the states that lead there.
             return Answer.refused(
-                    e instanceof EngineRefusal ? e.getMessage() : "TLC does not accept it as it is: " + firstLine(e));
+                    e instanceof EngineRefusal ? e.getMessage().replaceAll("\\s+", " ") : "TLC does not accept it as it is: " + firstLine(e));
         } finally {
+            EngineMode.set(false);
             current = null;
         }
     }
@@ -104,12 +105,16 @@ Tool tool = Specs.read(task.model(), task.library());
         Symmetry symmetry = Symmetry.of(tool);
         Layout.Shapes shapes = new Layout.Shapes(new HashSet<>(), new HashSet<>());
         StateVec initials = tool.getInitStates();
-TLCState initial = initials.elementAt(0);
-while (true) {
-try {
+        if (initials.size() == 0) {
+            throw new EngineRefusal("it has no initial state");
+        }
+        TLCState initial = initials.elementAt(0);
+        while (true) {
+            try {
                 Layout layout = new Layout(initial, initial.getVars(), seen(tool, initial), shapes, symmetry);
                 Recorder recorder = task.code().orElse(null) instanceof StepChecker ? new Recorder(layout) : null;
-                current = new StateSearch(tool, initials, layout, recorder, new SelfCheck(tool, layout, share, start), task);
+                current = new StateSearch(
+                        tool, initials, layout, recorder, new SelfCheck(tool, layout, share, start), task);
                 return answer(task, current, current.run(), start);
             } catch (Relayout e) {
                 if (!shapes.learn(e)) {

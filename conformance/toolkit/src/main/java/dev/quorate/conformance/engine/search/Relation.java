@@ -21,6 +21,7 @@ import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
+import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Hidden;
 import tlc2.value.impl.HiddenSet;
 import tlc2.value.impl.Value;
@@ -160,10 +161,34 @@ final class Relation {
     }
 
     /** g /\ A, where g is about the state before the step. So A is not evaluated again for each state that g reads. */
-    private record Guarded(Formula guard, List<Branch> rest) implements Branch {
+    private final class Guarded implements Branch {
+        private final Formula guard;
+        private final SemanticNode others;
+        private final Context context;
+        private final Action whole;
+
+        /** Null until the guard holds. Splitting A may take long, or fail. */
+        private List<Branch> rest;
+
+        Guarded(OpApplNode conjunction, List<ExprOrOpArgNode> parts, Context context, Action whole) {
+            guard = Formula.ofStates(guards, parts.get(0), context);
+            others = new OpApplNode(
+                    conjunction.getOperator().getName(),
+                    parts.subList(1, parts.size()).toArray(ExprOrOpArgNode[]::new),
+                    conjunction.getTreeNode(),
+                    null);
+            this.context = context;
+            this.whole = whole;
+        }
+
         @Override
         public void steps(int[] state, Consumer<Move> steps) {
             if (guard.holds(state)) {
+                if (rest == null) {
+                    List<Branch> found = new ArrayList<>();
+                    split(others, context, whole, found);
+                    rest = found;
+                }
                 rest.forEach(branch -> branch.steps(state, steps));
             }
         }
@@ -174,17 +199,6 @@ final class Relation {
         return conjunct.getLevel() == LevelConstants.VariableLevel
                 && expressions.bodyOf(conjunct) instanceof OpApplNode application
                 && COMPARISONS.contains(application.getOperator().getName().toString());
-    }
-
-    private Guarded guarded(OpApplNode conjunction, List<ExprOrOpArgNode> parts, Context context, Action whole) {
-        SemanticNode others = new OpApplNode(
-                conjunction.getOperator().getName(),
-                parts.subList(1, parts.size()).toArray(ExprOrOpArgNode[]::new),
-                conjunction.getTreeNode(),
-                null);
-        List<Branch> rest = new ArrayList<>();
-        split(others, context, whole, rest);
-        return new Guarded(Formula.ofStates(guards, parts.get(0), context), rest);
     }
 
     private void split(SemanticNode formula, Context context, Action whole, List<Branch> found) {
@@ -202,7 +216,7 @@ final class Relation {
                     // TLC evaluates conjuncts in order, and one of them may fail. So only the first ones can be left
                     // out.
                     List<ExprOrOpArgNode> left = List.of(arguments);
-                    while (left.size() > 1 && Expressions.isConstant(left.get(0))) {
+                    while (left.size() > 1 && expressions.isConstant(left.get(0))) {
                         int solutions = expressions.solutions(left.get(0), context);
                         if (solutions == 0) {
                             return;
@@ -216,12 +230,12 @@ final class Relation {
                         return;
                     } else if (recorder == null && isGuard(left.get(0))) {
                         // Not with a recorder, which has to see everything that a step depends on.
-                        found.add(guarded(application, left, context, whole));
+                        found.add(new Guarded(application, left, context, whole));
                         return;
                     }
                 }
                 case "$BoundedExists" -> {
-                    if (Expressions.isConstant(application.getBdedQuantBounds())) {
+                    if (expressions.isConstant(application.getBdedQuantBounds())) {
                         for (Context each : expressions.contexts(application, context, TLCState.Empty)) {
                             split(arguments[0], each, whole, found);
                         }
@@ -234,14 +248,21 @@ final class Relation {
                     if (tool.lookup(application.getOperator(), context, false) instanceof OpDefNode definition
                             && definition.getBody() != null
                             && definition.getArity() == arguments.length
-                            && Expressions.isConstant(arguments)
+                            && expressions.isConstant(arguments)
                             && !Expressions.isBuiltIn(definition)) {
                         Context inside = context;
+                        boolean hasFormula = false;
                         for (int i = 0; i < arguments.length; i++) {
-                            inside = inside.cons(definition.getParams()[i], expressions.value(arguments[i], context));
+                            Value value = expressions.value(arguments[i], context);
+                            inside = inside.cons(definition.getParams()[i], value);
+                            // TLC may use a formula as a part of the action, and continue once for each way in which it
+                            // holds.
+                            hasFormula |= value instanceof BoolValue;
                         }
-                        split(definition.getBody(), inside, whole, found);
-                        return;
+                        if (!hasFormula) {
+                            split(definition.getBody(), inside, whole, found);
+                            return;
+                        }
                     }
                 }
             }

@@ -4,16 +4,19 @@ import dev.quorate.conformance.engine.EngineError;
 import dev.quorate.conformance.tlc.TimeLimit;
 import dev.quorate.conformance.tlc.TlcValues;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
-import tlc2.tool.impl.ActionLets;
+import tlc2.tool.impl.EngineMode;
 import tlc2.tool.impl.Tool;
 
 /**
@@ -31,14 +34,14 @@ final class SelfCheck {
     static final double EVERYTHING = Double.POSITIVE_INFINITY;
 
     /** Reading the clock takes longer than most look-ups, so this many questions get the same answer. */
-private static final int PAUSE = 16;
+    private static final int PAUSE = 16;
 
-private final Tool tool;
+    private final Tool tool;
     private final Layout layout;
     private final double share;
     private final long start;
     private long spent;
-private int pause;
+    private int pause;
 
     /**
      * Prepares the comparisons of one search.
@@ -61,16 +64,16 @@ private int pause;
         return isDue;
     }
 
-    /** Checks that these are the steps from a state, in this order. */
+    /** Checks that these are the steps from a state. Their order and repetitions cannot change a verdict. */
     void ofSteps(int[] state, List<Move> moves) {
         long begin = System.nanoTime();
-        List<Step> known = moves.stream()
+        Set<Step> known = moves.stream()
                 .map(move -> {
                     int[] to = new int[state.length];
                     move.applyBriefly(layout, state, to);
                     return new Step(layout.whole(to));
                 })
-                .toList();
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         spent += System.nanoTime() - begin;
         compare(
                 "the steps",
@@ -80,7 +83,7 @@ private int pause;
                 (from, same) -> Arrays.stream(tool.getActions())
                         .flatMap(action -> stream(tool.getNextStates(action, from)))
                         .map(Step::new)
-                        .toList());
+                        .collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
     /** Checks whether a step stays within the model's constraints. */
@@ -124,13 +127,13 @@ private int pause;
         TLCState from = layout.whole(before);
         TLCState to = after == before ? from : layout.whole(after);
         Object evaluated;
-        ActionLets.remember(false);
+        EngineMode.set(false);
         try {
             evaluated = byTlc.apply(from, to);
         } catch (RuntimeException e) {
             evaluated = "an error: " + e.getMessage();
         } finally {
-            ActionLets.remember(true);
+            EngineMode.set(true);
         }
         if (!known.equals(evaluated)) {
             TimeLimit.check();

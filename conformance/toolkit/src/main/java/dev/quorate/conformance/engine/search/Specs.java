@@ -98,9 +98,9 @@ final class Specs {
             }
             Path folder = Files.createTempDirectory("quorate-modules-");
             Path file = folder.resolve(name);
-            Files.copy(module, file);
             folder.toFile().deleteOnExit();
             file.toFile().deleteOnExit();
+            Files.copy(module, file);
             return new FilenameToStream.TLAFile(file.toString(), resolver);
         } catch (IOException e) {
             throw new UncheckedIOException("no temporary file for TLC's module " + name, e);

@@ -36,7 +36,7 @@ final class StateSearch {
     private static final int BLOCK = 256;
 
     private final Tool tool;
-private final StateVec initial;
+    private final StateVec initial;
     private final Layout layout;
     private final Relation relation;
     private final Rules rules;
@@ -110,7 +110,7 @@ private final StateVec initial;
         progress = task.progress();
         checksDeadlock = tool.getModelConfig().getCheckDeadlock();
         this.tool = tool;
-this.initial = initial;
+        this.initial = initial;
         this.layout = layout;
         Expressions expressions = new Expressions(tool, layout);
         relation = new Relation(expressions, recorder);
@@ -187,7 +187,7 @@ this.initial = initial;
 
     /** Checks the initial states, and finds those within the model's constraints. */
     private void begin() {
-        
+
         for (int i = 0; i < initial.size(); i++) {
             generated++;
             int[] state = layout.numbers(initial.elementAt(i));
@@ -349,7 +349,7 @@ this.initial = initial;
                 break;
             }
         }
-        
+
         long first = prints.pop();
         int[] at = null;
         for (int i = 0; i < initial.size() && at == null; i++) {

@@ -1,0 +1,4 @@
+---- MODULE OldMac ----
+\* A carriage return ends a comment of the configuration, too. Expected: no verdict.
+EXTENDS ViewFair
+====
