@@ -38,7 +38,6 @@ class WrongVerdictsTest {
             Repeated     | 0 | verified
             Guarded      | 0 | verified
             Hash         | 1 | trace     not saved
-            PowerSet     | 1 | violates Inv
             AliasTypo    | 2 | AliasTypo.cfg:4: expected a keyword, found INVARAINT
             LostAssert   | 2 | x is too large
             ViewLive     | 1 | violates Reaches
@@ -83,6 +82,12 @@ class WrongVerdictsTest {
     @ValueSource(strings = {"steps", "tlc"})
     void theTimeLimitEndsOneLongEvaluation(String engine) {
         check(CASES, "Endless", "--timeout", "1s", "--engine", engine).assertEnds(3, "the time limit of 1 s is over");
+    }
+
+    @Tag("long")
+    @Test
+    void aCounterexampleMayContainALargeSet() {
+        check(CASES, "PowerSet").assertEnds(1, "violates Inv");
     }
 
     @Test

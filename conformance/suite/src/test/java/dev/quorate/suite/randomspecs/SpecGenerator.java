@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Draws a small spec and its configuration. It knows TLA+, and nothing about the engine's faults.
+ * Draws a small spec and its configuration.
  *
  * <p>Two random specs hardly ever refine each other. So the abstract module has the same definitions as the root
  * module, and the two differ by a substitution.

@@ -113,7 +113,10 @@ public final class Differences {
     private static List<Value> without(Value.SetValue set, Value.SetValue other) {
         return set.elements().stream()
                 .filter(element -> !other.elements().contains(element))
-                .sorted(Comparator.comparing(Value::toString))
+                // Each text is computed only once, because a set may have many large elements.
+                .map(element -> Map.entry(element.toString(), element))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
                 .toList();
     }
 

@@ -22,15 +22,11 @@ final class FoundStates {
 
         /** The index of a fingerprint, or of the free place where it belongs. */
         private static int find(long[] places, long print) {
-            int at = first(places, print);
+            int at = (int) print << 1 & places.length - 2;
             for (long found = places[at]; found != 0 && found != print; found = places[at]) {
                 at = at + 2 & places.length - 2;
             }
             return at;
-        }
-
-        private static int first(long[] places, long print) {
-            return (int) print << 1 & places.length - 2;
         }
 
         boolean add(long print, long from) {

@@ -72,7 +72,9 @@ public final class ModelSearch implements StepEngine.Searcher {
             }
             // Let TLC report an error: it knows the location in the spec, and prints the states that lead there.
             return Answer.refused(
-                    e instanceof EngineRefusal ? e.getMessage().replaceAll("\\s+", " ") : "TLC does not accept it as it is: " + firstLine(e));
+                    e instanceof EngineRefusal
+                            ? e.getMessage().replaceAll("\\s+", " ")
+                            : "TLC does not accept it as it is: " + firstLine(e));
         } finally {
             EngineMode.set(false);
             current = null;
