@@ -4,6 +4,7 @@ import dev.quorate.conformance.value.Fingerprint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -68,9 +69,22 @@ final class Choices {
 
     /** Draws up to {@code most} things, each with a probability in percent. */
     <T> List<T> some(int most, int percent, Supplier<T> draw) {
+        return numbered(most, percent, number -> draw.get());
+    }
+
+    /** The same for things with numbers. Each keeps its number if one before it is simplified away. */
+    <T> List<T> numbered(int most, int percent, IntFunction<T> draw) {
         List<T> drawn = new ArrayList<>();
+        int number = 0;
         for (int i = 0; i < most; i++) {
-            part(() -> index(100) >= 100 - percent && drawn.add(draw.get()));
+            int own = number;
+            number += part(() -> {
+                boolean isDrawn = Math.floorMod(next(), 100) >= 100 - percent;
+                if (isDrawn && !isSimplified) {
+                    drawn.add(draw.apply(own));
+                }
+                return isDrawn ? 1 : 0;
+            });
         }
         return drawn;
     }

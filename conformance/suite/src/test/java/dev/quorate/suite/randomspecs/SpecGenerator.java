@@ -122,7 +122,7 @@ final class SpecGenerator {
     private void behaviour() {
         variables.forEach(variable -> start.add(initial(variable)));
         define("Init", bullets("/\\", start));
-        choices.some(focus == Focus.CONTROL ? 12 : 6, 75, this::action);
+        choices.numbered(focus == Focus.CONTROL ? 12 : 6, 75, this::action);
         List<String> next = new ArrayList<>(actions);
         if (next.isEmpty()) {
             next.add("UNCHANGED vars");
@@ -142,25 +142,27 @@ final class SpecGenerator {
     }
 
     /** Defines an action, perhaps with a parameter. */
-    private String action() {
-        String name = "A" + (actions.size() + 1);
+    private String action(int number) {
+        String name = "A" + (number + 1);
+        // The actions take turns, so that most variables change somewhere.
+        Name variable = variables.get(number % variables.size());
         if (choices.chance(focus == Focus.CONTROL ? 10 : 60)) {
             Name set = choices.chance(40) ? new Name("Node", Type.NODE) : states.set();
-            define(name + "(p)", body(states.with("p", set.type())));
+            define(name + "(p)", body(states.with("p", set.type()), variable));
             actions.add("(\\E q \\in %s : %s(q))".formatted(set.text(), name));
         } else {
-            define(name, body(states));
+            define(name, body(states, variable));
             actions.add(name);
         }
         return name;
     }
 
-    /** An action. It may contain further ones, which are written in one line. */
-    private String body(Terms terms) {
+    /** An action that changes at least one variable. It may contain further ones, which are written in one line. */
+    private String body(Terms terms, Name first) {
         boolean isOuter = terms.depth() == states.depth();
         List<String> conjuncts = choices.some(2, 25 + assertions, () -> guard(terms.deep(1)));
         if (isOuter && choices.chance(25)) {
-            Function<Terms, String> rest = inside -> body(inside.deep(1));
+            Function<Terms, String> rest = inside -> body(inside.deep(1), first);
             conjuncts.add("(%s)"
                     .formatted(choices.oneOf(
                             () -> rest.apply(terms),
@@ -170,8 +172,7 @@ final class SpecGenerator {
                             () -> "IF %s THEN %s ELSE %s"
                                     .formatted(terms.condition(), rest.apply(terms), rest.apply(terms)))));
         } else {
-            // The actions take turns, so that most variables change somewhere.
-            Set<Name> changed = new LinkedHashSet<>(List.of(variables.get(actions.size() % variables.size())));
+            Set<Name> changed = new LinkedHashSet<>(List.of(first));
             changed.addAll(choices.some(2, 25, () -> choices.any(variables)));
             changed.forEach(variable -> conjuncts.add(assignment(terms, variable)));
             conjuncts.add("UNCHANGED "

@@ -39,6 +39,12 @@ class BundledTlcTest {
                     new StepEngine.Task(model, List.of(folder, CASES), Optional.empty(), Optional.empty(), line -> {}));
             return answer.result().orElseGet(() -> TlcResult.invalid(answer.refusal()));
         }
+
+        /** The engine finds the violation before it evaluates the temporal property. */
+        @Test
+        void theViolationBehindAnErrorIsFound1440() {
+            assertEquals(Verdict.VIOLATED, check(model(CASES, "Bug1440Tlc")).verdict());
+        }
     }
 
     @Nested
@@ -47,6 +53,11 @@ class BundledTlcTest {
         @Override
         TlcResult check(Model model) {
             return run(model, TlcOptions.DEFAULT.withWorkers(4));
+        }
+
+        @Test
+        void anErrorWithExitStatusZeroIsNoSuccess1440() {
+            assertEquals(Verdict.INVALID, check(model(CASES, "Bug1440Tlc")).verdict());
         }
 
         @Test
@@ -103,8 +114,7 @@ class BundledTlcTest {
             "Bug798, VIOLATED",
             "Bug1145, VIOLATED",
             "Bug1407, VIOLATED",
-            "Bug1433, VIOLATED",
-            "Bug1440Tlc, INVALID"
+            "Bug1433, VIOLATED"
         })
         void aReportedCaseGetsItsVerdict(String name, Verdict expected) {
             assertVerdict(expected, check(model(CASES, name)));
