@@ -29,7 +29,8 @@ class EtcdProperties {
         State s = StateMachine.initial();
         Map<Long, Map<String, KeyValue>> past =
                 new TreeMap<>(Map.of(s.revision(), s.store().keys()));
-        for (int i = 0; i < REQUESTS; i++) {
+        // A few seeds change little, so they get more requests.
+        for (int i = 0; i < REQUESTS || (s.revision() <= REQUESTS / 4 && i < 4 * REQUESTS); i++) {
             State t = StateMachine.execute(s, requests.next(s)).state();
             // A transaction may write a key and delete it again. So the events tell whether something has changed.
             boolean changed = t.revision() > s.revision();
