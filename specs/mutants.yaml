@@ -56,9 +56,9 @@ fast-leader-election:
 
 fast-paxos:
   code:
-    "Ballots.next: Replaced integer subtraction with addition": &proposers
+    "Ballots.next: Replaced long subtraction with addition": &proposers
       No small model has three coordinators. The model basic-paxos/three-proposers notices the mutant.
-    "Ballots.owner: Replaced integer subtraction with addition": *proposers
+    "Ballots.owner: Replaced long subtraction with addition": *proposers
     "FastPaxos.<init>: Replaced integer multiplication with division #3": &quorums
       The models have correct quorums. FastPaxosTest tries wrong ones.
     "FastPaxos.<init>: changed conditional boundary #5": *quorums
@@ -250,13 +250,11 @@ raft-complete:
 
 zab:
   code:
-    "History.countUpTo: Replaced integer addition with subtraction": &guess
+    "History.countUpTo: Replaced long addition with subtraction": &guess
       Equivalent. A wrong guess costs a search, and has the same result.
-    "History.countUpTo: Replaced integer subtraction with addition": *guess
+    "History.countUpTo: Replaced long subtraction with addition": *guess
     "History.countUpTo: changed conditional boundary": *guess
     "History.countUpTo: changed conditional boundary #2": *guess
-    "History.upTo: Replaced integer subtraction with addition":
-      In no small model is a history compacted twice, or cut after it was compacted. LongHistoryTest notices the mutant.
     "Zab.mayCompact: changed conditional boundary":
       Equivalent. To compact the same transactions again changes nothing.
   spec:

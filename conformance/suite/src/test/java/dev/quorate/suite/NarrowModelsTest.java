@@ -40,8 +40,8 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 public class NarrowModelsTest {
     /** An old message cuts off the entries that came after it. */
-    public static Log truncate(Log log, int prevLogIndex, List<Entry> following) {
-        int first = log.snapshot().lastIndex() + 1;
+    public static Log truncate(Log log, long prevLogIndex, List<Entry> following) {
+        long first = log.snapshot().lastIndex() + 1;
         List<Entry> entries = new ArrayList<>(log.entriesBetween(first, Math.max(first - 1, prevLogIndex)));
         entries.addAll(following);
         return new Log(log.snapshot(), entries);

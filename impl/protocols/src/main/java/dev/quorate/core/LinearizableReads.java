@@ -16,7 +16,7 @@ public interface LinearizableReads<S, E> {
      * @param reign the term, ballot or epoch in which the node leads
      * @param round the round of messages with which a quorum confirms the read; counts from 1 in each reign
      */
-    record Ticket(int reign, int round) {}
+    record Ticket(long reign, long round) {}
 
     /** The status of a read. */
     enum Fate {

@@ -18,8 +18,8 @@ public final class Quorum {
      *
      * @param each the number that each node of the cluster has reached; at least one
      */
-    public static int reached(int... each) {
-        int[] ascending = each.clone();
+    public static long reached(long... each) {
+        long[] ascending = each.clone();
         Arrays.sort(ascending);
         return ascending[(ascending.length - 1) / 2];
     }

@@ -27,8 +27,8 @@ public final class Ballots {
     }
 
     /** The proposer that owns a ballot. */
-    public NodeId owner(int ballot) {
-        return proposers.get((ballot - 1) % proposers.size());
+    public NodeId owner(long ballot) {
+        return proposers.get((int) ((ballot - 1) % proposers.size()));
     }
 
     /**
@@ -36,11 +36,16 @@ public final class Ballots {
      *
      * @throws IllegalArgumentException if {@code proposer} is not one of the proposers
      */
-    public int next(NodeId proposer, int ballot) {
+    public long next(NodeId proposer, long ballot) {
         int rank = proposers.indexOf(proposer);
         if (rank < 0) {
             throw new IllegalArgumentException(proposer + " is no proposer");
         }
         return ballot + 1 + Math.floorMod(rank - ballot, proposers.size());
+    }
+
+    /** The same for the textbook protocols, whose ballots have 32 bits. */
+    public int next(NodeId proposer, int ballot) {
+        return Math.toIntExact(next(proposer, (long) ballot));
     }
 }

@@ -12,12 +12,12 @@ import java.util.Comparator;
  * @param epoch the epoch of the primary that broadcasts the transaction
  * @param counter the position of the transaction in that epoch, from 1
  */
-public record Zxid(int epoch, int counter) implements Comparable<Zxid> {
+public record Zxid(long epoch, long counter) implements Comparable<Zxid> {
     /** The zxid before the first transaction, earlier than all others. */
     public static final Zxid NONE = new Zxid(0, 0);
 
     private static final Comparator<Zxid> ORDER =
-            Comparator.comparingInt(Zxid::epoch).thenComparingInt(Zxid::counter);
+            Comparator.comparingLong(Zxid::epoch).thenComparingLong(Zxid::counter);
 
     public Zxid {
         if (epoch < 0 || counter < 0) {

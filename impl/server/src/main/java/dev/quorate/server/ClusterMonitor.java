@@ -48,7 +48,7 @@ final class ClusterMonitor implements AutoCloseable {
     private String latest = "";
 
     /** A new leader, and when this server heard of it. */
-    private record Election(long millis, int term, NodeId leader) {}
+    private record Election(long millis, long term, NodeId leader) {}
 
     /** @param own the status of this server */
     ClusterMonitor(ServerConfig config, Membership membership, Turns replica, Supplier<Standing> own)

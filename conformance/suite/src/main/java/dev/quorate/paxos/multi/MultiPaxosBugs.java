@@ -63,7 +63,7 @@ public final class MultiPaxosBugs {
     }
 
     @Bug(value = "An acceptor takes part in a ballot below the one that it has promised.", method = "outdated")
-    static boolean brokenPromise(Node s, int ballot) {
+    static boolean brokenPromise(Node s, long ballot) {
         return false;
     }
 
@@ -96,7 +96,7 @@ public final class MultiPaxosBugs {
             value = "A promise reports only the first open slot, so the others seem to be free.",
             method = "told",
             model = "multi-paxos/uncovered-slot")
-    static List<Proposal> oneSlotPromise(Original<List<Proposal>> told, Node s, int firstOpenSlot) {
+    static List<Proposal> oneSlotPromise(Original<List<Proposal>> told, Node s, long firstOpenSlot) {
         return told.call(s, firstOpenSlot).stream().limit(1).toList();
     }
 
@@ -106,11 +106,11 @@ public final class MultiPaxosBugs {
             model = "multi-paxos/compacted-as-empty")
     static Step<Node, Message> compactedAsFree(Original<Step<Node, Message>> handle, NodeId n, Node s, Prepare m) {
         Step<Node, Message> step = handle.call(n, s, m);
-        int compacted = s.snapshot().lastIndex() - m.firstOpenSlot() + 1;
+        long compacted = s.snapshot().lastIndex() - m.firstOpenSlot() + 1;
         if (compacted <= 0 || step.messages().stream().noneMatch(InstallSnapshot.class::isInstance)) {
             return step;
         }
-        List<Proposal> told = new ArrayList<>(Collections.nCopies(compacted, Proposal.HOLE));
+        List<Proposal> told = new ArrayList<>(Collections.nCopies(Math.toIntExact(compacted), Proposal.HOLE));
         told.addAll(s.log());
         return new Step<>(step.state(), Set.of(new Promise(n, m.from(), m.ballot(), m.firstOpenSlot(), told)));
     }
@@ -120,7 +120,7 @@ public final class MultiPaxosBugs {
             method = "proposed",
             model = "multi-paxos/hole",
             seen = "elastic/elasticsearch#24945 a new primary has gaps in its history")
-    static Proposal unfilledGap(Original<Proposal> proposed, int ballot, Proposal p) {
+    static Proposal unfilledGap(Original<Proposal> proposed, long ballot, Proposal p) {
         return p.command().isEmpty() ? Proposal.HOLE : proposed.call(ballot, p);
     }
 
@@ -128,7 +128,7 @@ public final class MultiPaxosBugs {
             value = "A new leader fills gaps with a command that nobody has sent.",
             method = "proposed",
             model = "multi-paxos/invented-command")
-    static Proposal inventedCommand(int ballot, Proposal p) {
+    static Proposal inventedCommand(long ballot, Proposal p) {
         return new Proposal(ballot, p.command().orElse(new Command("invented")));
     }
 
@@ -137,7 +137,7 @@ public final class MultiPaxosBugs {
             method = "next",
             in = Ballots.class,
             model = "multi-paxos/shared-ballots")
-    public static int sharedBallot(NodeId proposer, int ballot) {
+    public static long sharedBallot(NodeId proposer, long ballot) {
         return ballot + 1;
     }
 
@@ -153,8 +153,8 @@ public final class MultiPaxosBugs {
             value = "A follower takes its own proposal for the chosen one, whatever its ballot.",
             method = "learned",
             model = "multi-paxos/any-proposal")
-    static int anyProposalIsChosen(Node s, int ballot, int commitIndex) {
-        int k = s.commitIndex();
+    static long anyProposalIsChosen(Node s, long ballot, long commitIndex) {
+        long k = s.commitIndex();
         while (k < commitIndex && !s.proposalAt(k + 1).equals(Proposal.HOLE)) {
             k++;
         }
@@ -162,7 +162,7 @@ public final class MultiPaxosBugs {
     }
 
     @Bug(value = "A late heartbeat sets the commit index back.", method = "learned", model = "multi-paxos/last-word")
-    static int lastWord(Original<Integer> learned, Node s, int ballot, int commitIndex) {
+    static long lastWord(Original<Long> learned, Node s, long ballot, long commitIndex) {
         return Math.max(s.snapshot().lastIndex(), Math.min(commitIndex, learned.call(s, ballot, commitIndex)));
     }
 
@@ -197,13 +197,13 @@ public final class MultiPaxosBugs {
             value = "A follower compacts slots that are not chosen yet.",
             method = "compact",
             model = "multi-paxos/compact-unchosen")
-    static Step<Node, Message> compactedOpenSlots(Original<Step<Node, Message>> compact, Node s, int index) {
+    static Step<Node, Message> compactedOpenSlots(Original<Step<Node, Message>> compact, Node s, long index) {
         boolean whole = s.role() == Role.FOLLOWER && !s.log().contains(Proposal.HOLE);
         return whole ? compact.call(s.withCommitIndex(s.lastSlot()), s.lastSlot()) : compact.call(s, index);
     }
 
     @Bug(value = "A late proposal for a compacted slot lands in the next one.", method = "put")
-    static Node shiftedLog(Original<Node> put, Node s, int slot, Proposal proposal) {
+    static Node shiftedLog(Original<Node> put, Node s, long slot, Proposal proposal) {
         return put.call(
                 s, s.log().isEmpty() ? slot : Math.max(slot, s.snapshot().lastIndex() + 1), proposal);
     }
@@ -236,7 +236,7 @@ public final class MultiPaxosBugs {
             seen = "cowsql/raft#73 one message contains all entries that a follower lacks")
     static Step<Node, Message> endlessBatch(Original<Step<Node, Message>> handle, NodeId n, Node s, CatchUp m) {
         Set<Message> all = new LinkedHashSet<>(handle.call(n, s, m).messages());
-        for (int slot = m.firstOpenSlot(); slot <= s.commitIndex() && !all.isEmpty(); slot++) {
+        for (long slot = m.firstOpenSlot(); slot <= s.commitIndex() && !all.isEmpty(); slot++) {
             all.addAll(handle.call(n, s, new CatchUp(m.from(), m.to(), m.ballot(), slot))
                     .messages());
         }
@@ -253,7 +253,7 @@ public final class MultiPaxosBugs {
     }
 
     @Bug(value = "A candidate that lags far behind gets a promise, and cannot use it.", method = "mayPromise")
-    static boolean promiseToLaggard(Node s, int firstOpenSlot) {
+    static boolean promiseToLaggard(Node s, long firstOpenSlot) {
         return !s.recovering();
     }
 
@@ -266,7 +266,7 @@ public final class MultiPaxosBugs {
                 "restatedev/restate#2415 a member whose disk is empty votes against its earlier vote",
                 "palantir/atlasdb#1508 an acceptor that has lost its log breaks its promise"
             })
-    static Step<Node, Message> emptiedDisk(int ballot) {
+    static Step<Node, Message> emptiedDisk(long ballot) {
         return Step.to(Node.INITIAL.withBallot(ballot));
     }
 
@@ -294,7 +294,7 @@ public final class MultiPaxosBugs {
             model = "multi-paxos/late-answer")
     static Step<Node, Message> lateAnswerConfirmsRead(
             Original<Step<Node, Message>> handle, NodeId n, Node s, CommitReply m) {
-        int round = Math.max(m.round(), s.reading().round());
+        long round = Math.max(m.round(), s.reading().round());
         return handle.call(n, s, new CommitReply(m.from(), m.to(), m.ballot(), round));
     }
 
@@ -302,7 +302,7 @@ public final class MultiPaxosBugs {
             value = "A new leader answers reads before it knows what its predecessor has committed.",
             method = "takenOver",
             model = "multi-paxos/early-read")
-    static int earlyRead(Node s) {
+    static long earlyRead(Node s) {
         return s.commitIndex();
     }
 

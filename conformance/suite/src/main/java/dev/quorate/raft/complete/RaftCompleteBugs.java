@@ -94,7 +94,7 @@ final class RaftCompleteBugs {
             return step;
         }
         Leading leading = step.state().leading();
-        Map<NodeId, Integer> stored = new HashMap<>(leading.matchIndex());
+        Map<NodeId, Long> stored = new HashMap<>(leading.matchIndex());
         stored.put(p, leading.nextIndex().get(p) - 1);
         return new Step<>(step.state().withLeading(leading.withMatchIndex(stored)), step.messages());
     }
@@ -178,7 +178,7 @@ final class RaftCompleteBugs {
 
     @Bug(value = "A snapshot contains the configuration of the one before it.", method = "compacted", in = Log.class)
     static Log outdatedConfiguration(
-            Original<Log> compacted, Log log, int index, UnaryOperator<List<Command>> condense) {
+            Original<Log> compacted, Log log, long index, UnaryOperator<List<Command>> condense) {
         Log now = compacted.call(index, condense);
         return new Log(configured(now.snapshot(), log.snapshot().configuration()), now.entries());
     }
@@ -188,7 +188,7 @@ final class RaftCompleteBugs {
     }
 
     @Bug(value = "A snapshot lacks the commands since the one before it.", method = "stateAt", in = Log.class)
-    static List<Command> emptySnapshot(Log log, int index) {
+    static List<Command> emptySnapshot(Log log, long index) {
         return log.snapshot().state();
     }
 
@@ -197,13 +197,13 @@ final class RaftCompleteBugs {
             method = "merge",
             in = Log.class,
             model = "raft-complete/drop-the-rest")
-    static Log droppedPrefix(Original<Log> merge, Log log, int prevLogIndex, List<Entry> following) {
+    static Log droppedPrefix(Original<Log> merge, Log log, long prevLogIndex, List<Entry> following) {
         Log merged = merge.call(prevLogIndex, following);
         return merged.equals(log) ? log : new Log(log.snapshot(), following);
     }
 
     @Bug(value = "Compaction drops the entries that are not committed yet.", method = "compact")
-    static Step<Node, Message> compactedTail(Original<Step<Node, Message>> compact, Node s, int index) {
+    static Step<Node, Message> compactedTail(Original<Step<Node, Message>> compact, Node s, long index) {
         Step<Node, Message> step = compact.call(s, index);
         Log log = step.state().log();
         return log.equals(s.log())
@@ -220,7 +220,7 @@ final class RaftCompleteBugs {
                 "etcd-io/etcd#14633 a leader keeps sending entries to a follower that is stuck",
                 "canonical/dqlite#276 a slow follower runs out of memory"
             })
-    static int noFlowControl(RaftComplete raft, Node s, NodeId p) {
+    static long noFlowControl(RaftComplete raft, Node s, NodeId p) {
         return s.log().lastIndex() + 1 - s.leading().nextIndex().get(p);
     }
 
@@ -260,7 +260,7 @@ final class RaftCompleteBugs {
             })
     static Step<Node, Message> lateAnswerConfirmsRead(
             Original<Step<Node, Message>> handle, NodeId n, Node s, AppendEntriesReply m) {
-        int round = Math.max(m.round(), s.leading().round());
+        long round = Math.max(m.round(), s.leading().round());
         return handle.call(
                 n, s, new AppendEntriesReply(m.from(), m.to(), m.term(), m.success(), m.matchIndex(), round));
     }
@@ -301,15 +301,15 @@ final class RaftCompleteBugs {
             method = "quorumHas",
             model = "raft-complete/learners-count",
             seen = "rabbitmq/ra#427 non-voters count towards the quorum")
-    static int learnersCount(
-            Original<Integer> quorumHas, NodeId n, Configuration configuration, Map<NodeId, Integer> known, int own) {
+    static long learnersCount(
+            Original<Long> quorumHas, NodeId n, Configuration configuration, Map<NodeId, Long> known, long own) {
         return quorumHas.call(n, new Configuration(configuration.members(), Set.of()), known, own);
     }
 
     @Bug(
             value = "A node that was removed comes back with an empty disk and no term, so old messages count again.",
             method = "replace")
-    static Step<Node, Message> rejoinsWithoutTerm(Original<Step<Node, Message>> replace, NodeId n, int term) {
+    static Step<Node, Message> rejoinsWithoutTerm(Original<Step<Node, Message>> replace, NodeId n, long term) {
         return replace.call(n, 0);
     }
 
@@ -330,7 +330,7 @@ final class RaftCompleteBugs {
         Step<Node, Message> step = handle.call(n, s, m);
         Node t = step.state();
         boolean agreed = step.messages().stream().anyMatch(reply -> ((AppendEntriesReply) reply).success());
-        int commitIndex =
+        long commitIndex =
                 Math.max(t.commitIndex(), Math.min(m.leaderCommit(), t.log().lastIndex()));
         return agreed ? new Step<>(t.withCommitIndex(commitIndex), step.messages()) : step;
     }
@@ -385,7 +385,7 @@ final class RaftCompleteBugs {
         if (t.role() != Role.LEADER || !s.leading().matchIndex().containsKey(p)) {
             return Step.to(t);
         }
-        Map<NodeId, Integer> match = new HashMap<>(t.leading().matchIndex());
+        Map<NodeId, Long> match = new HashMap<>(t.leading().matchIndex());
         match.put(p, s.leading().matchIndex().get(p));
         return Step.to(t.withLeading(t.leading().withMatchIndex(match)));
     }

@@ -83,7 +83,7 @@ final class FastLeaderElectionTiming implements Timing<Node, Event> {
         if (s.vote().isEmpty()) {
             return new Event.LookForLeader(node, 1, new Zxid(1, node.name().length()));
         }
-        int epoch = Math.max(s.epoch(), s.vote().get().epoch());
+        long epoch = Math.max(s.epoch(), s.vote().get().epoch());
         Zxid zxid = s.vote().get().zxid();
         if (s.state() != State.LEADING) {
             return new Event.LookForLeader(node, epoch, zxid);

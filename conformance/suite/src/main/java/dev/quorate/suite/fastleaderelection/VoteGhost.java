@@ -33,7 +33,7 @@ record VoteGhost(PSet<Stand> allVotes, PSet<Stand> allLeaders) {
     }
 
     /** The servers that have cast a vote in a round. */
-    Set<NodeId> voters(List<NodeId> servers, int round, Vote vote) {
+    Set<NodeId> voters(List<NodeId> servers, long round, Vote vote) {
         return servers.stream()
                 .filter(server -> allVotes.contains(new Stand(server, round, vote)))
                 .collect(Collectors.toSet());

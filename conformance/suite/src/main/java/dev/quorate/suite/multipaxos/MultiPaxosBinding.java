@@ -17,7 +17,7 @@ import dev.quorate.paxos.multi.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** {@link MultiPaxos} and {@code specs/paxos/MultiPaxos.tla}. */
 public final class MultiPaxosBinding extends Binding<Node, Event, Message> {
@@ -30,7 +30,7 @@ public final class MultiPaxosBinding extends Binding<Node, Event, Message> {
             s -> ClientService.view(
                     s.snapshot().state(),
                     s.log(),
-                    s.lastSlot(),
+                    Math.toIntExact(s.lastSlot()),
                     proposal -> proposal.command().orElse(new Command("None"))));
 
     public MultiPaxosBinding() {
@@ -84,7 +84,7 @@ public final class MultiPaxosBinding extends Binding<Node, Event, Message> {
                 .counting("compactions", (before, event, after) -> event instanceof Event.Compact)
                 // The spec's AllCatchUp.
                 .until(states ->
-                        states.stream().mapToInt(Node::commitIndex).distinct().count() == 1);
+                        states.stream().mapToLong(Node::commitIndex).distinct().count() == 1);
     }
 
     /** The others can only do without a node if they vote. The spec's KnowsBallots. */
@@ -92,7 +92,7 @@ public final class MultiPaxosBinding extends Binding<Node, Event, Message> {
         return others.size() < 2 || others.stream().anyMatch(Node::recovering)
                 ? Optional.empty()
                 : Optional.of(new Event.Replace(
-                        node, others.stream().mapToInt(Node::ballot).max().getAsInt() + 1));
+                        node, others.stream().mapToLong(Node::ballot).max().getAsLong() + 1));
     }
 
     private static boolean takesSnapshot(Node before, Event event, Node after) {
@@ -101,7 +101,7 @@ public final class MultiPaxosBinding extends Binding<Node, Event, Message> {
 
     private static boolean fillsAGap(Node before, Node after) {
         Optional<Command> gap = Optional.of(MultiPaxos.NO_OP);
-        return IntStream.rangeClosed(before.commitIndex() + 1, after.lastSlot())
+        return LongStream.rangeClosed(before.commitIndex() + 1, after.lastSlot())
                 .anyMatch(slot -> after.proposalAt(slot).command().equals(gap)
                         && !before.proposalAt(slot).command().equals(gap));
     }

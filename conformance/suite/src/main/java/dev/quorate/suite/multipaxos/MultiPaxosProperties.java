@@ -12,7 +12,7 @@ import dev.quorate.paxos.multi.Proposal;
 import dev.quorate.paxos.multi.Snapshot;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +41,7 @@ final class MultiPaxosProperties {
                                         q.ballot() < p.ballot() || q.command().equals(p.command()))));
     }
 
-    private static Stream<Proposal> proposals(ClusterStep<Node, Event, Ghost<Command>> m, int slot) {
+    private static Stream<Proposal> proposals(ClusterStep<Node, Event, Ghost<Command>> m, long slot) {
         return m.nodes().stream().map(s -> s.proposalAt(slot));
     }
 
@@ -53,14 +53,14 @@ final class MultiPaxosProperties {
                 && (s.snapshot().equals(m.before().snapshot())
                         || m.nodes().stream()
                                 .allMatch(
-                                        n -> IntStream.rangeClosed(n.snapshot().lastIndex() + 1, n.lastSlot())
+                                        n -> LongStream.rangeClosed(n.snapshot().lastIndex() + 1, n.lastSlot())
                                                 .allMatch(slot -> agrees(s, slot, n.proposalAt(slot)))));
     }
 
-    private static boolean agrees(Node n, int slot, Proposal q) {
+    private static boolean agrees(Node n, long slot, Proposal q) {
         return slot > n.snapshot().lastIndex()
                 || q.ballot() < n.ballot()
-                || q.command().equals(Optional.of(n.snapshot().state().get(slot - 1)));
+                || q.command().equals(Optional.of(n.snapshot().state().get(Math.toIntExact(slot - 1))));
     }
 
     /** The committed entries of a node are those that were committed. */
@@ -70,13 +70,14 @@ final class MultiPaxosProperties {
         List<Command> state = snapshot.state();
         boolean isCommitted = snapshot.equals(m.before().snapshot())
                 || (state.size() == snapshot.lastIndex()
-                        && IntStream.rangeClosed(1, state.size())
-                                .allMatch(i -> state.get(i - 1).equals(m.ghost().at(i))));
-        int known = Math.max(m.before().commitIndex(), snapshot.lastIndex());
+                        && LongStream.rangeClosed(1, state.size())
+                                .allMatch(i ->
+                                        state.get((int) i - 1).equals(m.ghost().at(i))));
+        long known = Math.max(m.before().commitIndex(), snapshot.lastIndex());
         return isCommitted
-                && IntStream.concat(
+                && LongStream.concat(
                                 changed(m.before(), s).filter(slot -> slot <= s.commitIndex()),
-                                IntStream.rangeClosed(known + 1, s.commitIndex()))
+                                LongStream.rangeClosed(known + 1, s.commitIndex()))
                         .allMatch(slot -> s.proposalAt(slot)
                                 .command()
                                 .equals(Optional.of(m.ghost().at(slot))));
@@ -96,13 +97,13 @@ final class MultiPaxosProperties {
         });
     }
 
-    private static Optional<Command> arrived(Node before, Event event, int slot) {
+    private static Optional<Command> arrived(Node before, Event event, long slot) {
         if (event instanceof Event.ClientRequest request) {
             return Optional.of(request.command());
         } else if (event instanceof Event.Receive receive && receive.message() instanceof Accept accept) {
             return Optional.of(accept.command());
         } else if (event instanceof Event.Receive receive && receive.message() instanceof Promise promise) {
-            int i = slot - before.commitIndex() - 1;
+            int i = Math.toIntExact(slot - before.commitIndex() - 1);
             Proposal own = i < before.adopted().size() ? before.adopted().get(i) : Proposal.HOLE;
             Proposal told = i < promise.accepted().size() ? promise.accepted().get(i) : Proposal.HOLE;
             return told.ballot() > own.ballot() ? told.command() : own.command();
@@ -118,10 +119,11 @@ final class MultiPaxosProperties {
     }
 
     /** The slots in which a log has changed, without those that are compacted now. */
-    private static IntStream changed(Node before, Node after) {
+    private static LongStream changed(Node before, Node after) {
         return before.log() == after.log()
-                ? IntStream.empty()
-                : IntStream.rangeClosed(after.snapshot().lastIndex() + 1, Math.max(before.lastSlot(), after.lastSlot()))
+                ? LongStream.empty()
+                : LongStream.rangeClosed(
+                                after.snapshot().lastIndex() + 1, Math.max(before.lastSlot(), after.lastSlot()))
                         .filter(slot -> !before.proposalAt(slot).equals(after.proposalAt(slot)));
     }
 }

@@ -127,11 +127,11 @@ final class MultiPaxosTiming implements Timing<Node, Event> {
     }
 
     /** Proposes the slots from this one on to the peers that have not accepted them. */
-    private void propose(NodeId node, Node state, int from, List<Event> events) {
-        int to = Math.min(state.lastSlot(), from + WINDOW - 1);
-        for (int slot = from; slot <= to; slot++) {
+    private void propose(NodeId node, Node state, long from, List<Event> events) {
+        long to = Math.min(state.lastSlot(), from + WINDOW - 1);
+        for (long slot = from; slot <= to; slot++) {
             for (NodeId p : nodes) {
-                if (!state.acks().get(slot - state.commitIndex() - 1).contains(p)) {
+                if (!state.acksOf(slot).contains(p)) {
                     events.add(new Event.SendAccept(node, p, slot));
                 }
             }

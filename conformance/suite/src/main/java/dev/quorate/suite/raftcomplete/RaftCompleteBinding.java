@@ -71,14 +71,14 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
     private static Optional<Event> replacement(
             NodeId node, List<Node> others, LogView.Ghost<Entry> ghost, Configuration initial) {
         Configuration now = initial;
-        int removed = 0;
+        long removed = 0;
         for (LogView.Committed<Entry> each : ghost.committed()) {
             if (each.entry() instanceof Entry.Change change) {
                 removed = now.members().contains(node) ? each.by() : removed;
                 now = change.configuration();
             }
         }
-        int since = removed;
+        long since = removed;
         boolean isAddedAgain = others.stream()
                 .anyMatch(other -> other.role() == Role.LEADER
                         && other.currentTerm() >= since
@@ -89,6 +89,6 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
         return now.members().contains(node) || isAddedAgain
                 ? Optional.empty()
                 : Optional.of(new Event.Replace(
-                        node, others.stream().mapToInt(Node::currentTerm).max().getAsInt()));
+                        node, others.stream().mapToLong(Node::currentTerm).max().getAsLong()));
     }
 }

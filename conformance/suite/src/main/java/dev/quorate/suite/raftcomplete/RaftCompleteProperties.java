@@ -31,8 +31,8 @@ final class RaftCompleteProperties {
         }
         List<Command> commands = new ArrayList<>();
         Configuration configuration = initial;
-        int lastTerm = 0;
-        for (Committed<Entry> each : m.ghost().committed().first(snapshot.lastIndex())) {
+        long lastTerm = 0;
+        for (Committed<Entry> each : m.ghost().committed().first(Math.toIntExact(snapshot.lastIndex()))) {
             lastTerm = each.entry().term();
             if (each.entry() instanceof Entry.Client client) {
                 commands.add(client.command());
@@ -48,7 +48,7 @@ final class RaftCompleteProperties {
         for (Node s : m.nodes()) {
             for (int p = 0; p < m.nodes().size() && s.role() == LEADER; p++) {
                 Node other = m.nodes().get(p);
-                Integer match = s.leading().matchIndex().get(m.names().get(p));
+                Long match = s.leading().matchIndex().get(m.names().get(p));
                 if (match != null
                         && other.currentTerm() == s.currentTerm()
                         && other.log().lastIndex() < match) {
@@ -61,7 +61,7 @@ final class RaftCompleteProperties {
 
     /** A leader does not forget what a follower holds, unless the follower refuses what comes next. */
     static boolean matchIndexMonotonic(Node before, Event event, Node after) {
-        Map<NodeId, Integer> now = after.leading().matchIndex();
+        Map<NodeId, Long> now = after.leading().matchIndex();
         boolean isRefusal = event instanceof Event.Receive receive
                 && receive.message() instanceof AppendEntriesReply reply
                 && !reply.success();
@@ -70,12 +70,12 @@ final class RaftCompleteProperties {
                 || after.currentTerm() != before.currentTerm()
                 || before.leading().matchIndex() == now
                 || before.leading().matchIndex().entrySet().stream()
-                        .allMatch(each -> now.getOrDefault(each.getKey(), Integer.MAX_VALUE) >= each.getValue());
+                        .allMatch(each -> now.getOrDefault(each.getKey(), Long.MAX_VALUE) >= each.getValue());
     }
 
     /** A removed node ceases to lead when its removal is committed. */
     static boolean leadersAreVoters(Node s, NodeId n) {
-        int last = s.log().lastIndex();
+        long last = s.log().lastIndex();
         return s.role() != LEADER
                 || s.log().configurationAt(last).voters().contains(n)
                 || s.log().lastChange(last) > s.commitIndex();
@@ -102,7 +102,7 @@ final class RaftCompleteProperties {
                 .filter(each -> each.getValue() > s.log().snapshot().lastIndex())
                 .allMatch(each ->
                         // A leader with a bug may lack the value.
-                        s.leading().nextIndex().getOrDefault(each.getKey(), Integer.MAX_VALUE) - each.getValue() - 1
+                        s.leading().nextIndex().getOrDefault(each.getKey(), Long.MAX_VALUE) - each.getValue() - 1
                                 <= window);
     }
 }

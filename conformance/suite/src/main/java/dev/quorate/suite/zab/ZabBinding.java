@@ -64,7 +64,7 @@ public final class ZabBinding extends Binding<Node, Event, Message> {
                         s -> ClientService.view(
                                 s.history().snapshot().state(),
                                 s.history().transactions(),
-                                s.lastCommitted(),
+                                Math.toIntExact(s.lastCommitted()),
                                 Transaction::command),
                         Optional.of(ZabReads.INSTANCE),
                         Optional.of(new ClientService.Syncs<>(
@@ -123,7 +123,7 @@ public final class ZabBinding extends Binding<Node, Event, Message> {
                 ? Optional.empty()
                 : Optional.of(new Event.Replace(
                         node,
-                        others.stream().mapToInt(Node::acceptedEpoch).max().getAsInt()));
+                        others.stream().mapToLong(Node::acceptedEpoch).max().getAsLong()));
     }
 
     /** Whether a node is an established leader. */

@@ -26,7 +26,7 @@ record ZabGhost(Ghost<Transaction> log, PersistentList<Primary> primaries) {
      *
      * @param initial the number of transactions that it had delivered when it began
      */
-    record Primary(int epoch, NodeId leader, int initial, PersistentList<Transaction> history) {
+    record Primary(long epoch, NodeId leader, int initial, PersistentList<Transaction> history) {
         /** The transactions that it has broadcast, in order. */
         List<Transaction> broadcast() {
             return history.after(initial);
@@ -53,8 +53,9 @@ record ZabGhost(Ghost<Transaction> log, PersistentList<Primary> primaries) {
                         && primaries.get(i).leader.equals(n))) {
             i--;
         }
-        Primary known =
-                i < 0 ? new Primary(s.newEpoch(), n, s.lastCommitted(), PersistentList.empty()) : primaries.get(i);
+        Primary known = i < 0
+                ? new Primary(s.newEpoch(), n, Math.toIntExact(s.lastCommitted()), PersistentList.empty())
+                : primaries.get(i);
         PersistentList<Transaction> history = known.history;
         while (history.size()
                 < compacted(s.history()) + s.history().transactions().size()) {
@@ -74,6 +75,6 @@ record ZabGhost(Ghost<Transaction> log, PersistentList<Primary> primaries) {
     }
 
     private int compacted(History history) {
-        return Math.min(history.snapshot().lastIndex(), log.committed().size());
+        return (int) Math.min(history.snapshot().lastIndex(), log.committed().size());
     }
 }

@@ -29,7 +29,7 @@ final class ZabProperties {
     static boolean snapshotsDelivered(ClusterStep<Node, Event, ZabGhost> m) {
         Snapshot snapshot = m.after().history().snapshot();
         Ghost<Transaction> log = m.ghost().log();
-        int last = snapshot.lastIndex();
+        int last = Math.toIntExact(snapshot.lastIndex());
         return snapshot.state() == m.before().history().snapshot().state()
                 || (last <= log.committed().size()
                         && snapshot.state().size() == last
@@ -40,7 +40,7 @@ final class ZabProperties {
                                         .equals(log.at(i + 1).command())));
     }
 
-    private static Zxid zxid(Ghost<Transaction> log, int index) {
+    private static Zxid zxid(Ghost<Transaction> log, long index) {
         return index == 0 ? Zxid.NONE : log.at(index).zxid();
     }
 
@@ -74,7 +74,7 @@ final class ZabProperties {
                 && (!hasNewLeader || hasAll(primaries, log));
     }
 
-    private static boolean isNext(Ghost<Transaction> log, int index) {
+    private static boolean isNext(Ghost<Transaction> log, long index) {
         Zxid zxid = zxid(log, index);
         Zxid last = zxid(log, index - 1);
         return last.precedes(zxid) && zxid.counter() == (last.epoch() == zxid.epoch() ? last.counter() + 1 : 1);
@@ -103,7 +103,7 @@ final class ZabProperties {
         List<Transaction> committed =
                 ghost.log().committed().stream().map(Committed::entry).toList();
         Set<List<Transaction>> deliveries = new HashSet<>(Set.of(committed));
-        nodes.forEach(s -> deliveries.add(IntStream.range(0, s.lastCommitted())
+        nodes.forEach(s -> deliveries.add(IntStream.range(0, Math.toIntExact(s.lastCommitted()))
                 .mapToObj(i -> ghost.whole(s.history(), i))
                 .toList()));
         List<Primary> primaries = ghost.primaries();

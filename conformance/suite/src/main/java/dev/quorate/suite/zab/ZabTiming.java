@@ -126,12 +126,12 @@ final class ZabTiming implements Timing<Node, Event> {
     }
 
     /** How late a server's history is. */
-    private record End(int currentEpoch, Zxid last) implements Comparable<End> {
+    private record End(long currentEpoch, Zxid last) implements Comparable<End> {
         static final End NONE = new End(0, Zxid.NONE);
 
         @Override
         public int compareTo(End o) {
-            return Comparator.comparingInt(End::currentEpoch)
+            return Comparator.comparingLong(End::currentEpoch)
                     .thenComparing(End::last)
                     .compare(this, o);
         }

@@ -94,7 +94,7 @@ final class ZabPaperProperties {
      * Whether a primary had delivered everything from earlier epochs when it broadcast. The epochs in the sequence never
      * decrease, so its next transaction decides.
      */
-    private static boolean keepsIntegrity(List<Transaction> committed, int delivered, int epoch) {
+    private static boolean keepsIntegrity(List<Transaction> committed, int delivered, long epoch) {
         return delivered >= committed.size() || committed.get(delivered).zxid().epoch() >= epoch;
     }
 }

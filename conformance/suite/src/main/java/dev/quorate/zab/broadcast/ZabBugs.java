@@ -50,10 +50,10 @@ final class ZabBugs {
     }
 
     @Bug(value = "A leader needs a majority only of the servers that are connected to it.", method = "quorumHas")
-    static int onlyConnectedCount(NodeId n, int own, Map<NodeId, Integer> known) {
-        Map<NodeId, Integer> all = new HashMap<>(known);
+    static long onlyConnectedCount(NodeId n, long own, Map<NodeId, Long> known) {
+        Map<NodeId, Long> all = new HashMap<>(known);
         all.put(n, own);
-        return Quorum.reached(all.values().stream().mapToInt(number -> number).toArray());
+        return Quorum.reached(all.values().stream().mapToLong(number -> number).toArray());
     }
 
     @Bug(
@@ -70,7 +70,7 @@ final class ZabBugs {
             method = "accepts",
             simulate = WITH_LOST_DISKS,
             model = "zab/accept-again")
-    static boolean secondAcceptance(Node s, int epoch) {
+    static boolean secondAcceptance(Node s, long epoch) {
         return epoch >= s.acceptedEpoch() && !s.replaced();
     }
 
@@ -79,7 +79,7 @@ final class ZabBugs {
             method = "handleNewEpoch",
             model = "zab/accept-earlier")
     static Step<Node, Message> earlierEpoch(Original<Step<Node, Message>> handle, NodeId n, Node s, NewEpoch m) {
-        int accepted = Math.min(s.acceptedEpoch(), Math.max(m.epoch(), s.currentEpoch()));
+        long accepted = Math.min(s.acceptedEpoch(), Math.max(m.epoch(), s.currentEpoch()));
         return handle.call(n, s.withEpochs(accepted, s.currentEpoch()), m);
     }
 
@@ -87,7 +87,7 @@ final class ZabBugs {
             value = "A leader counts a follower whose history is later than its own.",
             method = "isLater",
             model = "zab/own-history")
-    static boolean anyHistoryLeads(int epoch, Zxid zxid, int otherEpoch, Zxid otherZxid) {
+    static boolean anyHistoryLeads(long epoch, Zxid zxid, long otherEpoch, Zxid otherZxid) {
         return false;
     }
 
@@ -122,7 +122,7 @@ final class ZabBugs {
             method = "deliverable",
             model = "zab/deliver-uncommitted",
             seen = "apache/zookeeper#2152 ZOOKEEPER-4394: requests are applied before they are committed")
-    static int uncommittedDelivery(Node s, Zxid zxid) {
+    static long uncommittedDelivery(Node s, Zxid zxid) {
         return s.history().length();
     }
 
@@ -258,8 +258,8 @@ final class ZabBugs {
             value = "A snapshot contains transactions that are not committed.",
             method = "compact",
             model = "zab/snapshot-uncommitted")
-    static Step<Node, Message> uncommittedSnapshot(Original<Step<Node, Message>> compact, Node s, int index) {
-        int all = s.history().length();
+    static Step<Node, Message> uncommittedSnapshot(Original<Step<Node, Message>> compact, Node s, long index) {
+        long all = s.history().length();
         Node t = compact.call(s.withLastCommitted(all), all).state();
         return Step.to(t.withLastCommitted(s.lastCommitted()));
     }
@@ -269,7 +269,7 @@ final class ZabBugs {
             method = "stateAt",
             in = History.class,
             model = "zab/forget-older")
-    static List<Command> forgottenOlderSnapshot(History history, int index) {
+    static List<Command> forgottenOlderSnapshot(History history, long index) {
         return history.upTo(index).transactions().stream()
                 .map(Transaction::command)
                 .toList();
@@ -311,7 +311,7 @@ final class ZabBugs {
             simulate = WITH_LOST_DISKS,
             model = "zab/replaced-without-epoch",
             seen = "apache/zookeeper#120 ZOOKEEPER-261: a server that has lost its data passes for a new one")
-    static Node emptiedDisk(int epoch) {
+    static Node emptiedDisk(long epoch) {
         return Node.onDisk(0, 0, History.EMPTY, false);
     }
 
@@ -320,7 +320,7 @@ final class ZabBugs {
             method = "accepts",
             simulate = WITH_LOST_DISKS,
             model = "zab/replaced-counted")
-    static boolean replacedCounts(Node s, int epoch) {
+    static boolean replacedCounts(Node s, long epoch) {
         return epoch > s.acceptedEpoch();
     }
 
@@ -340,7 +340,7 @@ final class ZabBugs {
             method = "blank",
             simulate = WITH_LOST_DISKS,
             model = "zab/replaced-in-no-epoch")
-    static Node replacedWithoutEpoch(Original<Node> blank, int epoch) {
+    static Node replacedWithoutEpoch(Original<Node> blank, long epoch) {
         return blank.call(0);
     }
 

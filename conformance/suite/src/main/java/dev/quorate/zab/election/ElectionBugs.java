@@ -95,7 +95,7 @@ final class ElectionBugs {
             value = "Every server that finishes the election leads.",
             method = "elected",
             model = "fast-leader-election/all-lead")
-    static Node everybodyLeads(NodeId n, Node s, int round, Vote vote) {
+    static Node everybodyLeads(NodeId n, Node s, long round, Vote vote) {
         return new Node(State.LEADING, s.epoch(), s.zxid(), round, Optional.of(vote), Set.of(), Set.of());
     }
 

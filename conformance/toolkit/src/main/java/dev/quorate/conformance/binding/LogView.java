@@ -10,9 +10,9 @@ import dev.quorate.core.PersistentList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 
 /**
  * A replicated log as its nodes have it. What all such protocols promise follows from it. The properties look only at
@@ -27,10 +27,10 @@ import java.util.function.ToIntFunction;
  * @param <T> the entries
  */
 public record LogView<S, T>(
-        ToIntFunction<S> term,
+        ToLongFunction<S> term,
         Predicate<S> leads,
-        ToIntFunction<S> commitIndex,
-        ToIntFunction<S> compacted,
+        ToLongFunction<S> commitIndex,
+        ToLongFunction<S> compacted,
         Function<S, List<T>> entries) {
     /**
      * The ghost variables of a replicated log.
@@ -45,8 +45,12 @@ public record LogView<S, T>(
         }
 
         /** A committed entry, whose index counts from 1. */
-        public T at(int index) {
-            return committed.get(index - 1).entry;
+        public T at(long index) {
+            return get(index).entry;
+        }
+
+        private Committed<T> get(long index) {
+            return committed.get(Math.toIntExact(index - 1));
         }
     }
 
@@ -55,23 +59,23 @@ public record LogView<S, T>(
      *
      * @param by the term of the leader that committed it
      */
-    public record Committed<T>(T entry, int by) {}
+    public record Committed<T>(T entry, long by) {}
 
     /**
      * A read that waits for a quorum.
      *
      * @param floor the number of entries that were committed when it began
      */
-    public record Read(NodeId node, Ticket ticket, int floor) {}
+    public record Read(NodeId node, Ticket ticket, long floor) {}
 
     /** The index of a node's last entry. */
-    public int lastIndex(S s) {
-        return compacted.applyAsInt(s) + entries.apply(s).size();
+    public long lastIndex(S s) {
+        return compacted.applyAsLong(s) + entries.apply(s).size();
     }
 
     /** An entry that is not compacted. */
-    public T entry(S s, int index) {
-        return entries.apply(s).get(index - compacted.applyAsInt(s) - 1);
+    public T entry(S s, long index) {
+        return entries.apply(s).get(Math.toIntExact(index - compacted.applyAsLong(s) - 1));
     }
 
     /** Whether a node becomes a leader in a step. */
@@ -86,10 +90,10 @@ public record LogView<S, T>(
 
     /** Whether a node receives a message because of which it gives up its last entry. */
     public boolean isTruncated(S before, Object event, S after) {
-        int last = lastIndex(before);
+        long last = lastIndex(before);
         return event.getClass().getSimpleName().equals("Receive")
                 && entries.apply(after) != entries.apply(before)
-                && last > Math.max(compacted.applyAsInt(before), compacted.applyAsInt(after))
+                && last > Math.max(compacted.applyAsLong(before), compacted.applyAsLong(after))
                 && (lastIndex(after) < last || !entry(after, last).equals(entry(before, last)));
     }
 
@@ -110,9 +114,9 @@ public record LogView<S, T>(
     @SuppressWarnings("ReferenceEquality") // An unchanged list is the same list.
     private Ghost<T> committed(Ghost<T> ghost, S after, List<Read> reads) {
         PersistentList<Committed<T>> grown = ghost.committed;
-        int last = Math.min(commitIndex.applyAsInt(after), lastIndex(after));
-        while (grown.size() < last && grown.size() >= compacted.applyAsInt(after)) {
-            grown = grown.plus(new Committed<>(entry(after, grown.size() + 1), term.applyAsInt(after)));
+        long last = Math.min(commitIndex.applyAsLong(after), lastIndex(after));
+        while (grown.size() < last && grown.size() >= compacted.applyAsLong(after)) {
+            grown = grown.plus(new Committed<>(entry(after, grown.size() + 1), term.applyAsLong(after)));
         }
         return grown == ghost.committed && reads.equals(ghost.reads) ? ghost : new Ghost<>(grown, reads);
     }
@@ -132,7 +136,7 @@ public record LogView<S, T>(
     /** ReadsLinearizable: a read that a quorum has confirmed sees all that was committed before it began. */
     public <E> boolean readsLinearizable(LinearizableReads<S, E> protocol, Ghost<T> old, ClusterStep<S, E, ?> m) {
         return reads(protocol, old, m.node(), m.before(), m.event(), m.after()).stream()
-                .filter(read -> read.node.equals(m.node()) && read.floor > commitIndex.applyAsInt(m.after()))
+                .filter(read -> read.node.equals(m.node()) && read.floor > commitIndex.applyAsLong(m.after()))
                 .noneMatch(read -> protocol.fate(m.after(), read.ticket) == Fate.DONE);
     }
 
@@ -141,7 +145,7 @@ public record LogView<S, T>(
      *
      * @param termOf the term of an entry
      */
-    public <E> List<Property<S, E, Ghost<T>>> raftProperties(ToIntFunction<T> termOf) {
+    public <E> List<Property<S, E, Ghost<T>>> raftProperties(ToLongFunction<T> termOf) {
         return List.of(
                 Property.step(
                         "LeaderAppendOnly",
@@ -149,7 +153,7 @@ public record LogView<S, T>(
                                 || !leads.test(after)
                                 || agreement(before, after) == lastIndex(before)),
                 Property.step(
-                        "TermMonotonic", (before, event, after) -> term.applyAsInt(after) >= term.applyAsInt(before)),
+                        "TermMonotonic", (before, event, after) -> term.applyAsLong(after) >= term.applyAsLong(before)),
                 Property.step("CommitIndexMonotonic", this::keepsCommitIndex),
                 Property.invariant("ElectionSafety", this::electionSafety),
                 Property.invariant("LogMatching", m -> logMatching(m, termOf)),
@@ -159,8 +163,8 @@ public record LogView<S, T>(
 
     /** CommitIndexMonotonic: a node forgets what is committed only when it restarts. It never forgets a snapshot. */
     public boolean keepsCommitIndex(S before, Object event, S after) {
-        return compacted.applyAsInt(after) >= compacted.applyAsInt(before)
-                && (commitIndex.applyAsInt(after) >= commitIndex.applyAsInt(before)
+        return compacted.applyAsLong(after) >= compacted.applyAsLong(before)
+                && (commitIndex.applyAsLong(after) >= commitIndex.applyAsLong(before)
                         || event.getClass().getSimpleName().equals("Restart"));
     }
 
@@ -168,24 +172,24 @@ public record LogView<S, T>(
     private boolean electionSafety(ClusterStep<S, ?, ?> m) {
         return !leads.test(m.after())
                 || m.nodes().stream()
-                                .filter(s -> leads.test(s) && term.applyAsInt(s) == term.applyAsInt(m.after()))
+                                .filter(s -> leads.test(s) && term.applyAsLong(s) == term.applyAsLong(m.after()))
                                 .count()
                         == 1;
     }
 
     /** Two logs that have an entry of the same index and term are the same up to it, as far as neither is compacted. */
-    private boolean logMatching(ClusterStep<S, ?, ?> m, ToIntFunction<T> termOf) {
+    private boolean logMatching(ClusterStep<S, ?, ?> m, ToLongFunction<T> termOf) {
         S s = m.after();
-        int old = agreement(m.before(), s);
+        long old = agreement(m.before(), s);
         for (int n = 0; n < m.nodes().size() && old < lastIndex(s); n++) {
             S other = m.nodes().get(n);
-            int first = Math.max(old, Math.max(compacted.applyAsInt(s), compacted.applyAsInt(other)) + 1);
-            int i = Math.min(lastIndex(s), lastIndex(other));
-            while (i > old && i >= first && termOf.applyAsInt(entry(s, i)) != termOf.applyAsInt(entry(other, i))) {
+            long first = Math.max(old, Math.max(compacted.applyAsLong(s), compacted.applyAsLong(other)) + 1);
+            long i = Math.min(lastIndex(s), lastIndex(other));
+            while (i > old && i >= first && termOf.applyAsLong(entry(s, i)) != termOf.applyAsLong(entry(other, i))) {
                 i--;
             }
             // If the entries at the index "old" are the same, so are those before it: that held already.
-            for (int k = first; k <= i && i > old; k++) {
+            for (long k = first; k <= i && i > old; k++) {
                 if (!entry(s, k).equals(entry(other, k))) {
                     return false;
                 }
@@ -196,11 +200,11 @@ public record LogView<S, T>(
 
     /** An entry that was committed in a term is in the log of each leader of a later term. */
     private boolean leaderCompleteness(ClusterStep<S, ?, Ghost<T>> m) {
-        boolean ledOn = leads.test(m.before()) && term.applyAsInt(m.before()) == term.applyAsInt(m.after());
+        boolean ledOn = leads.test(m.before()) && term.applyAsLong(m.before()) == term.applyAsLong(m.after());
         for (int n = 0; n < m.nodes().size(); n++) {
             S s = m.nodes().get(n);
             Ghost<T> known = n == m.index() && !ledOn ? Ghost.initial() : m.ghostBefore();
-            if (leads.test(s) && !holdsAll(m, n, known, m.ghost(), by -> by < term.applyAsInt(s))) {
+            if (leads.test(s) && !holdsAll(m, n, known, m.ghost(), by -> by < term.applyAsLong(s))) {
                 return false;
             }
         }
@@ -213,13 +217,13 @@ public record LogView<S, T>(
      * @param known those that it had before the step
      * @param terms selects the entries by the term of the leader that committed them
      */
-    public boolean holdsAll(ClusterStep<S, ?, ?> m, int node, Ghost<T> known, Ghost<T> ghost, IntPredicate terms) {
+    public boolean holdsAll(ClusterStep<S, ?, ?> m, int node, Ghost<T> known, Ghost<T> ghost, LongPredicate terms) {
         S s = m.nodes().get(node);
-        int old = known.committed.size();
-        for (int i = node == m.index() ? Math.min(old, agreement(m.before(), s)) : old;
+        long old = known.committed.size();
+        for (long i = node == m.index() ? Math.min(old, agreement(m.before(), s)) : old;
                 i < ghost.committed.size();
                 i++) {
-            Committed<T> committed = ghost.committed.get(i);
+            Committed<T> committed = ghost.get(i + 1);
             if (terms.test(committed.by) && !holds(s, i + 1, committed.entry)) {
                 return false;
             }
@@ -230,11 +234,11 @@ public record LogView<S, T>(
     /** StateMachineSafety: what a node has as committed is what was committed. */
     public boolean stateMachineSafety(ClusterStep<S, ?, ?> m, Ghost<T> ghost) {
         S s = m.after();
-        if (commitIndex.applyAsInt(s) > ghost.committed.size()) {
+        if (commitIndex.applyAsLong(s) > ghost.committed.size()) {
             return false;
         }
-        int old = Math.min(agreement(m.before(), s), commitIndex.applyAsInt(m.before()));
-        for (int i = old + 1; i <= commitIndex.applyAsInt(s); i++) {
+        long old = Math.min(agreement(m.before(), s), commitIndex.applyAsLong(m.before()));
+        for (long i = old + 1; i <= commitIndex.applyAsLong(s); i++) {
             if (!holds(s, i, ghost.at(i))) {
                 return false;
             }
@@ -242,19 +246,19 @@ public record LogView<S, T>(
         return true;
     }
 
-    private boolean holds(S s, int index, T entry) {
-        return index <= compacted.applyAsInt(s)
+    private boolean holds(S s, long index, T entry) {
+        return index <= compacted.applyAsLong(s)
                 || (index <= lastIndex(s) && entry(s, index).equals(entry));
     }
 
     /** The index up to which a node still has the entries that it had, or has compacted them. */
-    public int agreement(S before, S after) {
+    public long agreement(S before, S after) {
         if (entries.apply(before) == entries.apply(after)) {
             return lastIndex(before);
         }
-        int index = Math.max(compacted.applyAsInt(before), compacted.applyAsInt(after));
-        int last = Math.min(lastIndex(before), lastIndex(after));
-        if (compacted.applyAsInt(before) == compacted.applyAsInt(after)
+        long index = Math.max(compacted.applyAsLong(before), compacted.applyAsLong(after));
+        long last = Math.min(lastIndex(before), lastIndex(after));
+        if (compacted.applyAsLong(before) == compacted.applyAsLong(after)
                 && entries.apply(before) instanceof PersistentList<T> old
                 && entries.apply(after) instanceof PersistentList<T> now) {
             index += old.shared(now);

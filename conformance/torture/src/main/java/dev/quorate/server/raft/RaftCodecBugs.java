@@ -43,7 +43,7 @@ final class RaftCodecBugs {
                 "etcd-io/etcd#22442 they return if a snapshot covers those that replaced them",
                 "formancehq/ledger#2076 so a server misses two transactions that were confirmed"
             })
-    static int replacedEntriesReturn(Log before, Log after) {
+    static long replacedEntriesReturn(Log before, Log after) {
         return Math.min(before.lastIndex(), after.lastIndex());
     }
 }

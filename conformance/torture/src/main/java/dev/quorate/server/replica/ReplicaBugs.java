@@ -93,7 +93,7 @@ public final class ReplicaBugs {
 
     @Bug(value = "After a snapshot, a replica skips the next entry.", method = "restore", in = AppliedState.class)
     static void skippedEntry(
-            Original<Void> restore, AppliedState<State, ?> applied, int index, SnapshotFile<State> snapshot) {
+            Original<Void> restore, AppliedState<State, ?> applied, long index, SnapshotFile<State> snapshot) {
         restore.call(index + 1, snapshot);
     }
 
@@ -103,7 +103,7 @@ public final class ReplicaBugs {
             in = AppliedState.class,
             seen = "NodeDB-Lab/nodedb#162 snapshots are sent without data")
     static void emptyStore(
-            Original<Void> restore, AppliedState<State, ?> applied, int index, SnapshotFile<State> snapshot) {
+            Original<Void> restore, AppliedState<State, ?> applied, long index, SnapshotFile<State> snapshot) {
         restore.call(index, new SnapshotFile<>(snapshot.header(), new EtcdMachine().initial()));
     }
 

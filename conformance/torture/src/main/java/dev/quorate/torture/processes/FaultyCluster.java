@@ -57,7 +57,7 @@ public final class FaultyCluster implements AutoCloseable {
         while ((operator.isBusy() || leaders.leader().isEmpty()) && System.nanoTime() < end) {
             Thread.sleep(LOOK_MILLIS);
         }
-        int committed = leaders.committed();
+        long committed = leaders.committed();
         while (!leaders.haveApplied(committed) && System.nanoTime() < end) {
             Thread.sleep(LOOK_MILLIS);
         }

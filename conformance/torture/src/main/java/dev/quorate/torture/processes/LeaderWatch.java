@@ -73,8 +73,8 @@ final class LeaderWatch implements AutoCloseable {
         return IntStream.range(0, standings.length())
                 .filter(i -> status(i).map(ReplicaStatus::leads).orElse(false))
                 .boxed()
-                .max(Comparator.comparingInt(
-                        i -> status(i).map(ReplicaStatus::term).orElse(0)))
+                .max(Comparator.comparingLong(
+                        i -> status(i).map(ReplicaStatus::term).orElse(0L)))
                 .map(OptionalInt::of)
                 .orElse(OptionalInt.empty());
     }
@@ -93,12 +93,12 @@ final class LeaderWatch implements AutoCloseable {
     }
 
     /** The last entry that any server knows to be committed. */
-    int committed() {
-        return all().stream().mapToInt(ReplicaStatus::commitIndex).max().orElse(0);
+    long committed() {
+        return all().stream().mapToLong(ReplicaStatus::commitIndex).max().orElse(0);
     }
 
     /** Whether all servers answer, one leads, and all have applied the log up to an entry. */
-    boolean haveApplied(int index) {
+    boolean haveApplied(long index) {
         List<ReplicaStatus> all = all();
         return all.size() == standings.length()
                 && leader().isPresent()
@@ -110,7 +110,7 @@ final class LeaderWatch implements AutoCloseable {
         List<ReplicaStatus> all = all();
         return all.size() == standings.length()
                 && leader().isPresent()
-                && all.stream().mapToInt(ReplicaStatus::applied).distinct().count() == 1
+                && all.stream().mapToLong(ReplicaStatus::applied).distinct().count() == 1
                 && all.stream().allMatch(status -> status.applied() == status.commitIndex());
     }
 

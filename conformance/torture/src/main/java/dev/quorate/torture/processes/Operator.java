@@ -121,7 +121,7 @@ final class Operator implements AutoCloseable {
     }
 
     private void awaitData(int server) {
-        Optional<Integer> goal = Optional.empty();
+        Optional<Long> goal = Optional.empty();
         while (!closed && (goal.isEmpty() || applied(server) < goal.get())) {
             sleep(LOOK_MILLIS);
             goal = goal.or(() -> leaders.leader().stream()
@@ -152,8 +152,8 @@ final class Operator implements AutoCloseable {
         }
     }
 
-    private int applied(int server) {
-        return leaders.status(server).map(ReplicaStatus::applied).orElse(0);
+    private long applied(int server) {
+        return leaders.status(server).map(ReplicaStatus::applied).orElse(0L);
     }
 
     private static void sleep(long millis) {

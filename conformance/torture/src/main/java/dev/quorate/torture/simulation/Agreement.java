@@ -12,14 +12,14 @@ import dev.quorate.server.replica.Reply;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Checks that all replicas are in the same state after the same number of commands, even if some have received a
  * snapshot. It also checks that a read sees every change that any replica had applied when the read arrived.
  */
 final class Agreement {
-    private final Map<Integer, State> states = new HashMap<>();
+    private final Map<Long, State> states = new HashMap<>();
     private Optional<Failure> broken = Optional.empty();
     private Optional<Failure> staleRead = Optional.empty();
     private long commands;
@@ -32,21 +32,21 @@ final class Agreement {
      *
      * @param index the index of the log entry that has led to the state
      */
-    AppliedState.Listener<State, Object> of(NodeId node, IntSupplier index) {
+    AppliedState.Listener<State, Object> of(NodeId node, LongSupplier index) {
         return new AppliedState.Listener<>() {
             @Override
             public void applied(Command command, Object answer, State state) {
-                compare(node, index.getAsInt(), state, "after " + command);
+                compare(node, index.getAsLong(), state, "after " + command);
             }
 
             @Override
             public void restored(State state) {
-                compare(node, index.getAsInt(), state, "after a snapshot");
+                compare(node, index.getAsLong(), state, "after a snapshot");
             }
         };
     }
 
-    private void compare(NodeId node, int index, State state, String how) {
+    private void compare(NodeId node, long index, State state, String how) {
         revision = Math.max(revision, state.store().revision());
         State known = states.putIfAbsent(index, state);
         if (known == null) {

@@ -8,7 +8,7 @@ import dev.quorate.server.replica.Input;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -45,9 +45,10 @@ final class SimulatedOperator {
     }
 
     private void replace(NodeId node, List<BooleanSupplier> handled) {
-        OptionalInt term = handled.stream().allMatch(BooleanSupplier::getAsBoolean) ? term(node) : OptionalInt.empty();
+        OptionalLong term =
+                handled.stream().allMatch(BooleanSupplier::getAsBoolean) ? term(node) : OptionalLong.empty();
         if (term.isPresent()) {
-            replicas.get(node).replace(term.getAsInt());
+            replicas.get(node).replace(term.getAsLong());
             join(node);
         } else {
             agenda.in(LOOK_MICROS, () -> replace(node, handled));
@@ -55,16 +56,16 @@ final class SimulatedOperator {
     }
 
     /** The term in which a new replica may begin. Empty if it may not yet. */
-    private OptionalInt term(NodeId node) {
+    private OptionalLong term(NodeId node) {
         List<SimulatedReplica> others = others(node);
         if (others.stream().anyMatch(other -> other.configuration().isPresent())) {
             return configure(node, Role.REMOVED)
-                    ? OptionalInt.of(leader().orElseThrow().status().term())
-                    : OptionalInt.empty();
+                    ? OptionalLong.of(leader().orElseThrow().status().term())
+                    : OptionalLong.empty();
         }
         return others.stream().allMatch(SimulatedReplica::isUp)
-                ? others.stream().mapToInt(other -> other.status().term()).max()
-                : OptionalInt.empty();
+                ? others.stream().mapToLong(other -> other.status().term()).max()
+                : OptionalLong.empty();
     }
 
     private void join(NodeId node) {

@@ -26,7 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
@@ -63,7 +63,7 @@ final class SimulatedReplica {
     private boolean lost;
 
     /** The term in which the replica begins with an empty disk. */
-    private OptionalInt replacement = OptionalInt.empty();
+    private OptionalLong replacement = OptionalLong.empty();
 
     /** The tasks that became due while the replica was paused. */
     private final List<Runnable> held = new ArrayList<>();
@@ -143,9 +143,9 @@ final class SimulatedReplica {
     }
 
     /** Lets a replica start that has lost its disk. */
-    void replace(int term) {
+    void replace(long term) {
         lost = false;
-        replacement = OptionalInt.of(term);
+        replacement = OptionalLong.of(term);
         start();
     }
 
@@ -161,7 +161,7 @@ final class SimulatedReplica {
             machine = new AppliedState<>(new EtcdMachine(), listener);
             Storage storage = open();
             if (replacement.isPresent() && storage.recovered().last() == 0) {
-                protocol.replace(id, storage, random, replacement.getAsInt());
+                protocol.replace(id, storage, random, replacement.getAsLong());
                 storage.close();
                 storage = open();
             }

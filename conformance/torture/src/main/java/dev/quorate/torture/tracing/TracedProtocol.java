@@ -57,7 +57,7 @@ public record TracedProtocol(String name, List<NodeId> nodes, Optional<Path> fol
      *
      * @param term the highest term that the other replicas have seen since then
      */
-    public void replace(NodeId self, Storage storage, SplittableRandom random, int term) {
+    public void replace(NodeId self, Storage storage, SplittableRandom random, long term) {
         replace(
                 SupportedProtocols.named(name, new TreeSet<>(nodes), random::nextLong, UnaryOperator.identity())
                         .orElseThrow(),
@@ -66,7 +66,7 @@ public record TracedProtocol(String name, List<NodeId> nodes, Optional<Path> fol
                 term);
     }
 
-    private <S, E, M> void replace(Engine<S, E, M> engine, NodeId self, Storage storage, int term) {
+    private <S, E, M> void replace(Engine<S, E, M> engine, NodeId self, Storage storage, long term) {
         Replica.replace(self, engine, storage, term, tracer(self, engine));
     }
 

@@ -24,13 +24,13 @@ public sealed interface Event {
     record ReadIndex(NodeId node) implements Event {}
 
     /** The leader asks a peer to accept its proposal in a slot, for the first time or again. */
-    record SendAccept(NodeId node, NodeId peer, int slot) implements Event {}
+    record SendAccept(NodeId node, NodeId peer, long slot) implements Event {}
 
     /** The leader sends a peer a heartbeat, which says which slots are chosen. */
     record SendCommit(NodeId node, NodeId peer) implements Event {}
 
     /** The node has applied the slots up to {@code index} and replaces them by a snapshot. */
-    record Compact(NodeId node, int index) implements Event {}
+    record Compact(NodeId node, long index) implements Event {}
 
     /** The node restarts with what it has on disk. */
     record Restart(NodeId node) implements Event {}
@@ -40,7 +40,7 @@ public sealed interface Event {
      *
      * @param ballot a higher ballot than any other node had seen when the disk was lost
      */
-    record Replace(NodeId node, int ballot) implements Event {}
+    record Replace(NodeId node, long ballot) implements Event {}
 
     /** The node receives a message. */
     record Receive(NodeId node, Message message) implements Event {

@@ -10,10 +10,10 @@ public sealed interface Message {
 
     NodeId to();
 
-    int ballot();
+    long ballot();
 
     /** Phase 1a: a candidate asks for a promise, for {@code firstOpenSlot} and all later slots at once. */
-    record Prepare(NodeId from, NodeId to, int ballot, int firstOpenSlot) implements Message {}
+    record Prepare(NodeId from, NodeId to, long ballot, long firstOpenSlot) implements Message {}
 
     /**
      * Phase 1b: the sender promises to take part in no lower ballot.
@@ -21,17 +21,18 @@ public sealed interface Message {
      * @param firstOpenSlot the same slot as in the Prepare
      * @param accepted the sender's log from that slot on
      */
-    record Promise(NodeId from, NodeId to, int ballot, int firstOpenSlot, List<Proposal> accepted) implements Message {
+    record Promise(NodeId from, NodeId to, long ballot, long firstOpenSlot, List<Proposal> accepted)
+            implements Message {
         public Promise {
             accepted = List.copyOf(accepted);
         }
     }
 
     /** Phase 2a: the leader proposes a command for one slot. */
-    record Accept(NodeId from, NodeId to, int ballot, int slot, Command command) implements Message {}
+    record Accept(NodeId from, NodeId to, long ballot, long slot, Command command) implements Message {}
 
     /** Phase 2b: the sender has accepted the proposal. */
-    record Accepted(NodeId from, NodeId to, int ballot, int slot) implements Message {}
+    record Accepted(NodeId from, NodeId to, long ballot, long slot) implements Message {}
 
     /**
      * The leader's heartbeat: all slots up to {@code commitIndex} are chosen.
@@ -39,19 +40,19 @@ public sealed interface Message {
      * @param floor the last slot that the leader took over from earlier leaders
      * @param round the leader's latest round of reads, which the receiver should confirm; 0 if there is none
      */
-    record Commit(NodeId from, NodeId to, int ballot, int commitIndex, int floor, int round) implements Message {}
+    record Commit(NodeId from, NodeId to, long ballot, long commitIndex, long floor, long round) implements Message {}
 
     /** Confirms a round of reads: the sender had promised no higher ballot when the round's heartbeat arrived. */
-    record CommitReply(NodeId from, NodeId to, int ballot, int round) implements Message {}
+    record CommitReply(NodeId from, NodeId to, long ballot, long round) implements Message {}
 
     /**
      * Asks the leader for the chosen commands from {@code firstOpenSlot} on, as far as the sender does not know them.
      */
-    record CatchUp(NodeId from, NodeId to, int ballot, int firstOpenSlot) implements Message {}
+    record CatchUp(NodeId from, NodeId to, long ballot, long firstOpenSlot) implements Message {}
 
     /** The snapshot that replaces the first slots of the sender's log, for a node that needs some of them. */
-    record InstallSnapshot(NodeId from, NodeId to, int ballot, Snapshot snapshot) implements Message {}
+    record InstallSnapshot(NodeId from, NodeId to, long ballot, Snapshot snapshot) implements Message {}
 
     /** The sender refuses a request of a lower ballot. {@code ballot} is the one that it has promised. */
-    record Refusal(NodeId from, NodeId to, int ballot) implements Message {}
+    record Refusal(NodeId from, NodeId to, long ballot) implements Message {}
 }

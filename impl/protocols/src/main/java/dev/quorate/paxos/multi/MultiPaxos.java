@@ -116,30 +116,31 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     }
 
     /** The proposals of s after slot {@code index}. The slots after it must not be compacted. */
-    private static List<Proposal> logAfter(Node s, int index) {
-        int compacted = index - s.snapshot().lastIndex();
-        return PersistentList.from(s.log()).after(Math.min(compacted, s.log().size()));
+    private static List<Proposal> logAfter(Node s, long index) {
+        long compacted = index - s.snapshot().lastIndex();
+        return PersistentList.from(s.log())
+                .after((int) Math.min(compacted, s.log().size()));
     }
 
     /**
      * Stores a proposal in a slot, in place of any earlier one. Slots may be skipped. A compacted slot does not change,
      * because its command is chosen.
      */
-    private static Node put(Node s, int slot, Proposal proposal) {
-        int k = slot - s.snapshot().lastIndex();
+    private static Node put(Node s, long slot, Proposal proposal) {
+        long k = slot - s.snapshot().lastIndex();
         if (k < 1) {
             return s;
         }
         PersistentList<Proposal> log = PersistentList.from(s.log());
         if (k <= log.size()) {
-            return s.withLog(log.with(k - 1, proposal));
+            return s.withLog(log.with((int) k - 1, proposal));
         }
-        return s.withLog(log.plusAll(Collections.nCopies(k - 1 - log.size(), Proposal.HOLE))
+        return s.withLog(log.plusAll(Collections.nCopies(Math.toIntExact(k - 1 - log.size()), Proposal.HOLE))
                 .plus(proposal));
     }
 
     /** s after it has replaced all slots up to {@code index} by a snapshot. */
-    private Node compacted(Node s, int index) {
+    private Node compacted(Node s, long index) {
         return s.withSnapshot(new Snapshot(index, condense.apply(s.commands(index))), logAfter(s, index));
     }
 
@@ -156,12 +157,12 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
      * Moves to {@code ballot} if it is higher. From then on the node takes part in no lower ballot, so it no longer
      * leads in one (PMS, §2.2, P1a).
      */
-    private static Node adopt(Node s, int ballot) {
+    private static Node adopt(Node s, long ballot) {
         return ballot > s.ballot() ? follower(s).withBallot(ballot) : s;
     }
 
     /** Whether s has promised a higher ballot than this one. */
-    private static boolean outdated(Node s, int ballot) {
+    private static boolean outdated(Node s, long ballot) {
         return ballot < s.ballot();
     }
 
@@ -184,17 +185,17 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     }
 
     /** Whether s still has its proposals from this slot on, so that it can report them. */
-    private static boolean canTell(Node s, int firstOpenSlot) {
+    private static boolean canTell(Node s, long firstOpenSlot) {
         return firstOpenSlot > s.snapshot().lastIndex();
     }
 
     /** Whether s may promise to a candidate whose first open slot this is. If not, the candidate lacks too much. */
-    private boolean mayPromise(Node s, int firstOpenSlot) {
+    private boolean mayPromise(Node s, long firstOpenSlot) {
         return !s.recovering() && s.lastSlot() < firstOpenSlot + window;
     }
 
     /** The proposals that a promise reports: all from the candidate's first open slot on. */
-    private static List<Proposal> told(Node s, int firstOpenSlot) {
+    private static List<Proposal> told(Node s, long firstOpenSlot) {
         return logAfter(s, firstOpenSlot - 1);
     }
 
@@ -224,7 +225,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
      * A new leader's proposal for a slot where it knows of p: the same command or, for a hole, a no-op, so that later
      * slots can be applied.
      */
-    private static Proposal proposed(int ballot, Proposal p) {
+    private static Proposal proposed(long ballot, Proposal p) {
         return new Proposal(ballot, p.command().orElse(NO_OP));
     }
 
@@ -242,7 +243,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     }
 
     /** The last slot in which an earlier leader may have had a command chosen, if s has just become leader. */
-    private static int takenOver(Node s) {
+    private static long takenOver(Node s) {
         return s.lastSlot();
     }
 
@@ -255,7 +256,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
                 s.adopted().stream().map(p -> proposed(s.ballot(), p)).toList();
         Node leader = s.withRole(LEADER)
                 .withLog(PersistentList.from(s.log())
-                        .first(s.commitIndex() - s.snapshot().lastIndex())
+                        .first(Math.toIntExact(s.commitIndex() - s.snapshot().lastIndex()))
                         .plusAll(proposals))
                 .withPromises(Set.of())
                 .withAdopted(List.of())
@@ -267,8 +268,8 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
      * A follower's commit index after a heartbeat of this ballot. The leader proposes one command per slot, so a
      * proposal that the follower has accepted in this ballot is the one that the leader knows to be chosen.
      */
-    private static int learned(Node s, int ballot, int commitIndex) {
-        int k = s.commitIndex();
+    private static long learned(Node s, long ballot, long commitIndex) {
+        long k = s.commitIndex();
         while (k < commitIndex && s.proposalAt(k + 1).ballot() == ballot) {
             k++;
         }
@@ -276,13 +277,13 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     }
 
     /** Leader n asks p to accept the command that n has in a slot, as a proposal of n's own ballot. */
-    private static Accept askToAccept(NodeId n, Node s, NodeId p, int slot) {
+    private static Accept askToAccept(NodeId n, Node s, NodeId p, long slot) {
         return new Accept(n, p, s.ballot(), slot, s.proposalAt(slot).command().orElseThrow());
     }
 
     /** The state of leader n after it has started one more round of reads. */
     private Node begun(NodeId n, Node s) {
-        int round = s.reading().round();
+        long round = s.reading().round();
         return s.withReading(round == 0 ? Reading.first(peers(n)) : s.reading().withRound(round + 1));
     }
 
@@ -295,8 +296,8 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
         if (s.commitIndex() < s.floor()) {
             return s;
         }
-        int answered = Quorum.reached(nodes.stream()
-                .mapToInt(p -> p.equals(n) ? reading.round() : reading.acked().getOrDefault(p, 0))
+        long answered = Quorum.reached(nodes.stream()
+                .mapToLong(p -> p.equals(n) ? reading.round() : reading.acked().getOrDefault(p, 0L))
                 .toArray());
         return s.withReading(reading.withConfirmed(Math.max(reading.confirmed(), answered)));
     }
@@ -311,7 +312,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
         if (s.role() == LEADER || s.recovering()) {
             return Step.to(s);
         }
-        int firstOpenSlot = s.commitIndex() + 1;
+        long firstOpenSlot = s.commitIndex() + 1;
         Node candidate = follower(s)
                 .withBallot(ballots.next(n, s.ballot()))
                 .withRole(CANDIDATE)
@@ -337,11 +338,11 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     }
 
     /** Leader n asks p to accept its proposal in a slot, for the first time or again: phase 2a. */
-    private static Step<Node, Message> sendAccept(NodeId n, Node s, NodeId p, int slot) {
+    private static Step<Node, Message> sendAccept(NodeId n, Node s, NodeId p, long slot) {
         if (s.role() != LEADER
                 || slot <= s.commitIndex()
                 || slot > s.lastSlot()
-                || s.acks().get(slot - s.commitIndex() - 1).contains(p)) {
+                || s.acksOf(slot).contains(p)) {
             return Step.to(s);
         }
         return new Step<>(s, Set.of(askToAccept(n, s, p, slot)));
@@ -372,7 +373,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     }
 
     /** The node has applied the slots up to {@code index} and replaces them by a snapshot (PML, §5.5). */
-    private Step<Node, Message> compact(Node s, int index) {
+    private Step<Node, Message> compact(Node s, long index) {
         if (index <= s.snapshot().lastIndex() || index > s.commitIndex()) {
             return Step.to(s);
         }
@@ -391,7 +392,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
      *
      * @param ballot a higher ballot than any other node had seen when the disk was lost
      */
-    private static Step<Node, Message> replace(int ballot) {
+    private static Step<Node, Message> replace(long ballot) {
         return Step.to(Node.INITIAL.withBallot(ballot).withRecovering(true));
     }
 
@@ -451,7 +452,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
         if (!counts) {
             return Step.to(s);
         }
-        int i = m.slot() - s.commitIndex() - 1;
+        int i = Math.toIntExact(m.slot() - s.commitIndex() - 1);
         Set<NodeId> acks = with(s.acks().get(i), m.from());
         return Step.to(confirm(
                 n, advanceCommitIndex(s.withAcks(PersistentList.from(s.acks()).with(i, acks)))));
@@ -463,7 +464,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
      */
     private static Step<Node, Message> handleCommit(NodeId n, Node old, Commit m) {
         Node s = adopt(old, m.ballot());
-        int learned = learned(s, m.ballot(), m.commitIndex());
+        long learned = learned(s, m.ballot(), m.commitIndex());
         if (outdated(s, m.ballot())) {
             return new Step<>(s, Set.of(new Refusal(n, m.from(), s.ballot())));
         }
@@ -483,7 +484,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
         if (!counts) {
             return Step.to(s);
         }
-        int acked = Math.max(s.reading().acked().get(m.from()), m.round());
+        long acked = Math.max(s.reading().acked().get(m.from()), m.round());
         return Step.to(confirm(n, s.withReading(s.reading().withAcked(m.from(), acked))));
     }
 
@@ -500,8 +501,8 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
         if (m.firstOpenSlot() <= s.snapshot().lastIndex()) {
             chosen.add(new InstallSnapshot(n, m.from(), s.ballot(), s.snapshot()));
         }
-        int first = Math.max(m.firstOpenSlot(), s.snapshot().lastIndex() + 1);
-        for (int i = first; i <= Math.min(s.commitIndex(), first + window - 1); i++) {
+        long first = Math.max(m.firstOpenSlot(), s.snapshot().lastIndex() + 1);
+        for (long i = first; i <= Math.min(s.commitIndex(), first + window - 1); i++) {
             chosen.add(askToAccept(n, s, m.from(), i));
         }
         return new Step<>(s, chosen);

@@ -24,7 +24,7 @@ import java.util.Set;
  * @param reading for a leader: its rounds of reads
  */
 public record Node(
-        int ballot,
+        long ballot,
         boolean recovering,
         Snapshot snapshot,
         List<Proposal> log,
@@ -32,8 +32,8 @@ public record Node(
         Set<NodeId> promises,
         List<Proposal> adopted,
         List<Set<NodeId>> acks,
-        int commitIndex,
-        int floor,
+        long commitIndex,
+        long floor,
         Reading reading) {
     /** The state of a node that has never run. */
     public static final Node INITIAL = new Node(
@@ -53,14 +53,14 @@ public record Node(
     }
 
     /** The last slot that is compacted or has a proposal. */
-    public int lastSlot() {
+    public long lastSlot() {
         return snapshot.lastIndex() + log.size();
     }
 
     /** The proposal in a slot; a hole if the slot is compacted or after the last one. */
-    public Proposal proposalAt(int slot) {
+    public Proposal proposalAt(long slot) {
         return slot > snapshot.lastIndex() && slot <= lastSlot()
-                ? log.get(slot - snapshot.lastIndex() - 1)
+                ? log.get((int) (slot - snapshot.lastIndex() - 1))
                 : Proposal.HOLE;
     }
 
@@ -68,9 +68,9 @@ public record Node(
      * The commands that lead to the state after slot {@code index}: those of the snapshot, followed by those in the
      * log. The result is a view. There must be no hole up to {@code index}.
      */
-    public List<Command> commands(int index) {
+    public List<Command> commands(long index) {
         int compacted = snapshot.state().size();
-        int length = compacted + index - snapshot.lastIndex();
+        int length = Math.toIntExact(compacted + index - snapshot.lastIndex());
         return new AbstractList<>() {
             @Override
             public Command get(int i) {
@@ -86,7 +86,12 @@ public record Node(
         };
     }
 
-    public Node withBallot(int value) {
+    /** The nodes that have accepted the leader's proposal for a slot that is not chosen yet. */
+    public Set<NodeId> acksOf(long slot) {
+        return acks.get(Math.toIntExact(slot - commitIndex - 1));
+    }
+
+    public Node withBallot(long value) {
         return new Node(value, recovering, snapshot, log, role, promises, adopted, acks, commitIndex, floor, reading);
     }
 
@@ -96,7 +101,7 @@ public record Node(
 
     /** The state with this snapshot, and these proposals after it. */
     public Node withSnapshot(Snapshot value, List<Proposal> after) {
-        int known = Math.max(commitIndex, value.lastIndex());
+        long known = Math.max(commitIndex, value.lastIndex());
         return new Node(ballot, recovering, value, after, role, promises, adopted, acks, known, floor, reading);
     }
 
@@ -121,11 +126,11 @@ public record Node(
         return new Node(ballot, recovering, snapshot, log, role, promises, adopted, value, commitIndex, floor, reading);
     }
 
-    public Node withCommitIndex(int value) {
+    public Node withCommitIndex(long value) {
         return new Node(ballot, recovering, snapshot, log, role, promises, adopted, acks, value, floor, reading);
     }
 
-    public Node withFloor(int value) {
+    public Node withFloor(long value) {
         return new Node(ballot, recovering, snapshot, log, role, promises, adopted, acks, commitIndex, value, reading);
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
  * A proposal in a slot of the log: a command, and the ballot in which a leader proposed it there. An empty slot
  * contains {@link #HOLE}, the only proposal without a command.
  */
-public record Proposal(int ballot, Optional<Command> command) {
+public record Proposal(long ballot, Optional<Command> command) {
     /** An empty slot. Its ballot is lower than all others. */
     public static final Proposal HOLE = new Proposal(0, Optional.empty());
 
@@ -17,7 +17,7 @@ public record Proposal(int ballot, Optional<Command> command) {
         }
     }
 
-    Proposal(int ballot, Command command) {
+    Proposal(long ballot, Command command) {
         this(ballot, Optional.of(command));
     }
 }

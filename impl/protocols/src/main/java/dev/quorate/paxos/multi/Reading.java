@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * @param acked the last round that each peer has answered
  * @param confirmed the last round that is confirmed, so that its reads may be answered
  */
-public record Reading(int round, Map<NodeId, Integer> acked, int confirmed) {
+public record Reading(long round, Map<NodeId, Long> acked, long confirmed) {
     /** No read has started. */
     public static final Reading NONE = new Reading(0, Map.of(), 0);
 
@@ -26,20 +26,20 @@ public record Reading(int round, Map<NodeId, Integer> acked, int confirmed) {
 
     /** The first round of a leader. */
     static Reading first(Set<NodeId> peers) {
-        return new Reading(1, peers.stream().collect(Collectors.toMap(p -> p, p -> 0)), 0);
+        return new Reading(1, peers.stream().collect(Collectors.toMap(p -> p, p -> 0L)), 0);
     }
 
-    Reading withRound(int value) {
+    Reading withRound(long value) {
         return new Reading(value, acked, confirmed);
     }
 
-    Reading withAcked(NodeId peer, int value) {
-        Map<NodeId, Integer> changed = new HashMap<>(acked);
+    Reading withAcked(NodeId peer, long value) {
+        Map<NodeId, Long> changed = new HashMap<>(acked);
         changed.put(peer, value);
         return new Reading(round, changed, confirmed);
     }
 
-    Reading withConfirmed(int value) {
+    Reading withConfirmed(long value) {
         return new Reading(round, acked, value);
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param lastIndex the last slot that it covers; 0 if there is none
  * @param state the commands of these slots, or fewer ones that lead to the same state
  */
-public record Snapshot(int lastIndex, List<Command> state) {
+public record Snapshot(long lastIndex, List<Command> state) {
     /** The snapshot of a log in which nothing is compacted. */
     public static final Snapshot NONE = new Snapshot(0, List.of());
 

@@ -34,7 +34,7 @@ public sealed interface Event {
     record SendAppendEntries(NodeId node, NodeId peer) implements Event {}
 
     /** The node replaces its log up to {@code index} by a snapshot. */
-    record Compact(NodeId node, int index) implements Event {}
+    record Compact(NodeId node, long index) implements Event {}
 
     /** An administrator asks the leader to make a node a voter or a learner, or to remove it. */
     record ChangeMembership(NodeId node, NodeId member, Membership as) implements Event {}
@@ -45,7 +45,7 @@ public sealed interface Event {
      *
      * @param term a term in which another node knew that the removal was committed, or a later one
      */
-    record Replace(NodeId node, int term) implements Event {}
+    record Replace(NodeId node, long term) implements Event {}
 
     /** The node restarts with what it has on disk. */
     record Restart(NodeId node) implements Event {}

@@ -23,31 +23,31 @@ public record Log(Snapshot snapshot, List<Entry> entries) {
     }
 
     /** The index of the last entry. */
-    public int lastIndex() {
+    public long lastIndex() {
         return snapshot.lastIndex() + entries.size();
     }
 
     /** The entry at an index, which must not be compacted. */
-    public Entry entryAt(int index) {
-        return entries.get(index - snapshot.lastIndex() - 1);
+    public Entry entryAt(long index) {
+        return entries.get(count(index) - 1);
     }
 
     /** The term of the entry at an index. Of the compacted entries, only the last one's term is known. */
-    public int termAt(int index) {
+    public long termAt(long index) {
         return index == snapshot.lastIndex()
                 ? snapshot.lastTerm()
                 : entryAt(index).term();
     }
 
     /** The entries from index {@code from} to index {@code to}, both included. */
-    public List<Entry> entriesBetween(int from, int to) {
-        return subSeq(entries, from - snapshot.lastIndex(), to - snapshot.lastIndex());
+    public List<Entry> entriesBetween(long from, long to) {
+        return subSeq(entries, count(from), count(to));
     }
 
     /** The commands that lead to the state after {@code index}. Entries after {@code index} must not be compacted. */
-    public List<Command> stateAt(int index) {
+    public List<Command> stateAt(long index) {
         List<Command> following = new ArrayList<>();
-        for (Entry entry : Entries.from(entries).first(index - snapshot.lastIndex())) {
+        for (Entry entry : Entries.from(entries).first(count(index))) {
             if (entry instanceof Entry.Client client) {
                 following.add(client.command());
             }
@@ -56,21 +56,21 @@ public record Log(Snapshot snapshot, List<Entry> entries) {
     }
 
     /** The index of the last configuration change up to {@code index} that is not compacted; 0 if there is none. */
-    public int lastChange(int index) {
-        int change = Entries.from(entries).lastChange(index - snapshot.lastIndex());
+    public long lastChange(long index) {
+        int change = Entries.from(entries).lastChange(count(index));
         return change == 0 ? 0 : snapshot.lastIndex() + change;
     }
 
     /** The configuration in force after the entry at {@code index}. */
-    public Configuration configurationAt(int index) {
-        int change = lastChange(index);
+    public Configuration configurationAt(long index) {
+        long change = lastChange(index);
         return change == 0 ? snapshot.configuration() : ((Entry.Change) entryAt(change)).configuration();
     }
 
     /**
      * Whether this log has the entry before those that a leader sends. A compacted entry is committed, so both have it.
      */
-    public boolean agrees(int prevLogIndex, int prevLogTerm) {
+    public boolean agrees(long prevLogIndex, long prevLogTerm) {
         return prevLogIndex < snapshot.lastIndex()
                 || (prevLogIndex <= lastIndex() && termAt(prevLogIndex) == prevLogTerm);
     }
@@ -79,16 +79,13 @@ public record Log(Snapshot snapshot, List<Entry> entries) {
      * This log after it has received the entries that follow {@code prevLogIndex}, up to which it agrees with the
      * leader's. Compacted entries are skipped, because they are here already.
      */
-    public Log merge(int prevLogIndex, List<Entry> following) {
-        int before = Math.max(prevLogIndex, snapshot.lastIndex());
-        List<Entry> fresh = subSeq(following, before - prevLogIndex + 1, following.size());
+    public Log merge(long prevLogIndex, List<Entry> following) {
+        long before = Math.max(prevLogIndex, snapshot.lastIndex());
+        int compacted = (int) Math.min(before - prevLogIndex, following.size());
+        List<Entry> fresh = subSeq(following, compacted + 1, following.size());
         return fresh.equals(entriesBetween(before + 1, Math.min(before + fresh.size(), lastIndex())))
                 ? this
-                : new Log(
-                        snapshot,
-                        Entries.from(entries)
-                                .first(before - snapshot.lastIndex())
-                                .plusAll(fresh));
+                : new Log(snapshot, Entries.from(entries).first(count(before)).plusAll(fresh));
     }
 
     /**
@@ -97,7 +94,7 @@ public record Log(Snapshot snapshot, List<Entry> entries) {
      * @param condense replaces the commands of a state by fewer ones that lead to the same state; the spec keeps all.
      *     Its argument is only computed if it is read
      */
-    public Log compacted(int index, UnaryOperator<List<Command>> condense) {
+    public Log compacted(long index, UnaryOperator<List<Command>> condense) {
         return new Log(
                 new Snapshot(
                         index,
@@ -115,11 +112,16 @@ public record Log(Snapshot snapshot, List<Entry> entries) {
         return new Log(leaders, follows ? after(leaders.lastIndex()) : List.of());
     }
 
-    private List<Entry> after(int index) {
-        return Entries.from(entries).after(index - snapshot.lastIndex());
+    private List<Entry> after(long index) {
+        return Entries.from(entries).after(count(index));
     }
 
     Log plus(Entry entry) {
         return new Log(snapshot, Entries.from(entries).plus(entry));
+    }
+
+    /** The number of entries after the snapshot, up to an index. They are in memory, so 32 bits are enough. */
+    private int count(long index) {
+        return Math.toIntExact(index - snapshot.lastIndex());
     }
 }

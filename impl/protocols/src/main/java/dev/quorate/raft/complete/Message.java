@@ -9,23 +9,23 @@ public sealed interface Message {
 
     NodeId to();
 
-    int term();
+    long term();
 
     /** Asks whether the receiver would vote for the sender in the next term (thesis, section 9.6). */
-    record PreVote(NodeId from, NodeId to, int term, int lastLogIndex, int lastLogTerm) implements Message {}
+    record PreVote(NodeId from, NodeId to, long term, long lastLogIndex, long lastLogTerm) implements Message {}
 
     /** The answer to {@link PreVote}. {@code term} is that of the question if granted, and the sender's own if not. */
-    record PreVoteReply(NodeId from, NodeId to, int term, boolean granted) implements Message {}
+    record PreVoteReply(NodeId from, NodeId to, long term, boolean granted) implements Message {}
 
     /**
      * A candidate asks for a vote (§5.2, §5.4.1).
      *
      * @param transfer whether the leader has asked the candidate to take over
      */
-    record RequestVote(NodeId from, NodeId to, int term, int lastLogIndex, int lastLogTerm, boolean transfer)
+    record RequestVote(NodeId from, NodeId to, long term, long lastLogIndex, long lastLogTerm, boolean transfer)
             implements Message {}
 
-    record RequestVoteReply(NodeId from, NodeId to, int term, boolean granted) implements Message {}
+    record RequestVoteReply(NodeId from, NodeId to, long term, boolean granted) implements Message {}
 
     /**
      * A leader sends the entries that follow {@code prevLogIndex}, possibly none, and its commit index (§5.3).
@@ -35,12 +35,12 @@ public sealed interface Message {
     record AppendEntries(
             NodeId from,
             NodeId to,
-            int term,
-            int prevLogIndex,
-            int prevLogTerm,
+            long term,
+            long prevLogIndex,
+            long prevLogTerm,
             List<Entry> entries,
-            int leaderCommit,
-            int round)
+            long leaderCommit,
+            long round)
             implements Message {
         public AppendEntries {
             entries = List.copyOf(entries);
@@ -53,12 +53,12 @@ public sealed interface Message {
      * @param matchIndex if successful, the logs agree up to this index; if not, they agree at most up to it
      * @param round the round in the message that this answers
      */
-    record AppendEntriesReply(NodeId from, NodeId to, int term, boolean success, int matchIndex, int round)
+    record AppendEntriesReply(NodeId from, NodeId to, long term, boolean success, long matchIndex, long round)
             implements Message {}
 
     /** A leader sends its snapshot to a follower that needs compacted entries. */
-    record InstallSnapshot(NodeId from, NodeId to, int term, Snapshot snapshot, int round) implements Message {}
+    record InstallSnapshot(NodeId from, NodeId to, long term, Snapshot snapshot, long round) implements Message {}
 
     /** The leader asks the receiver to take over, with an election at once (thesis, section 3.10). */
-    record TimeoutNow(NodeId from, NodeId to, int term) implements Message {}
+    record TimeoutNow(NodeId from, NodeId to, long term) implements Message {}
 }

@@ -19,14 +19,14 @@ import java.util.Set;
  * @param commitIndex the index of the last entry known to be committed
  */
 public record Node(
-        int currentTerm,
+        long currentTerm,
         Optional<NodeId> votedFor,
         Log log,
         Role role,
         Optional<NodeId> leader,
         Set<NodeId> votesGranted,
         Leading leading,
-        int commitIndex) {
+        long commitIndex) {
     /**
      * The state that only a leader has; {@link #NOT} for all other nodes.
      *
@@ -42,15 +42,15 @@ public record Node(
      * @param expired the last round that is too old to support a lease
      */
     public record Leading(
-            Map<NodeId, Integer> nextIndex,
-            Map<NodeId, Integer> matchIndex,
+            Map<NodeId, Long> nextIndex,
+            Map<NodeId, Long> matchIndex,
             Set<NodeId> active,
             Optional<NodeId> transferee,
             boolean transferred,
-            int round,
-            Map<NodeId, Integer> acked,
-            int confirmed,
-            int expired) {
+            long round,
+            Map<NodeId, Long> acked,
+            long confirmed,
+            long expired) {
         /** The value for a node that does not lead. */
         public static final Leading NOT =
                 new Leading(Map.of(), Map.of(), Set.of(), Optional.empty(), false, 0, Map.of(), 0, 0);
@@ -62,11 +62,11 @@ public record Node(
             acked = Map.copyOf(acked);
         }
 
-        Leading withNextIndex(Map<NodeId, Integer> value) {
+        Leading withNextIndex(Map<NodeId, Long> value) {
             return new Leading(value, matchIndex, active, transferee, transferred, round, acked, confirmed, expired);
         }
 
-        Leading withMatchIndex(Map<NodeId, Integer> value) {
+        Leading withMatchIndex(Map<NodeId, Long> value) {
             return new Leading(nextIndex, value, active, transferee, transferred, round, acked, confirmed, expired);
         }
 
@@ -82,21 +82,21 @@ public record Node(
             return new Leading(nextIndex, matchIndex, active, transferee, value, round, acked, confirmed, expired);
         }
 
-        Leading withRound(int value) {
+        Leading withRound(long value) {
             return new Leading(
                     nextIndex, matchIndex, active, transferee, transferred, value, acked, confirmed, expired);
         }
 
-        Leading withAcked(Map<NodeId, Integer> value) {
+        Leading withAcked(Map<NodeId, Long> value) {
             return new Leading(
                     nextIndex, matchIndex, active, transferee, transferred, round, value, confirmed, expired);
         }
 
-        Leading withConfirmed(int value) {
+        Leading withConfirmed(long value) {
             return new Leading(nextIndex, matchIndex, active, transferee, transferred, round, acked, value, expired);
         }
 
-        Leading withExpired(int value) {
+        Leading withExpired(long value) {
             return new Leading(nextIndex, matchIndex, active, transferee, transferred, round, acked, confirmed, value);
         }
     }
@@ -121,7 +121,7 @@ public record Node(
                 && log.termAt(commitIndex) == currentTerm;
     }
 
-    Node withCurrentTerm(int value) {
+    Node withCurrentTerm(long value) {
         return new Node(value, votedFor, log, role, leader, votesGranted, leading, commitIndex);
     }
 
@@ -149,7 +149,7 @@ public record Node(
         return new Node(currentTerm, votedFor, log, role, leader, votesGranted, value, commitIndex);
     }
 
-    Node withCommitIndex(int value) {
+    Node withCommitIndex(long value) {
         return new Node(currentTerm, votedFor, log, role, leader, votesGranted, leading, value);
     }
 }

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Raft with the features that a production cluster needs: snapshots, membership changes, leadership transfer, PreVote,
@@ -126,7 +126,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     }
 
     /** Moves to {@code term} if it is higher. The node is a follower in it and has not voted in it yet (§5.1). */
-    private static Node adopt(Node s, int term) {
+    private static Node adopt(Node s, long term) {
         return term > s.currentTerm() ? follower(s).withCurrentTerm(term).withVotedFor(Optional.empty()) : s;
     }
 
@@ -156,7 +156,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
      */
     private static Node advanceCommitIndex(NodeId n, Node s) {
         Configuration configuration = configuration(s);
-        int agreed =
+        long agreed =
                 quorumHas(n, configuration, s.leading().matchIndex(), s.log().lastIndex());
         Node committed = s.withCommitIndex(Math.max(s.commitIndex(), agreed));
         // Terms never decrease in a log. So if the last entry that a quorum has is of an earlier term, all before it
@@ -171,8 +171,8 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     // RaftElections.tla
 
     /** Whether a candidate's log is at least as up to date as this one (§5.4.1). */
-    private static boolean upToDate(Log log, int lastLogIndex, int lastLogTerm) {
-        int own = log.termAt(log.lastIndex());
+    private static boolean upToDate(Log log, long lastLogIndex, long lastLogTerm) {
+        long own = log.termAt(log.lastIndex());
         return lastLogTerm > own || (lastLogTerm == own && lastLogIndex >= log.lastIndex());
     }
 
@@ -192,7 +192,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
      * Whether node n may start an election: it votes in a configuration that may be in force (thesis, section 4.2.2).
      */
     private static boolean mayStand(NodeId n, Node s) {
-        return IntStream.rangeClosed(s.commitIndex(), s.log().lastIndex())
+        return LongStream.rangeClosed(s.commitIndex(), s.log().lastIndex())
                 .anyMatch(i -> s.log().configurationAt(i).voters().contains(n));
     }
 
@@ -226,7 +226,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
                 .withVotedFor(Optional.of(n))
                 .withRole(CANDIDATE)
                 .withVotesGranted(Set.of(n));
-        int index = s.log().lastIndex();
+        long index = s.log().lastIndex();
         Set<Message> requests = new LinkedHashSet<>();
         for (NodeId p : otherVoters(n, s)) {
             requests.add(new RequestVote(
@@ -240,7 +240,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         if (configuration(s).isQuorum(s.votesGranted())) {
             return campaign(n, s, false);
         }
-        int index = s.log().lastIndex();
+        long index = s.log().lastIndex();
         Set<Message> questions = new LinkedHashSet<>();
         for (NodeId p : otherVoters(n, s)) {
             questions.add(new PreVote(n, p, s.currentTerm(), index, s.log().termAt(index)));
@@ -357,7 +357,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     /** Confirms the rounds of reads that a quorum has answered. */
     private static Node confirm(NodeId n, Node s) {
         Leading leading = s.leading();
-        int answered = quorumHas(n, configuration(s), leading.acked(), leading.round());
+        long answered = quorumHas(n, configuration(s), leading.acked(), leading.round());
         return answered > leading.confirmed() ? s.withLeading(leading.withConfirmed(answered)) : s;
     }
 
@@ -379,7 +379,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     // RaftReplication.tla
 
     /** Whether a follower that needs the entry at this index must get the snapshot. */
-    private static boolean isCompacted(Log log, int index) {
+    private static boolean isCompacted(Log log, long index) {
         return index <= log.snapshot().lastIndex();
     }
 
@@ -389,10 +389,10 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     }
 
     /** The number of entries to send to p: those that p may be missing, as far as flow control allows. */
-    private int batch(Node s, NodeId p) {
-        int next = s.leading().nextIndex().get(p);
-        int room = s.leading().matchIndex().get(p) + window + 1 - next;
-        int available = s.log().lastIndex() + 1 - next;
+    private long batch(Node s, NodeId p) {
+        long next = s.leading().nextIndex().get(p);
+        long room = s.leading().matchIndex().get(p) + window + 1 - next;
+        long available = s.log().lastIndex() + 1 - next;
         return Math.max(0, Math.min(maxBatch, Math.min(room, available)));
     }
 
@@ -409,18 +409,18 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
      * wait for an answer before it sends more.
      */
     private Step<Node, Message> sendAppendEntries(NodeId n, Node s, NodeId p) {
-        Integer next = s.leading().nextIndex().get(p);
+        Long next = s.leading().nextIndex().get(p);
         if (s.role() != LEADER || next == null) {
             return Step.to(s);
         }
         Snapshot snapshot = s.log().snapshot();
-        int round = s.leading().round();
+        long round = s.leading().round();
         if (isCompacted(s.log(), next)) {
             return new Step<>(
                     withNext(s, p, snapshot.lastIndex() + 1),
                     Set.of(new InstallSnapshot(n, p, s.currentTerm(), snapshot, round)));
         }
-        int batch = batch(s, p);
+        long batch = batch(s, p);
         return new Step<>(
                 withNext(s, p, next + batch),
                 Set.of(new AppendEntries(
@@ -435,7 +435,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     }
 
     /** The node replaces its log up to {@code index} by a snapshot. These entries must be committed. */
-    private Step<Node, Message> compact(Node s, int index) {
+    private Step<Node, Message> compact(Node s, long index) {
         if (index <= s.log().snapshot().lastIndex() || index > s.commitIndex()) {
             return Step.to(s);
         }
@@ -446,11 +446,11 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     private static Step<Node, Message> handleAppendEntries(NodeId n, Node old, AppendEntries m) {
         Node s = adopt(old, m.term());
         Node follower = follower(s).withLeader(Optional.of(m.from()));
-        int lastNew = m.prevLogIndex() + m.entries().size();
+        long lastNew = m.prevLogIndex() + m.entries().size();
         if (m.term() < s.currentTerm()) {
             return new Step<>(s, Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), false, 0, m.round())));
         } else if (!s.log().agrees(m.prevLogIndex(), m.prevLogTerm())) {
-            int bound = Math.min(m.prevLogIndex() - 1, s.log().lastIndex());
+            long bound = Math.min(m.prevLogIndex() - 1, s.log().lastIndex());
             return new Step<>(
                     follower, Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), false, bound, m.round())));
         } else {
@@ -468,7 +468,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     private static Step<Node, Message> handleInstallSnapshot(NodeId n, Node old, InstallSnapshot m) {
         Node s = adopt(old, m.term());
         Node follower = follower(s).withLeader(Optional.of(m.from()));
-        int lastIndex = m.snapshot().lastIndex();
+        long lastIndex = m.snapshot().lastIndex();
         if (m.term() < s.currentTerm()) {
             return new Step<>(s, Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), false, 0, m.round())));
         }
@@ -492,18 +492,18 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         NodeId p = m.from();
         Node s = adopt(old, m.term());
         Leading leading = s.leading();
-        Integer match = leading.matchIndex().get(p);
+        Long match = leading.matchIndex().get(p);
         if (m.term() < s.currentTerm() || match == null) {
             return Step.to(s);
         }
-        int acked = Math.max(leading.acked().get(p), m.round());
+        long acked = Math.max(leading.acked().get(p), m.round());
         Node heard = confirm(
                 n,
                 s.withLeading(
                         leading.withActive(with(leading.active(), p)).withAcked(with(leading.acked(), p, acked))));
         if (m.success()) {
-            int newMatch = Math.max(match, m.matchIndex());
-            int next = Math.max(leading.nextIndex().get(p), newMatch + 1);
+            long newMatch = Math.max(match, m.matchIndex());
+            long next = Math.max(leading.nextIndex().get(p), newMatch + 1);
             Leading known = heard.leading()
                     .withNextIndex(with(leading.nextIndex(), p, next))
                     .withMatchIndex(with(leading.matchIndex(), p, newMatch));
@@ -513,7 +513,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         }
         // Usually, the follower lacks entries that it has not acknowledged. But it may also have lost the end of its
         // log.
-        int next = Math.min(leading.nextIndex().get(p), m.matchIndex() + 1);
+        long next = Math.min(leading.nextIndex().get(p), m.matchIndex() + 1);
         Leading known = heard.leading()
                 .withNextIndex(with(leading.nextIndex(), p, next))
                 .withMatchIndex(with(leading.matchIndex(), p, Math.min(match, next - 1)));
@@ -544,7 +544,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
      * commit nothing (thesis, section 4.2.1).
      */
     private boolean hasCaughtUp(Node s, NodeId p) {
-        return s.log().lastIndex() - s.leading().matchIndex().getOrDefault(p, 0) <= window;
+        return s.log().lastIndex() - s.leading().matchIndex().getOrDefault(p, 0L) <= window;
     }
 
     /** An administrator asks leader n to make p a voter or a learner, or to remove it. This ends all leases. */
@@ -573,7 +573,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     }
 
     /** The server of node n begins with an empty disk. The cluster must have removed n in this term or before. */
-    private Step<Node, Message> replace(NodeId n, int term) {
+    private Step<Node, Message> replace(NodeId n, long term) {
         return Step.to(initial(n).withCurrentTerm(term));
     }
 
@@ -607,21 +607,21 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
 
     // Helpers that have no name in the spec.
 
-    private static Node withNext(Node s, NodeId p, int next) {
+    private static Node withNext(Node s, NodeId p, long next) {
         return s.withLeading(s.leading().withNextIndex(with(s.leading().nextIndex(), p, next)));
     }
 
     /** The highest number that a quorum has reached, where n has reached {@code own} and others as in {@code known}. */
-    private static int quorumHas(NodeId n, Configuration configuration, Map<NodeId, Integer> known, int own) {
-        int[] each = new int[configuration.voters().size()];
+    private static long quorumHas(NodeId n, Configuration configuration, Map<NodeId, Long> known, long own) {
+        long[] each = new long[configuration.voters().size()];
         int i = 0;
         for (NodeId p : configuration.voters()) {
-            each[i++] = p.equals(n) ? own : Math.min(own, known.getOrDefault(p, 0));
+            each[i++] = p.equals(n) ? own : Math.min(own, known.getOrDefault(p, 0L));
         }
         return Quorum.reached(each);
     }
 
-    private static Map<NodeId, Integer> forAll(Set<NodeId> members, Map<NodeId, Integer> known, int other) {
+    private static Map<NodeId, Long> forAll(Set<NodeId> members, Map<NodeId, Long> known, long other) {
         return members.stream().collect(Collectors.toMap(p -> p, p -> known.getOrDefault(p, other)));
     }
 

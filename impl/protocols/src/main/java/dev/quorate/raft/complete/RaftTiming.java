@@ -138,7 +138,7 @@ public final class RaftTiming implements Timing<Node, Event> {
 
     /** Whether p may be missing entries that flow control allows to send. */
     public boolean isToBeSent(Node leader, NodeId p) {
-        int next = leader.leading().nextIndex().get(p);
+        long next = leader.leading().nextIndex().get(p);
         return next
                 <= Math.min(
                         leader.log().lastIndex(), leader.leading().matchIndex().get(p) + window);

@@ -12,7 +12,7 @@ import java.util.List;
  * @param state commands that lead to the state after that entry, if they are applied in order from the initial state
  * @param configuration the configuration in force after that entry
  */
-public record Snapshot(int lastIndex, int lastTerm, List<Command> state, Configuration configuration) {
+public record Snapshot(long lastIndex, long lastTerm, List<Command> state, Configuration configuration) {
     public Snapshot {
         state = PersistentList.from(state);
     }

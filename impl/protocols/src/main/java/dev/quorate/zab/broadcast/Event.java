@@ -21,7 +21,7 @@ public sealed interface Event {
     record ReadIndex(NodeId node) implements Event {}
 
     /** The server replaces the transactions up to {@code index} by a snapshot. */
-    record Compact(NodeId node, int index) implements Event {}
+    record Compact(NodeId node, long index) implements Event {}
 
     /** The server restarts with what it has on disk. */
     record Restart(NodeId node) implements Event {}
@@ -31,7 +31,7 @@ public sealed interface Event {
      *
      * @param epoch an epoch at least as high as the highest that any other server has accepted since the loss
      */
-    record Replace(NodeId node, int epoch) implements Event {}
+    record Replace(NodeId node, long epoch) implements Event {}
 
     /** The server receives the next message on a connection. */
     record Receive(NodeId node, Message message) implements Event {

@@ -29,18 +29,18 @@ public record History(Snapshot snapshot, List<Transaction> transactions) {
     }
 
     /** The number of transactions, including the compacted ones. */
-    public int length() {
+    public long length() {
         return snapshot.lastIndex() + transactions.size();
     }
 
     /** The zxid of a transaction. Of the compacted ones, only the last one's zxid is known. */
-    public Zxid zxidAt(int index) {
+    public Zxid zxidAt(long index) {
         return index == snapshot.lastIndex() ? snapshot.lastZxid() : at(index).zxid();
     }
 
     /** A transaction, which must not be compacted. */
-    public Transaction at(int index) {
-        return transactions.get(index - snapshot.lastIndex() - 1);
+    public Transaction at(long index) {
+        return transactions.get(count(index) - 1);
     }
 
     /** The zxid of the last transaction, compacted or not. */
@@ -49,17 +49,17 @@ public record History(Snapshot snapshot, List<Transaction> transactions) {
     }
 
     /** The number of transactions up to a zxid. All compacted transactions are assumed to be among them. */
-    public int countUpTo(Zxid zxid) {
+    public long countUpTo(Zxid zxid) {
         // Usually the zxid is from the last epoch, whose transactions have consecutive counters. Then no search is
         // needed.
-        int guess = length() - lastZxid().counter() + zxid.counter();
+        long guess = length() - lastZxid().counter() + zxid.counter();
         if (guess > snapshot.lastIndex() && guess <= length() && zxidAt(guess).equals(zxid)) {
             return guess;
         }
-        int least = snapshot.lastIndex();
-        int most = length();
+        long least = snapshot.lastIndex();
+        long most = length();
         while (least < most) {
-            int middle = most - (most - least) / 2;
+            long middle = most - (most - least) / 2;
             if (zxid.precedes(zxidAt(middle))) {
                 most = middle - 1;
             } else {
@@ -75,20 +75,20 @@ public record History(Snapshot snapshot, List<Transaction> transactions) {
     }
 
     /** The transactions after the first {@code index}, which must include all compacted ones. */
-    public List<Transaction> after(int index) {
-        return PersistentList.from(transactions).after(index - snapshot.lastIndex());
+    public List<Transaction> after(long index) {
+        return PersistentList.from(transactions).after(count(index));
     }
 
     /** The transactions after the first {@code from}, up to {@code to}. None of them may be compacted. */
-    public List<Transaction> between(int from, int to) {
-        return transactions.subList(from - snapshot.lastIndex(), to - snapshot.lastIndex());
+    public List<Transaction> between(long from, long to) {
+        return transactions.subList(count(from), count(to));
     }
 
     /** The first {@code index} transactions, which must include all compacted ones. */
-    public History upTo(int index) {
+    public History upTo(long index) {
         return index == length()
                 ? this
-                : new History(snapshot, PersistentList.from(transactions).first(index - snapshot.lastIndex()));
+                : new History(snapshot, PersistentList.from(transactions).first(count(index)));
     }
 
     /** This history with more transactions at the end. */
@@ -102,15 +102,20 @@ public record History(Snapshot snapshot, List<Transaction> transactions) {
      * @param condense replaces the commands of a snapshot by fewer ones that lead to the same state; the spec keeps
      *     all. Its argument is only computed if it is read
      */
-    public History compacted(int index, UnaryOperator<List<Command>> condense) {
+    public History compacted(long index, UnaryOperator<List<Command>> condense) {
         return new History(
                 new Snapshot(index, zxidAt(index), condense.apply(Sequences.lazy(() -> stateAt(index)))), after(index));
     }
 
-    private List<Command> stateAt(int index) {
+    private List<Command> stateAt(long index) {
         return PersistentList.from(snapshot.state())
                 .plusAll(upTo(index).transactions().stream()
                         .map(Transaction::command)
                         .toList());
+    }
+
+    /** The number of transactions after the snapshot, up to an index. They are in memory, so 32 bits are enough. */
+    private int count(long index) {
+        return Math.toIntExact(index - snapshot.lastIndex());
     }
 }

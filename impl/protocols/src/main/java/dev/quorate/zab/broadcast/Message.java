@@ -17,10 +17,10 @@ public sealed interface Message {
      * Discovery: the sender wants to follow the receiver, and names the last epoch that it has accepted. This is the
      * first message of a connection.
      */
-    record CEpoch(NodeId from, NodeId to, int acceptedEpoch) implements Message {}
+    record CEpoch(NodeId from, NodeId to, long acceptedEpoch) implements Message {}
 
     /** The leader's epoch. This is the leader's first message on a connection. */
-    record NewEpoch(NodeId from, NodeId to, int epoch) implements Message {}
+    record NewEpoch(NodeId from, NodeId to, long epoch) implements Message {}
 
     /**
      * The sender accepts the leader's epoch, and tells how late its history is.
@@ -28,7 +28,7 @@ public sealed interface Message {
      * @param accepts whether the sender counts towards the leader's quorum; it does once for each epoch
      * @param zxid the last zxid of its history
      */
-    record AckEpoch(NodeId from, NodeId to, boolean accepts, int currentEpoch, Zxid zxid) implements Message {}
+    record AckEpoch(NodeId from, NodeId to, boolean accepts, long currentEpoch, Zxid zxid) implements Message {}
 
     /** Synchronization: the next transactions of the leader's history that the follower is missing. */
     record Diff(NodeId from, NodeId to, List<Transaction> transactions) implements Message {
@@ -47,7 +47,7 @@ public sealed interface Message {
     record Continue(NodeId from, NodeId to, Zxid zxid) implements Message {}
 
     /** The follower has now received the whole initial history of the epoch. */
-    record NewLeader(NodeId from, NodeId to, int epoch) implements Message {}
+    record NewLeader(NodeId from, NodeId to, long epoch) implements Message {}
 
     /**
      * The sender has the initial history on disk.
@@ -73,8 +73,8 @@ public sealed interface Message {
     record Commit(NodeId from, NodeId to, Zxid zxid) implements Message {}
 
     /** Reads: the leader starts a round, and asks whether the receiver still follows it. */
-    record Ping(NodeId from, NodeId to, int round) implements Message {}
+    record Ping(NodeId from, NodeId to, long round) implements Message {}
 
     /** The sender still follows the leader. */
-    record PingReply(NodeId from, NodeId to, int round) implements Message {}
+    record PingReply(NodeId from, NodeId to, long round) implements Message {}
 }

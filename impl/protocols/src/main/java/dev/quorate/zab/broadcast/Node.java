@@ -23,26 +23,26 @@ import java.util.Optional;
  * @param confirmed for a leader: the last round that a quorum has answered
  */
 public record Node(
-        int acceptedEpoch,
-        int currentEpoch,
+        long acceptedEpoch,
+        long currentEpoch,
         History history,
         boolean replaced,
-        int lastCommitted,
+        long lastCommitted,
         Phase phase,
         Optional<NodeId> leader,
         History initialHistory,
-        int newEpoch,
+        long newEpoch,
         Map<NodeId, Learner> learners,
-        int round,
-        Map<NodeId, Integer> acked,
-        int confirmed) {
+        long round,
+        Map<NodeId, Long> acked,
+        long confirmed) {
     public Node {
         learners = Map.copyOf(learners);
         acked = Map.copyOf(acked);
     }
 
     /** A server that has just started, with this on its disk. The transactions of its snapshot have been delivered. */
-    public static Node onDisk(int acceptedEpoch, int currentEpoch, History history, boolean replaced) {
+    public static Node onDisk(long acceptedEpoch, long currentEpoch, History history, boolean replaced) {
         return new Node(
                 acceptedEpoch,
                 currentEpoch,
@@ -59,7 +59,7 @@ public record Node(
                 0);
     }
 
-    public Node withEpochs(int accepted, int current) {
+    public Node withEpochs(long accepted, long current) {
         return withDurable(accepted, current, history, replaced);
     }
 
@@ -71,7 +71,7 @@ public record Node(
         return withDurable(acceptedEpoch, currentEpoch, history, value);
     }
 
-    public Node withLastCommitted(int value) {
+    public Node withLastCommitted(long value) {
         return withProgress(value, phase, leader, initialHistory);
     }
 
@@ -87,7 +87,7 @@ public record Node(
         return withProgress(lastCommitted, phase, leader, value);
     }
 
-    Node withNewEpoch(int value) {
+    Node withNewEpoch(long value) {
         return withLeading(value, learners, round, acked, confirmed);
     }
 
@@ -95,20 +95,20 @@ public record Node(
         return withLeading(newEpoch, value, round, acked, confirmed);
     }
 
-    Node withRound(int value) {
+    Node withRound(long value) {
         return withLeading(newEpoch, learners, value, acked, confirmed);
     }
 
-    Node withAcked(Map<NodeId, Integer> value) {
+    Node withAcked(Map<NodeId, Long> value) {
         return withLeading(newEpoch, learners, round, value, confirmed);
     }
 
-    public Node withConfirmed(int value) {
+    public Node withConfirmed(long value) {
         return withLeading(newEpoch, learners, round, acked, value);
     }
 
     /** The node with another durable state. */
-    private Node withDurable(int newAcceptedEpoch, int newCurrentEpoch, History newHistory, boolean newReplaced) {
+    private Node withDurable(long newAcceptedEpoch, long newCurrentEpoch, History newHistory, boolean newReplaced) {
         return new Node(
                 newAcceptedEpoch,
                 newCurrentEpoch,
@@ -127,7 +127,7 @@ public record Node(
 
     /** The node in another phase, or further in its phase. */
     private Node withProgress(
-            int newLastCommitted, Phase newPhase, Optional<NodeId> newLeader, History newInitialHistory) {
+            long newLastCommitted, Phase newPhase, Optional<NodeId> newLeader, History newInitialHistory) {
         return new Node(
                 acceptedEpoch,
                 currentEpoch,
@@ -146,11 +146,11 @@ public record Node(
 
     /** The node with another view of its followers. */
     private Node withLeading(
-            int leadEpoch,
+            long leadEpoch,
             Map<NodeId, Learner> newLearners,
-            int newRound,
-            Map<NodeId, Integer> newAcked,
-            int newConfirmed) {
+            long newRound,
+            Map<NodeId, Long> newAcked,
+            long newConfirmed) {
         return new Node(
                 acceptedEpoch,
                 currentEpoch,

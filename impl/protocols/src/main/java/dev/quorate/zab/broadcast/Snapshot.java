@@ -12,7 +12,7 @@ import java.util.List;
  * @param lastZxid the zxid of the last of them
  * @param state the commands of these transactions, or fewer ones that lead to the same state
  */
-public record Snapshot(int lastIndex, Zxid lastZxid, List<Command> state) {
+public record Snapshot(long lastIndex, Zxid lastZxid, List<Command> state) {
     /** The snapshot of a history in which nothing is compacted. */
     public static final Snapshot NONE = new Snapshot(0, Zxid.NONE, List.of());
 

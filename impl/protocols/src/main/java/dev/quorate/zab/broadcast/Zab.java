@@ -119,7 +119,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
      * Whether a history is later than another: by its server's current epoch, then by its last zxid (Phase 1, step
      * l.1.2).
      */
-    private static boolean isLater(int epoch, Zxid zxid, int otherEpoch, Zxid otherZxid) {
+    private static boolean isLater(long epoch, Zxid zxid, long otherEpoch, Zxid otherZxid) {
         return epoch > otherEpoch || (epoch == otherEpoch && otherZxid.precedes(zxid));
     }
 
@@ -200,18 +200,18 @@ public final class Zab implements Protocol<Node, Event, Message> {
 
     /** A leader delivers the transactions that a quorum has on disk (step l.3.2). */
     private Node deliver(NodeId n, Node s) {
-        Map<NodeId, Integer> holders = new HashMap<>();
+        Map<NodeId, Long> holders = new HashMap<>();
         at(s, ACTIVE)
                 .forEach(p ->
                         holders.put(p, s.history().countUpTo(s.learners().get(p).zxid())));
-        int held = quorumHas(n, s.history().length(), holders);
+        long held = quorumHas(n, s.history().length(), holders);
         return s.withLastCommitted(Math.max(s.lastCommitted(), held));
     }
 
     /** The highest number that a quorum has reached, where n has reached {@code own} and others as in {@code known}. */
-    private int quorumHas(NodeId n, int own, Map<NodeId, Integer> known) {
+    private long quorumHas(NodeId n, long own, Map<NodeId, Long> known) {
         return Quorum.reached(voters.stream()
-                .mapToInt(p -> p.equals(n) ? own : known.getOrDefault(p, 0))
+                .mapToLong(p -> p.equals(n) ? own : known.getOrDefault(p, 0L))
                 .toArray());
     }
 
@@ -219,7 +219,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
      * Whether a follower counts towards the quorum that accepts an epoch. It does once for each epoch, unless its disk
      * was replaced: then it has forgotten what it accepted before.
      */
-    private static boolean accepts(Node s, int epoch) {
+    private static boolean accepts(Node s, long epoch) {
         return epoch > s.acceptedEpoch() && !s.replaced();
     }
 
@@ -238,12 +238,12 @@ public final class Zab implements Protocol<Node, Event, Message> {
         if (!history.reachesBack(zxid)) {
             return new Snap(n, p, history.snapshot());
         }
-        int common = history.countUpTo(zxid);
+        long common = history.countUpTo(zxid);
         Zxid last = history.zxidAt(common);
         if (!last.equals(zxid)) {
             return new Trunc(n, p, last);
         }
-        int end = Math.min(common + maxBatch, history.length());
+        long end = Math.min(common + maxBatch, history.length());
         return common == end ? new NewLeader(n, p, s.newEpoch()) : new Diff(n, p, history.between(common, end));
     }
 
@@ -262,12 +262,12 @@ public final class Zab implements Protocol<Node, Event, Message> {
     }
 
     /** The number of transactions that a follower may deliver, if its leader has delivered those up to {@code zxid}. */
-    private static int deliverable(Node s, Zxid zxid) {
+    private static long deliverable(Node s, Zxid zxid) {
         return s.history().countUpTo(zxid);
     }
 
     /** A follower takes over the initial history of an epoch. On disk, the history must come before the epoch. */
-    private static Node adopt(Node s, int epoch) {
+    private static Node adopt(Node s, long epoch) {
         return holding(s, s.initialHistory())
                 .withInitialHistory(History.EMPTY)
                 .withEpochs(s.acceptedEpoch(), epoch)
@@ -278,7 +278,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
      * Whether a server may compact its first {@code index} transactions. It must have delivered them. It must not be
      * receiving an initial history, because that starts with its own uncompacted one.
      */
-    private static boolean mayCompact(Node s, int index) {
+    private static boolean mayCompact(Node s, long index) {
         return s.initialHistory().length() == 0
                 && index > s.history().snapshot().lastIndex()
                 && index <= s.lastCommitted();
@@ -286,12 +286,12 @@ public final class Zab implements Protocol<Node, Event, Message> {
 
     /** A leader confirms the rounds of reads that a quorum has answered. */
     private Node confirm(NodeId n, Node s) {
-        int answered = quorumHas(n, s.round(), s.acked());
+        long answered = quorumHas(n, s.round(), s.acked());
         return s.withConfirmed(Math.max(s.confirmed(), answered));
     }
 
     /** A server with an empty disk, in place of one that had accepted no later epoch than this. */
-    private static Node blank(int epoch) {
+    private static Node blank(long epoch) {
         return Node.onDisk(epoch, 0, History.EMPTY, true);
     }
 
@@ -329,7 +329,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
             return Step.to(s);
         }
         Zxid last = s.history().lastZxid();
-        int counter = last.epoch() == s.newEpoch() ? last.counter() + 1 : 1;
+        long counter = last.epoch() == s.newEpoch() ? last.counter() + 1 : 1;
         Transaction transaction = new Transaction(new Zxid(s.newEpoch(), counter), c);
         return new Step<>(
                 deliver(n, s.withHistory(s.history().extended(List.of(transaction)))),
@@ -341,12 +341,12 @@ public final class Zab implements Protocol<Node, Event, Message> {
         if (!leads(n, s) || s.phase() != BROADCAST) {
             return Step.to(s);
         }
-        int round = s.round() + 1;
+        long round = s.round() + 1;
         return new Step<>(confirm(n, s.withRound(round)), toEach(at(s, ACTIVE), p -> new Ping(n, p, round)));
     }
 
     /** The server replaces its first {@code index} transactions by a snapshot. */
-    private Step<Node, Message> compact(Node s, int index) {
+    private Step<Node, Message> compact(Node s, long index) {
         return Step.to(mayCompact(s, index) ? s.withHistory(s.history().compacted(index, condense)) : s);
     }
 
@@ -356,7 +356,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
     }
 
     /** The server has lost its disk, and starts again with an empty one. No other server has accepted a later epoch. */
-    private static Step<Node, Message> replace(int epoch) {
+    private static Step<Node, Message> replace(long epoch) {
         return Step.to(blank(epoch));
     }
 
@@ -521,7 +521,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
 
     /** Leader n learns that a follower was still following it when it answered this round. */
     private Step<Node, Message> handlePingReply(NodeId n, Node s, PingReply m) {
-        Map<NodeId, Integer> acked = new HashMap<>(s.acked());
+        Map<NodeId, Long> acked = new HashMap<>(s.acked());
         acked.put(m.from(), m.round());
         return Step.to(confirm(n, s.withAcked(acked)));
     }

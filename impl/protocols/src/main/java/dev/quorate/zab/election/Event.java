@@ -14,7 +14,7 @@ public sealed interface Event {
      * @param epoch the server's current epoch
      * @param zxid the last zxid of its history
      */
-    record LookForLeader(NodeId node, int epoch, Zxid zxid) implements Event {}
+    record LookForLeader(NodeId node, long epoch, Zxid zxid) implements Event {}
 
     /** The server has not received enough notifications for a while. */
     record SendNotification(NodeId node) implements Event {}

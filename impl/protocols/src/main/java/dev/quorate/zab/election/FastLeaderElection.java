@@ -131,7 +131,7 @@ public final class FastLeaderElection implements Protocol<Node, Event, Message> 
     }
 
     /** Server n has finished the election, and leads or follows. */
-    private static Node elected(NodeId n, Node s, int round, Vote vote) {
+    private static Node elected(NodeId n, Node s, long round, Vote vote) {
         State state = vote.leader().equals(n) ? State.LEADING : State.FOLLOWING;
         return new Node(state, s.epoch(), s.zxid(), round, Optional.of(vote), Set.of(), Set.of());
     }
@@ -140,7 +140,7 @@ public final class FastLeaderElection implements Protocol<Node, Event, Message> 
     // The actions: one method for each event at a server.
 
     /** Server n starts an election with what it has on disk ([M], algorithm 4, lines 4 and 5). */
-    private Step<Node, Message> lookForLeader(NodeId n, Node s, int epoch, Zxid zxid) {
+    private Step<Node, Message> lookForLeader(NodeId n, Node s, long epoch, Zxid zxid) {
         if (s.isLooking()) {
             return Step.to(s);
         }

@@ -10,7 +10,7 @@ public sealed interface Message {
     Set<NodeId> to();
 
     /** The state, round and vote of the sender. */
-    record Notification(NodeId from, Set<NodeId> to, State state, int round, Vote vote) implements Message {
+    record Notification(NodeId from, Set<NodeId> to, State state, long round, Vote vote) implements Message {
         public Notification {
             to = Set.copyOf(to);
         }

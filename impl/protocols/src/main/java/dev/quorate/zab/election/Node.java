@@ -19,9 +19,9 @@ import java.util.Set;
  */
 public record Node(
         State state,
-        int epoch,
+        long epoch,
         Zxid zxid,
-        int round,
+        long round,
         Optional<Vote> vote,
         Set<NodeId> supporters,
         Set<Stand> outOfElection) {
@@ -38,7 +38,7 @@ public record Node(
         return state == State.LOOKING && vote.isPresent();
     }
 
-    Node withStand(int newRound, Vote newVote, Set<NodeId> newSupporters) {
+    Node withStand(long newRound, Vote newVote, Set<NodeId> newSupporters) {
         return new Node(state, epoch, zxid, newRound, Optional.of(newVote), newSupporters, outOfElection);
     }
 

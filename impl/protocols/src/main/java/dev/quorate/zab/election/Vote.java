@@ -12,9 +12,9 @@ import java.util.Comparator;
  * @param epoch the leader's current epoch
  * @param zxid the last zxid of the leader's history
  */
-public record Vote(NodeId leader, int epoch, Zxid zxid) implements Comparable<Vote> {
+public record Vote(NodeId leader, long epoch, Zxid zxid) implements Comparable<Vote> {
     private static final Comparator<Vote> BY_HISTORY =
-            Comparator.comparingInt(Vote::epoch).thenComparing(Vote::zxid);
+            Comparator.comparingLong(Vote::epoch).thenComparing(Vote::zxid);
     private static final Comparator<Vote> ORDER = BY_HISTORY.thenComparing(Vote::leader);
 
     public Vote {

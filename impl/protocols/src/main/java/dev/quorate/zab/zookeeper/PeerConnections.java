@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param calls the number of connections that the server has opened in this run
  * @param open the open connections, by the server at the other end
  */
-public record PeerConnections(long boot, int calls, SortedMap<NodeId, PeerConnection> open) {
+public record PeerConnections(long boot, long calls, SortedMap<NodeId, PeerConnection> open) {
     public PeerConnections {
         open = Collections.unmodifiableSortedMap(open);
     }

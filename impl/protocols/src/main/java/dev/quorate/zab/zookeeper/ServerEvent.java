@@ -27,7 +27,7 @@ public sealed interface ServerEvent {
      * @param epoch an epoch at least as high as the highest that any other server has accepted since the loss
      * @param boot a number for the new run, which no earlier run of the server has had
      */
-    record ReplaceServer(NodeId node, int epoch, long boot) implements ServerEvent {}
+    record ReplaceServer(NodeId node, long epoch, long boot) implements ServerEvent {}
 
     /** For too long, the server has not heard from its leader or, if it leads, from a quorum of followers. */
     record GiveUp(NodeId node) implements ServerEvent {}
@@ -39,7 +39,7 @@ public sealed interface ServerEvent {
     record BeginRead(NodeId node) implements ServerEvent {}
 
     /** The server replaces its first {@code index} transactions by a snapshot. */
-    record CompactHistory(NodeId node, int index) implements ServerEvent {}
+    record CompactHistory(NodeId node, long index) implements ServerEvent {}
 
     /** The server has not received enough notifications of the election for a while. */
     record SendNotifications(NodeId node) implements ServerEvent {}

@@ -34,7 +34,7 @@ class LongLogTest {
                 .withRole(Role.LEADER)
                 .withAcks(Collections.nCopies(open, Set.of(N1)))
                 .withCommitIndex(LONG - open)
-                .withReading(new Reading(1, Map.of(N2, 0, N3, 0), 0));
+                .withReading(new Reading(1, Map.of(N2, 0L, N3, 0L), 0));
     }
 
     @Test

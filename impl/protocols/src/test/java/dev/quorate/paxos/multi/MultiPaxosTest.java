@@ -52,17 +52,17 @@ class MultiPaxosTest {
     @Test
     void proposersChooseTheirBallotsFromDisjointSets() {
         for (int promised = 0; promised < 10; promised++) {
-            List<Integer> ballots = new ArrayList<>();
+            List<Long> ballots = new ArrayList<>();
             for (NodeId n : List.of(N1, N2, N3)) {
-                int ballot = THREE.step(follower(promised), new Event.Timeout(n))
+                long ballot = THREE.step(follower(promised), new Event.Timeout(n))
                         .state()
                         .ballot();
-                assertEquals(n, List.of(N1, N2, N3).get((ballot - 1) % 3), "whose turn " + ballot + " is");
+                assertEquals(n, List.of(N1, N2, N3).get((int) ((ballot - 1) % 3)), "whose turn " + ballot + " is");
                 ballots.add(ballot);
             }
             Collections.sort(ballots);
             assertEquals(
-                    List.of(promised + 1, promised + 2, promised + 3),
+                    List.of(promised + 1L, promised + 2L, promised + 3L),
                     ballots,
                     "each takes the next of its own, above the " + promised + " that it has promised");
         }

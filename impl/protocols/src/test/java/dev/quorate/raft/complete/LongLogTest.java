@@ -32,7 +32,7 @@ class LongLogTest {
             Collections.nCopies(LONG, ENTRY));
 
     /** Leader n1, whose followers have its log up to index {@code matched}. */
-    private static Node leader(int matched) {
+    private static Node leader(long matched) {
         Leading leading = new Leading(
                 Map.of(N2, matched + 1, N3, matched + 1),
                 Map.of(N2, matched, N3, matched),
@@ -40,7 +40,7 @@ class LongLogTest {
                 Optional.empty(),
                 false,
                 0,
-                Map.of(N2, 0, N3, 0),
+                Map.of(N2, 0L, N3, 0L),
                 0,
                 0);
         return new Node(1, Optional.of(N1), LOG, Role.LEADER, Optional.of(N1), Set.of(), leading, matched);

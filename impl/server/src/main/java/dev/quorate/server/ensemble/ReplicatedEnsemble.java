@@ -90,7 +90,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
     /** The leader to which the commands were sent, and its term. */
     private Optional<NodeId> leader = Optional.empty();
 
-    private int term;
+    private long term;
 
     private record Submitted<C, A>(C command, Consumer<A> answered) {}
 

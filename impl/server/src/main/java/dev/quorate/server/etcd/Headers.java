@@ -2,14 +2,14 @@ package dev.quorate.server.etcd;
 
 import dev.quorate.core.Hash;
 import io.etcd.jetcd.api.ResponseHeader;
-import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * The headers of all answers: the numbers of the cluster and the server, its term and a revision.
  *
  * @param term the current term of the cluster
  */
-record Headers(long cluster, long member, IntSupplier term) {
+record Headers(long cluster, long member, LongSupplier term) {
     private static final long NAME = 1;
 
     /** etcd numbers its clusters and members. */
@@ -22,7 +22,7 @@ record Headers(long cluster, long member, IntSupplier term) {
                 .setClusterId(cluster)
                 .setMemberId(member)
                 .setRevision(revision)
-                .setRaftTerm(term.getAsInt())
+                .setRaftTerm(term.getAsLong())
                 .build();
     }
 }

@@ -70,7 +70,7 @@ record Founding(NodeId self, Roster own) {
     private Decision replace(Map<NodeId, Notice> heard, Roster admitting) {
         Roster roster = merge(admitting, heard);
         Member admitted = admitting.members().get(self);
-        int term = admitted.term();
+        long term = admitted.term();
         Set<NodeId> missing = without(roster.present().keySet());
         Set<NodeId> objecting = new TreeSet<>();
         for (Notice notice : heard.values()) {

@@ -12,7 +12,7 @@ import dev.quorate.server.wire.Utf8;
  * @param address where other servers and clients reach it
  * @param term the term, ballot or epoch in which the cluster has accepted the folder; 0 for founders
  */
-public record Member(int generation, long folder, @Utf8 String address, int term) {
+public record Member(int generation, long folder, @Utf8 String address, long term) {
     /** The generation of the data folders with which a cluster begins. */
     private static final int FOUNDER = 1;
 
@@ -39,7 +39,7 @@ public record Member(int generation, long folder, @Utf8 String address, int term
     }
 
     /** This member with its next data folder. */
-    Member next(long newFolder, String newAddress, int inTerm) {
+    Member next(long newFolder, String newAddress, long inTerm) {
         return new Member(generation + 1, newFolder, newAddress, inTerm);
     }
 

@@ -196,7 +196,7 @@ public final class Membership implements Service {
             Introduction applicant = applicants.get(id);
             if (applicant != null && isOut(id)) {
                 Member before = roster.member(id).orElse(Member.NOBODY);
-                int term = replica.map(one -> one.status().term()).orElse(0);
+                long term = replica.map(one -> one.status().term()).orElse(0L);
                 if (change(roster.with(id, before.next(applicant.folder(), applicant.address(), term)))) {
                     applicants.remove(id);
                 }
@@ -272,7 +272,7 @@ public final class Membership implements Service {
     }
 
     private void tell(boolean asks) {
-        int term = replica.map(one -> one.status().term()).orElse(0);
+        long term = replica.map(one -> one.status().term()).orElse(0L);
         boolean recovering = replica.filter(Turns::isRecovering).isPresent();
         if (recovering != toldRecovering) {
             toldRecovering = recovering;

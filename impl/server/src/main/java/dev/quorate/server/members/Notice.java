@@ -16,7 +16,7 @@ import dev.quorate.server.wire.Encoder;
  *     on what that one had
  * @param asks whether the sender wants an answer
  */
-record Notice(NodeId from, Roster roster, int term, boolean recovering, boolean objects, boolean asks) {
+record Notice(NodeId from, Roster roster, long term, boolean recovering, boolean objects, boolean asks) {
     /** Whether the sender takes part in the protocol. */
     boolean hasJoined() {
         return sender().hasJoined();
@@ -40,7 +40,7 @@ record Notice(NodeId from, Roster roster, int term, boolean recovering, boolean 
 
     /** Decodes what follows the first byte. */
     static Notice decode(NodeId from, Decoder in) {
-        Notice notice = new Notice(from, Roster.FORMAT.read(in), in.natural(), in.bool(), in.bool(), in.bool());
+        Notice notice = new Notice(from, Roster.FORMAT.read(in), in.counter(), in.bool(), in.bool(), in.bool());
         in.end();
         in.check(notice.roster.members().containsKey(from), "the sender among the members");
         return notice;

@@ -26,7 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The messages of Multi-Paxos, and the records of a node's durable state. */
@@ -34,22 +34,22 @@ final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message> {
     /** A change of a node's durable state. */
     private sealed interface DiskRecord {
         /** The node has promised a ballot. */
-        record Promised(int ballot) implements DiskRecord {}
+        record Promised(long ballot) implements DiskRecord {}
 
         /** The node has accepted a proposal in a slot. */
-        record Accepted(int slot, Proposal proposal) implements DiskRecord {}
+        record Accepted(long slot, Proposal proposal) implements DiskRecord {}
 
         /** A new leader has proposed again in all slots after {@code kept}. */
-        record Proposed(int kept, List<Proposal> proposals) implements DiskRecord {}
+        record Proposed(long kept, List<Proposal> proposals) implements DiskRecord {}
 
         /** The slots up to an index were replaced by a snapshot with this state. */
-        record Compacted(int index, List<Command> state) implements DiskRecord {}
+        record Compacted(long index, List<Command> state) implements DiskRecord {}
 
         /** A leader's snapshot has replaced the slots that it covers. */
         record Installed(Snapshot snapshot) implements DiskRecord {}
 
         /** The node began with an empty disk, in place of one that was lost. */
-        record Replaced(int ballot) implements DiskRecord {}
+        record Replaced(long ballot) implements DiskRecord {}
 
         /** The node has learned what was chosen before its disk was replaced. */
         record Recovered() implements DiskRecord {}
@@ -59,6 +59,7 @@ final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message> {
     private static final int MAX_HOLES = 1 << 20;
 
     private static final RecordFormats FORMATS = new RecordFormats()
+            .counters()
             .with(Proposal.class, new ByteFormat<>(MultiPaxosCodec::write, MultiPaxosCodec::proposal));
 
     private static final ByteFormat<Message> MESSAGES = FORMATS.kinds(
@@ -94,7 +95,7 @@ final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message> {
     }
 
     private static Proposal proposal(Decoder in) {
-        int ballot = in.natural();
+        long ballot = in.counter();
         return ballot == 0 ? Proposal.HOLE : new Proposal(ballot, Optional.of(new Command(in.bytes())));
     }
 
@@ -146,21 +147,21 @@ final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message> {
         return s.recovering() ? new DiskRecord.Replaced(s.ballot()) : new DiskRecord.Promised(s.ballot());
     }
 
-    private static DiskRecord accepted(int slot, Node s) {
+    private static DiskRecord accepted(long slot, Node s) {
         return new DiskRecord.Accepted(slot, s.proposalAt(slot));
     }
 
     @Override
     public Node replay(NodeId node, Node s, Decoder in) {
         DiskRecord record = RECORDS.read(in);
-        int first = s.snapshot().lastIndex();
+        long first = s.snapshot().lastIndex();
         if (record instanceof DiskRecord.Promised promised) {
             return s.withBallot(promised.ballot());
         } else if (record instanceof DiskRecord.Accepted accepted) {
             return accepted(s, accepted.slot(), accepted.proposal(), in);
         } else if (record instanceof DiskRecord.Proposed proposed) {
             in.check(proposed.kept() >= first && proposed.kept() <= s.lastSlot(), "proposals that continue the log");
-            return s.withLog(log(s).first(proposed.kept() - first).plusAll(proposed.proposals()));
+            return s.withLog(log(s).first((int) (proposed.kept() - first)).plusAll(proposed.proposals()));
         } else if (record instanceof DiskRecord.Compacted compacted) {
             return compacted(s, compacted.index(), compacted.state(), in);
         } else if (record instanceof DiskRecord.Installed installed) {
@@ -173,20 +174,20 @@ final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message> {
         return s.withRecovering(false);
     }
 
-    private static Node accepted(Node s, int slot, Proposal proposal, Decoder in) {
+    private static Node accepted(Node s, long slot, Proposal proposal, Decoder in) {
         PersistentList<Proposal> log = log(s);
-        int i = slot - s.snapshot().lastIndex() - 1;
+        long i = slot - s.snapshot().lastIndex() - 1;
         in.check(i >= 0 && i - log.size() <= MAX_HOLES, "a slot near the end of the log");
         return s.withLog(
                 i < log.size()
-                        ? log.with(i, proposal)
-                        : log.plusAll(Collections.nCopies(i - log.size(), Proposal.HOLE))
+                        ? log.with((int) i, proposal)
+                        : log.plusAll(Collections.nCopies((int) (i - log.size()), Proposal.HOLE))
                                 .plus(proposal));
     }
 
-    private static Node compacted(Node s, int index, List<Command> state, Decoder in) {
+    private static Node compacted(Node s, long index, List<Command> state, Decoder in) {
         in.check(index > s.snapshot().lastIndex() && index <= s.lastSlot(), "a slot in the log");
-        for (int slot = s.snapshot().lastIndex() + 1; slot <= index; slot++) {
+        for (long slot = s.snapshot().lastIndex() + 1; slot <= index; slot++) {
             in.check(s.proposalAt(slot).command().isPresent(), "no holes in the compacted slots");
         }
         return s.withSnapshot(new Snapshot(index, state), logAfter(s, index));
@@ -196,17 +197,17 @@ final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message> {
         return PersistentList.from(s.log());
     }
 
-    private static List<Proposal> logAfter(Node s, int index) {
+    private static List<Proposal> logAfter(Node s, long index) {
         int size = s.log().size();
-        return log(s).after(Math.min(index - s.snapshot().lastIndex(), size));
+        return log(s).after((int) Math.min(index - s.snapshot().lastIndex(), size));
     }
 
     @Override
     public Stream<Consumer<Encoder>> checkpoint(Node s) {
-        int first = s.snapshot().lastIndex() + 1;
+        long first = s.snapshot().lastIndex() + 1;
         Stream<DiskRecord> start =
                 first == 1 ? Stream.of(ballot(s)) : Stream.of(ballot(s), new DiskRecord.Installed(s.snapshot()));
-        return Stream.concat(start, IntStream.rangeClosed(first, s.lastSlot()).mapToObj(slot -> accepted(slot, s)))
+        return Stream.concat(start, LongStream.rangeClosed(first, s.lastSlot()).mapToObj(slot -> accepted(slot, s)))
                 .map(record -> out -> RECORDS.write(out, record));
     }
 }

@@ -37,7 +37,7 @@ public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
     /** The last request for missing slots that was accepted from each node. */
     private final Map<NodeId, CaughtUp> caughtUp = new HashMap<>();
 
-    private record CaughtUp(int from, long micros) {}
+    private record CaughtUp(long from, long micros) {}
 
     /**
      * Creates an engine for a cluster of these nodes.
@@ -102,7 +102,7 @@ public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
     }
 
     @Override
-    public Event compact(NodeId node, int index) {
+    public Event compact(NodeId node, long index) {
         return new Event.Compact(node, index);
     }
 
@@ -112,7 +112,7 @@ public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
     }
 
     @Override
-    public Event replace(NodeId node, int term) {
+    public Event replace(NodeId node, long term) {
         return new Event.Replace(node, term + 1);
     }
 
@@ -162,22 +162,22 @@ public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
     }
 
     @Override
-    public int term(Node state) {
+    public long term(Node state) {
         return state.ballot();
     }
 
     @Override
-    public int lastIndex(Node state) {
+    public long lastIndex(Node state) {
         return state.lastSlot();
     }
 
     @Override
-    public int commitIndex(Node state) {
+    public long commitIndex(Node state) {
         return state.commitIndex();
     }
 
     @Override
-    public int snapshotIndex(Node state) {
+    public long snapshotIndex(Node state) {
         return state.snapshot().lastIndex();
     }
 
@@ -188,7 +188,7 @@ public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
 
     /** Includes the command that changes nothing, because a snapshot counts it, too. */
     @Override
-    public Optional<Command> command(Node state, int index) {
+    public Optional<Command> command(Node state, long index) {
         return state.proposalAt(index).command();
     }
 }

@@ -37,10 +37,10 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     private final Set<NodeId> nodes;
 
     /** The last slot that the leader has proposed to all nodes. */
-    private int proposed;
+    private long proposed;
 
     /** The value of {@code proposed} at the last heartbeat. */
-    private int proposedBefore;
+    private long proposedBefore;
 
     /** The nodes that are fetching this node's snapshot. */
     private Set<NodeId> fetching = Set.of();
@@ -165,10 +165,10 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     }
 
     /** Proposes these slots to the peers that have not accepted them. */
-    private void propose(NodeId node, Node state, int from, int to, List<Event> events) {
-        for (int slot = from; slot <= to; slot++) {
+    private void propose(NodeId node, Node state, long from, long to, List<Event> events) {
+        for (long slot = from; slot <= to; slot++) {
             for (NodeId p : nodes) {
-                if (!state.acks().get(slot - state.commitIndex() - 1).contains(p)) {
+                if (!state.acksOf(slot).contains(p)) {
                     events.add(new Event.SendAccept(node, p, slot));
                 }
             }

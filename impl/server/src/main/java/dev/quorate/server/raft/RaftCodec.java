@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The messages of Raft, and the records of a node's durable state. */
@@ -34,20 +34,21 @@ final class RaftCodec implements ProtocolCodec<Node, Event, Message> {
     /** A change of a node's durable state. */
     private sealed interface DiskRecord {
         /** The node's term, and its vote in that term. */
-        record Vote(int term, Optional<NodeId> votedFor) implements DiskRecord {}
+        record Vote(long term, Optional<NodeId> votedFor) implements DiskRecord {}
 
         /** The log is kept up to an index, and then continues with these entries. */
-        record Entries(int kept, List<Entry> entries) implements DiskRecord {}
+        record Entries(long kept, List<Entry> entries) implements DiskRecord {}
 
         /** The entries up to an index were replaced by a snapshot with this state. */
-        record Compacted(int index, List<Command> state) implements DiskRecord {}
+        record Compacted(long index, List<Command> state) implements DiskRecord {}
 
         /** A leader's snapshot has replaced everything that it covers. */
         record Installed(Snapshot snapshot) implements DiskRecord {}
     }
 
-    private static final RecordFormats FORMATS =
-            new RecordFormats().kinds(Entry.class, List.of(Entry.Client.class, Entry.NoOp.class, Entry.Change.class));
+    private static final RecordFormats FORMATS = new RecordFormats()
+            .counters()
+            .kinds(Entry.class, List.of(Entry.Client.class, Entry.NoOp.class, Entry.Change.class));
 
     private static final ByteFormat<Message> MESSAGES = FORMATS.kinds(
                     Message.class,
@@ -108,8 +109,8 @@ final class RaftCodec implements ProtocolCodec<Node, Event, Message> {
      * The last index up to which two logs of a node agree. Neither may be compacted further than the other. If both
      * have the same term at an index, they agree from there back to the start, by the Log Matching Property (§5.3).
      */
-    private static int kept(Log before, Log after) {
-        int index = Math.min(before.lastIndex(), after.lastIndex());
+    private static long kept(Log before, Log after) {
+        long index = Math.min(before.lastIndex(), after.lastIndex());
         while (index > before.snapshot().lastIndex() && before.termAt(index) != after.termAt(index)) {
             index--;
         }
@@ -121,7 +122,7 @@ final class RaftCodec implements ProtocolCodec<Node, Event, Message> {
     }
 
     /** Entries from index {@code kept + 1} to {@code last}. */
-    private static DiskRecord entries(Log log, int kept, int last) {
+    private static DiskRecord entries(Log log, long kept, long last) {
         return new DiskRecord.Entries(kept, log.entriesBetween(kept + 1, last));
     }
 
@@ -135,7 +136,7 @@ final class RaftCodec implements ProtocolCodec<Node, Event, Message> {
     }
 
     private static Log replay(Log log, DiskRecord record, Decoder in) {
-        int first = log.snapshot().lastIndex();
+        long first = log.snapshot().lastIndex();
         if (record instanceof DiskRecord.Entries more) {
             in.check(more.kept() >= first && more.kept() <= log.lastIndex(), "entries that continue the log");
             return log.merge(more.kept(), more.entries());
@@ -148,7 +149,7 @@ final class RaftCodec implements ProtocolCodec<Node, Event, Message> {
         return log.installed(snapshot);
     }
 
-    private static Node durable(int term, Optional<NodeId> votedFor, Log log) {
+    private static Node durable(long term, Optional<NodeId> votedFor, Log log) {
         return new Node(
                 term,
                 votedFor,
@@ -163,11 +164,11 @@ final class RaftCodec implements ProtocolCodec<Node, Event, Message> {
     @Override
     public Stream<Consumer<Encoder>> checkpoint(Node s) {
         Log log = s.log();
-        int first = log.snapshot().lastIndex() + 1;
+        long first = log.snapshot().lastIndex() + 1;
         Stream<DiskRecord> start =
                 first == 1 ? Stream.of(vote(s)) : Stream.of(vote(s), new DiskRecord.Installed(log.snapshot()));
         return Stream.concat(
-                        start, IntStream.rangeClosed(first, log.lastIndex()).mapToObj(i -> entries(log, i - 1, i)))
+                        start, LongStream.rangeClosed(first, log.lastIndex()).mapToObj(i -> entries(log, i - 1, i)))
                 .map(record -> out -> RECORDS.write(out, record));
     }
 }

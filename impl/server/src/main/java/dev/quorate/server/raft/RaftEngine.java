@@ -106,7 +106,7 @@ public final class RaftEngine implements Engine<Node, Event, Message> {
     }
 
     @Override
-    public Event compact(NodeId node, int index) {
+    public Event compact(NodeId node, long index) {
         return new Event.Compact(node, index);
     }
 
@@ -134,7 +134,7 @@ public final class RaftEngine implements Engine<Node, Event, Message> {
     }
 
     @Override
-    public Event replace(NodeId node, int term) {
+    public Event replace(NodeId node, long term) {
         return new Event.Replace(node, term);
     }
 
@@ -143,8 +143,8 @@ public final class RaftEngine implements Engine<Node, Event, Message> {
         if (!(event instanceof Event.Receive receive && receive.message() instanceof AppendEntriesReply reply)) {
             return Optional.empty();
         }
-        Integer acknowledged = before.leading().matchIndex().get(reply.from());
-        Integer left = after.leading().matchIndex().get(reply.from());
+        Long acknowledged = before.leading().matchIndex().get(reply.from());
+        Long left = after.leading().matchIndex().get(reply.from());
         return acknowledged == null || left == null || left >= acknowledged
                 ? Optional.empty()
                 : Optional.of("server " + reply.from() + " has lost the end of its log: it had acknowledged index "
@@ -162,22 +162,22 @@ public final class RaftEngine implements Engine<Node, Event, Message> {
     }
 
     @Override
-    public int term(Node state) {
+    public long term(Node state) {
         return state.currentTerm();
     }
 
     @Override
-    public int lastIndex(Node state) {
+    public long lastIndex(Node state) {
         return state.log().lastIndex();
     }
 
     @Override
-    public int commitIndex(Node state) {
+    public long commitIndex(Node state) {
         return state.commitIndex();
     }
 
     @Override
-    public int snapshotIndex(Node state) {
+    public long snapshotIndex(Node state) {
         return state.log().snapshot().lastIndex();
     }
 
@@ -187,7 +187,7 @@ public final class RaftEngine implements Engine<Node, Event, Message> {
     }
 
     @Override
-    public Optional<Command> command(Node state, int index) {
+    public Optional<Command> command(Node state, long index) {
         return state.log().entryAt(index) instanceof Entry.Client client
                 ? Optional.of(client.command())
                 : Optional.empty();

@@ -69,7 +69,7 @@ final class RaftFlowControl implements Timing<Node, Event> {
             return false;
         }
         int characters = 0;
-        int index = Math.max(
+        long index = Math.max(
                 leader.leading().matchIndex().get(p), leader.log().snapshot().lastIndex());
         while (++index < leader.leading().nextIndex().get(p) && characters < IN_FLIGHT_CHARACTERS) {
             characters += leader.log().entryAt(index) instanceof Entry.Client client

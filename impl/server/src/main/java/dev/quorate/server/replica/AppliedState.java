@@ -24,7 +24,7 @@ public final class AppliedState<S, A> {
     private volatile S state;
     private volatile StateSummary summary;
     private final DigestHistory digests = new DigestHistory();
-    private int applied;
+    private long applied;
 
     /** The number of applied entries that are commands. */
     private long commands;
@@ -46,7 +46,7 @@ public final class AppliedState<S, A> {
      *
      * @param index the index of the last entry that has led to the state
      */
-    record Mark<S>(int index, SnapshotFile<S> snapshot, Machine<S, ?> machine) {
+    record Mark<S>(long index, SnapshotFile<S> snapshot, Machine<S, ?> machine) {
         SnapshotReference reference() {
             return snapshot.header().reference();
         }
@@ -103,12 +103,12 @@ public final class AppliedState<S, A> {
     }
 
     /** The digest of the state after a log entry. Empty if that was long ago, or has not happened yet. */
-    OptionalLong digestAt(int index) {
+    OptionalLong digestAt(long index) {
         return digests.at(index);
     }
 
     /** The index of the last entry of the log that has been applied. Only for the thread that applies entries. */
-    public int applied() {
+    public long applied() {
         return applied;
     }
 
@@ -123,12 +123,12 @@ public final class AppliedState<S, A> {
      *
      * @return replaces the state by that of the snapshot
      */
-    Runnable load(int index, SnapshotStore snapshots, SnapshotReference reference) {
+    Runnable load(long index, SnapshotStore snapshots, SnapshotReference reference) {
         SnapshotFile<S> loaded = snapshots.read(machine, reference);
         return () -> restore(index, loaded);
     }
 
-    void restore(int index, SnapshotFile<S> snapshot) {
+    void restore(long index, SnapshotFile<S> snapshot) {
         applied = index;
         commands = snapshot.header().applied();
         summary = snapshot.header().summary();

@@ -26,7 +26,7 @@ final class ClientRequests<S, E> {
     private final Deque<Input.Submit> commands = new ArrayDeque<>();
 
     /** The term in which the replica has accepted the waiting requests; -1 if it does not lead. */
-    private int reign = -1;
+    private long reign = -1;
 
     ClientRequests(
             NodeId self,
@@ -98,7 +98,7 @@ final class ClientRequests<S, E> {
         } else if (compaction.isOverdue()) {
             reply.accept(new Reply.Refused("the log has grown too long while a snapshot is written"));
         } else {
-            int last = engine.lastIndex(driver.state());
+            long last = engine.lastIndex(driver.state());
             driver.step(engine.request(self, command));
             if (engine.lastIndex(driver.state()) == last) {
                 reply.accept(new Reply.NotLeader(Optional.empty()));

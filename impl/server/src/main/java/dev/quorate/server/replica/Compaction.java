@@ -35,7 +35,7 @@ final class Compaction {
     private int patience;
 
     /** A snapshot on disk that covers the log up to an index. */
-    record Written(int index, SnapshotReference reference) {}
+    record Written(long index, SnapshotReference reference) {}
 
     Compaction(
             NodeId node,

@@ -8,25 +8,25 @@ final class DigestHistory {
     static final int SIZE = 1 << 13;
 
     private final long[] digests = new long[SIZE];
-    private int first;
-    private int last = -1;
+    private long first;
+    private long last = -1;
 
     /** Forgets everything, and continues after a snapshot that covers the log up to an index. */
-    void restart(int index, long digest) {
+    void restart(long index, long digest) {
         first = index;
         add(index, digest);
     }
 
     /** Adds the digest after the next log entry. */
-    void add(int index, long digest) {
-        digests[index % SIZE] = digest;
+    void add(long index, long digest) {
+        digests[(int) (index % SIZE)] = digest;
         last = index;
     }
 
     /** The digest after a log entry. Empty if the entry is too old, or not applied yet. */
-    OptionalLong at(int index) {
+    OptionalLong at(long index) {
         return index >= first && index <= last && index > last - SIZE
-                ? OptionalLong.of(digests[index % SIZE])
+                ? OptionalLong.of(digests[(int) (index % SIZE)])
                 : OptionalLong.empty();
     }
 }

@@ -80,7 +80,7 @@ public interface Engine<S, E, M> {
     E receive(NodeId node, M message);
 
     /** The event that a node replaces its log up to an index by a snapshot. */
-    E compact(NodeId node, int index);
+    E compact(NodeId node, long index);
 
     E restart(NodeId node);
 
@@ -107,7 +107,7 @@ public interface Engine<S, E, M> {
      *     was removed, the term of a leader that has committed the removal is enough. A node that begins in an earlier
      *     term obeys deposed leaders, and together they may commit something else
      */
-    E replace(NodeId node, int term);
+    E replace(NodeId node, long term);
 
     /** A warning for operators about a step. Empty for almost all steps. */
     default Optional<String> warning(S before, E event, S after) {
@@ -135,16 +135,16 @@ public interface Engine<S, E, M> {
     Optional<NodeId> leader(NodeId node, S state);
 
     /** The current term, ballot or epoch of a node. */
-    int term(S state);
+    long term(S state);
 
     /** The index of the last entry of a node's log. */
-    int lastIndex(S state);
+    long lastIndex(S state);
 
     /** The index up to which a node knows all entries to be committed. */
-    int commitIndex(S state);
+    long commitIndex(S state);
 
     /** The index of the last entry that a node's snapshot covers; 0 if it has none. */
-    int snapshotIndex(S state);
+    long snapshotIndex(S state);
 
     /** Commands that lead to the state of the node's snapshot. A replica keeps only a reference there. */
     List<Command> snapshot(S state);
@@ -163,5 +163,5 @@ public interface Engine<S, E, M> {
     }
 
     /** The command of a committed entry after the snapshot. Empty if the entry is not a client's command. */
-    Optional<Command> command(S state, int index);
+    Optional<Command> command(S state, long index);
 }

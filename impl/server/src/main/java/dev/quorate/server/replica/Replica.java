@@ -144,7 +144,7 @@ public final class Replica<S, E, M> implements Turns {
     private long fullAt;
 
     /** The index of the last snapshot for which a checkpoint was started. */
-    private int checkpointed;
+    private long checkpointed;
 
     private volatile ReplicaStatus status;
     private volatile Optional<Configuration> configuration;
@@ -206,7 +206,7 @@ public final class Replica<S, E, M> implements Turns {
      * @param term the highest term, ballot or epoch that the other nodes have seen since the data was lost
      */
     public static <S, E, M> void replace(
-            NodeId self, Engine<S, E, M> engine, Storage storage, int term, Tracer<S, E, M> tracer) {
+            NodeId self, Engine<S, E, M> engine, Storage storage, long term, Tracer<S, E, M> tracer) {
         E event = engine.replace(self, term);
         S initial = engine.protocol().initial(self);
         Encoder record = new Encoder();
@@ -343,7 +343,7 @@ public final class Replica<S, E, M> implements Turns {
 
     /** Whether the state is complete. If another replica's snapshot has replaced the log, it must be loaded first. */
     private boolean isLoaded() {
-        int index = engine.snapshotIndex(driver.state());
+        long index = engine.snapshotIndex(driver.state());
         // A snapshot that is being written needs the old state. Together with the new one, that is too much memory.
         if (!loader.hasReached(index) && !compaction.isWriting()) {
             loader.load(index, () -> SnapshotReference.parse(engine.snapshot(driver.state())));
@@ -410,7 +410,7 @@ public final class Replica<S, E, M> implements Turns {
         if (loaded) {
             cleanup.turn(this::neededSnapshots);
         }
-        int snapshot = engine.snapshotIndex(state);
+        long snapshot = engine.snapshotIndex(state);
         if (snapshot > checkpointed && disk.checkpoint(state)) {
             checkpointed = snapshot;
         }

@@ -18,11 +18,11 @@ public record ReplicaStatus(
         NodeId node,
         @Utf8 String protocol,
         Optional<NodeId> leader,
-        int term,
-        int lastIndex,
-        int commitIndex,
-        int applied,
-        int snapshotIndex,
+        long term,
+        long lastIndex,
+        long commitIndex,
+        long applied,
+        long snapshotIndex,
         long stateBytes,
         List<@Utf8 String> alarms) {
     static <S> ReplicaStatus of(

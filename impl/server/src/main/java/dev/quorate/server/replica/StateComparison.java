@@ -41,7 +41,7 @@ public final class StateComparison implements Service {
     private volatile int differing;
     private long next;
 
-    private record Reached(int index, long digest) {}
+    private record Reached(long index, long digest) {}
 
     /**
      * A server in another state.
@@ -49,7 +49,7 @@ public final class StateComparison implements Service {
      * @param by the difference of the digests. A digest is a sum over the parts of a state. So if the same part is wrong,
      *     this number is the same at each index, and two servers that agree with each other have the same number here
      */
-    private record Difference(int index, long own, long theirs, long by) {}
+    private record Difference(long index, long own, long theirs, long by) {}
 
     /** This server is in another state than a majority. It must not continue. */
     public static final class WrongStateException extends RuntimeException {
@@ -80,7 +80,7 @@ public final class StateComparison implements Service {
 
     @Override
     public void receive(NodeId from, Decoder message) {
-        Reached reached = new Reached(message.natural(), message.number());
+        Reached reached = new Reached(message.counter(), message.number());
         if (reached.index() > machine.applied()) {
             ahead.put(from, reached);
         } else {

@@ -23,7 +23,7 @@ final class StateLoader {
      * @param index the index of the last entry that it covers
      * @param install replaces the state
      */
-    record Loaded(int index, Runnable install) {}
+    record Loaded(long index, Runnable install) {}
 
     StateLoader(NodeId node, AppliedState<?, ?> machine, SnapshotStore snapshots, Aside<Loaded> loading) {
         this.node = node;
@@ -38,12 +38,12 @@ final class StateLoader {
      * @param index the index of the last entry that the snapshot covers
      * @throws DiskException if the snapshot is missing or damaged
      */
-    void loadNow(int index, SnapshotReference snapshot) {
+    void loadNow(long index, SnapshotReference snapshot) {
         machine.load(index, snapshots, snapshot).run();
     }
 
     /** Whether the state includes everything that the log's snapshot covers. */
-    boolean hasReached(int index) {
+    boolean hasReached(long index) {
         loading.poll()
                 .filter(loaded -> loaded.index() == index)
                 .ifPresent(loaded -> loaded.install().run());
@@ -51,7 +51,7 @@ final class StateLoader {
     }
 
     /** Starts to load a snapshot in the background, unless one is being loaded. There is no state until it is complete. */
-    void load(int index, Supplier<SnapshotReference> reference) {
+    void load(long index, Supplier<SnapshotReference> reference) {
         if (loading.isIdle()) {
             // There may not be enough memory for both states.
             machine.drop();

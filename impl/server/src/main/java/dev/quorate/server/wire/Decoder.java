@@ -68,6 +68,13 @@ public final class Decoder {
         return value;
     }
 
+    /** A term, an index or a round: a 64-bit number that is not negative. */
+    public long counter() {
+        long value = number();
+        check(value >= 0, "a number of 0 or more");
+        return value;
+    }
+
     public String text() {
         int size = size();
         ByteBuffer utf8 = bytes.slice().limit(size);

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * enum constant is written as its number.
  *
  * <p>A component may be a number, a string, an enum constant, a record, a value of a sealed interface, or an optional or a
- * collection of these. An {@code int} must not be negative, because it is a term, an index or a count.
+ * collection of these. An {@code int} must not be negative, because it is a count. For a {@code long}, see {@link
+ * #counters}.
  */
 public final class RecordFormats {
     private static final ByteFormat<String> BYTES = new ByteFormat<>(Encoder::bytes, Decoder::bytes);
@@ -59,6 +60,11 @@ public final class RecordFormats {
     public <T> RecordFormats with(Class<T> type, ByteFormat<T> format) {
         formats.put(type, format);
         return this;
+    }
+
+    /** Refuses every negative {@code long}, because each is a term, an index or a round. */
+    public RecordFormats counters() {
+        return with(long.class, new ByteFormat<Long>(Encoder::number, Decoder::counter));
     }
 
     /** The format of a record, a sealed interface or an enum. */

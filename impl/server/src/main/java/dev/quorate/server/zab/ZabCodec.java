@@ -11,13 +11,14 @@ import dev.quorate.zab.broadcast.History;
 import dev.quorate.zab.broadcast.Message;
 import dev.quorate.zab.broadcast.Node;
 import dev.quorate.zab.broadcast.Transaction;
+import dev.quorate.zab.zookeeper.ConnectionId;
 import dev.quorate.zab.zookeeper.PeerConnections;
 import dev.quorate.zab.zookeeper.ServerEvent;
 import dev.quorate.zab.zookeeper.ServerMessage;
 import dev.quorate.zab.zookeeper.ServerState;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The messages between Zab servers, and the records of a server's durable state. */
@@ -25,19 +26,22 @@ final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, ServerMe
     /** A change of a server's durable state. */
     private sealed interface DiskRecord {
         /** The epochs, and whether the disk was replaced. */
-        record Epochs(int accepted, int current, boolean replaced) implements DiskRecord {}
+        record Epochs(long accepted, long current, boolean replaced) implements DiskRecord {}
 
         /** The history is kept up to an index, and then continues with these transactions. */
-        record Transactions(int kept, List<Transaction> transactions) implements DiskRecord {}
+        record Transactions(long kept, List<Transaction> transactions) implements DiskRecord {}
 
         /** The transactions up to an index were replaced by a snapshot with this state. */
-        record Compacted(int index, List<Command> state) implements DiskRecord {}
+        record Compacted(long index, List<Command> state) implements DiskRecord {}
 
         /** Another server's history has replaced the whole history. */
         record Adopted(History history) implements DiskRecord {}
     }
 
     private static final RecordFormats FORMATS = new RecordFormats()
+            .counters()
+            // The number of a boot is random, so it may be negative.
+            .with(ConnectionId.class, new RecordFormats().of(ConnectionId.class))
             .kinds(
                     Message.class,
                     List.of(
@@ -100,7 +104,7 @@ final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, ServerMe
         }
         boolean sameStart = after.snapshot().lastIndex() == before.snapshot().lastIndex()
                 && after.snapshot().lastZxid().equals(before.snapshot().lastZxid());
-        int kept = sameStart ? kept(before, after) : 0;
+        long kept = sameStart ? kept(before, after) : 0;
         return sameStart ? new DiskRecord.Transactions(kept, after.after(kept)) : new DiskRecord.Adopted(after);
     }
 
@@ -114,8 +118,8 @@ final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, ServerMe
     }
 
     /** The last index up to which two histories agree. If both contain the same zxid, they agree up to it. */
-    private static int kept(History before, History after) {
-        int index = Math.min(before.length(), after.length());
+    private static long kept(History before, History after) {
+        long index = Math.min(before.length(), after.length());
         while (index > before.snapshot().lastIndex() && !before.zxidAt(index).equals(after.zxidAt(index))) {
             index--;
         }
@@ -137,7 +141,7 @@ final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, ServerMe
     }
 
     private static History replay(History history, DiskRecord record, Decoder in) {
-        int first = history.snapshot().lastIndex();
+        long first = history.snapshot().lastIndex();
         if (record instanceof DiskRecord.Transactions more) {
             in.check(more.kept() >= first && more.kept() <= history.length(), "transactions that continue the history");
             return history.upTo(more.kept()).extended(more.transactions());
@@ -160,7 +164,7 @@ final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, ServerMe
         History history = s.zab().history();
         return Stream.concat(
                         Stream.of(epochs(s.zab()), new DiskRecord.Adopted(new History(history.snapshot(), List.of()))),
-                        IntStream.rangeClosed(history.snapshot().lastIndex() + 1, history.length())
+                        LongStream.rangeClosed(history.snapshot().lastIndex() + 1, history.length())
                                 .mapToObj(i -> new DiskRecord.Transactions(i - 1, List.of(history.at(i)))))
                 .map(record -> out -> RECORDS.write(out, record));
     }

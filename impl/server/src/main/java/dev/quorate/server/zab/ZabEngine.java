@@ -116,7 +116,7 @@ public final class ZabEngine implements Engine<ServerState, ServerEvent, ServerM
     }
 
     @Override
-    public ServerEvent compact(NodeId node, int index) {
+    public ServerEvent compact(NodeId node, long index) {
         return new ServerEvent.CompactHistory(node, index);
     }
 
@@ -126,7 +126,7 @@ public final class ZabEngine implements Engine<ServerState, ServerEvent, ServerM
     }
 
     @Override
-    public ServerEvent replace(NodeId node, int term) {
+    public ServerEvent replace(NodeId node, long term) {
         return new ServerEvent.ReplaceServer(node, term, boots.getAsLong());
     }
 
@@ -146,22 +146,22 @@ public final class ZabEngine implements Engine<ServerState, ServerEvent, ServerM
     }
 
     @Override
-    public int term(ServerState state) {
+    public long term(ServerState state) {
         return state.zab().acceptedEpoch();
     }
 
     @Override
-    public int lastIndex(ServerState state) {
+    public long lastIndex(ServerState state) {
         return state.zab().history().length();
     }
 
     @Override
-    public int commitIndex(ServerState state) {
+    public long commitIndex(ServerState state) {
         return state.zab().lastCommitted();
     }
 
     @Override
-    public int snapshotIndex(ServerState state) {
+    public long snapshotIndex(ServerState state) {
         return state.zab().history().snapshot().lastIndex();
     }
 
@@ -189,7 +189,7 @@ public final class ZabEngine implements Engine<ServerState, ServerEvent, ServerM
     }
 
     @Override
-    public Optional<Command> command(ServerState state, int index) {
+    public Optional<Command> command(ServerState state, long index) {
         return Optional.of(state.zab().history().at(index).command());
     }
 }

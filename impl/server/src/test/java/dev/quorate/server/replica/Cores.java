@@ -32,7 +32,7 @@ final class Cores<S, E, M> {
     private final List<M> underWay = new ArrayList<>();
     private final Encoder encoder = new Encoder();
     private final Map<String, Integer> counts = new TreeMap<>();
-    private final Map<Integer, Optional<Command>> committed = new HashMap<>();
+    private final Map<Long, Optional<Command>> committed = new HashMap<>();
     private boolean calm;
     private long now;
     private int commands;
@@ -156,11 +156,11 @@ final class Cores<S, E, M> {
     }
 
     private void compact(One one) {
-        int from = one.engine.snapshotIndex(one.state);
-        int to = one.engine.commitIndex(one.state);
+        long from = one.engine.snapshotIndex(one.state);
+        long to = one.engine.commitIndex(one.state);
         if (to > from + 3) {
             count("compactions");
-            step(one, one.engine.compact(one.id, from + 1 + random.nextInt(to - from)));
+            step(one, one.engine.compact(one.id, from + 1 + random.nextInt((int) (to - from))));
         }
     }
 
@@ -292,8 +292,8 @@ final class Cores<S, E, M> {
         }
         assertTrue(engine.snapshotIndex(one.state) <= engine.commitIndex(one.state), "the snapshot is committed");
         assertTrue(engine.commitIndex(one.state) <= engine.lastIndex(one.state), "committed entries are in the log");
-        int from = Math.max(engine.snapshotIndex(one.state), engine.commitIndex(before));
-        for (int i = from + 1; i <= engine.commitIndex(one.state); i++) {
+        long from = Math.max(engine.snapshotIndex(one.state), engine.commitIndex(before));
+        for (long i = from + 1; i <= engine.commitIndex(one.state); i++) {
             Optional<Command> command = engine.command(one.state, i);
             Optional<Command> known = committed.putIfAbsent(i, command);
             assertTrue(known == null || known.equals(command), "two commands are committed at " + i);

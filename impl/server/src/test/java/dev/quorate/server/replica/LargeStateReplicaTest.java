@@ -61,7 +61,7 @@ class LargeStateReplicaTest {
     @EnumSource
     void clientsAreAnsweredWhileASnapshotIsWritten(TestEngines engines) {
         try (Replicas cluster = new Replicas(engines, OPTIONS, 1)) {
-            int term = cluster.leader().replica.status().term();
+            long term = cluster.leader().replica.status().term();
             List<Runnable> begun = cluster.delayTasks();
             for (int i = 0; begun.isEmpty(); i++) {
                 assertTrue(i < 200, "no snapshot is written beside the replica");

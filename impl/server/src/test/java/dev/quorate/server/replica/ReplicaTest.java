@@ -49,7 +49,7 @@ class ReplicaTest {
      */
     private static void assertAgreed(Replicas cluster) {
         Running leader = cluster.leader();
-        int index = leader.replica.status().lastIndex();
+        long index = leader.replica.status().lastIndex();
         assertTrue(
                 cluster.until(
                         () -> cluster.all().stream()
@@ -59,7 +59,7 @@ class ReplicaTest {
                         + cluster.all().stream()
                                 .map(one -> one.replica.status())
                                 .toList());
-        Map<Integer, Command> known = new HashMap<>();
+        Map<Long, Command> known = new HashMap<>();
         cluster.all()
                 .forEach(one -> one.applied.forEach((i, command) -> assertEquals(
                         known.computeIfAbsent(i, k -> command), command, "two commands were applied at " + i)));
@@ -323,7 +323,7 @@ class ReplicaTest {
             cluster.apply(cluster.put("x", "1"));
             cluster.pass(SECOND);
             Running leader = cluster.leader();
-            int term = leader.replica.status().term();
+            long term = leader.replica.status().term();
             NodeId follower = otherThan(cluster.id(leader));
             cluster.stop(follower);
             cluster.start(follower);

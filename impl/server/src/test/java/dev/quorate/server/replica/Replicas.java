@@ -71,7 +71,7 @@ final class Replicas implements AutoCloseable {
         final ReplicatedEnsemble<Transaction, Outcome, dev.quorate.zookeeper.State> ensemble;
         private final Storage storage;
         final Replica<?, ?, ?> replica;
-        final Map<Integer, Command> applied = new TreeMap<>();
+        final Map<Long, Command> applied = new TreeMap<>();
         int restored;
 
         /** Whether it writes snapshots at full speed. */
@@ -324,7 +324,7 @@ final class Replicas implements AutoCloseable {
         }
         return running.values().stream()
                 .filter(leads)
-                .max((one, other) -> Integer.compare(
+                .max((one, other) -> Long.compare(
                         one.replica.status().term(), other.replica.status().term()))
                 .orElseThrow();
     }
