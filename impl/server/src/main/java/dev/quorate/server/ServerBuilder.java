@@ -137,7 +137,9 @@ final class ServerBuilder {
                 peers,
                 () -> participant.status(),
                 tickMillis,
-                config.replica().quota());
+                config.replica().quota(),
+                new SecureRandom()::nextLong,
+                System::currentTimeMillis);
     }
 
     private ReplicatedEnsemble<?, ?, ?> ensemble() {

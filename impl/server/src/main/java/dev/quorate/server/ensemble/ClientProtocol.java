@@ -3,6 +3,7 @@ package dev.quorate.server.ensemble;
 import dev.quorate.core.Command;
 import dev.quorate.server.machine.Executed;
 import dev.quorate.server.machine.Machine;
+import java.util.function.LongSupplier;
 
 /**
  * The differences between the protocols of clients.
@@ -22,5 +23,5 @@ public interface ClientProtocol<C, A, S> {
     boolean isPremature(Executed<C, A> executed);
 
     /** Creates the duties of this server, for when it leads. */
-    LeaderDuties<C, A, S> duties();
+    LeaderDuties<C, A, S> duties(LongSupplier random);
 }

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -54,6 +55,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
     private final Supplier<ReplicaStatus> status;
     private final long patience;
     private final long quota;
+    private final LongSupplier millis;
     private final ClientProtocol<C, A, S> protocol;
     private final LeaderDuties<C, A, S> duties;
     private final Encoder encoder = new Encoder();
@@ -104,6 +106,8 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
      * @param tickMillis a session's timeout is at least two ticks. So clients are cut off after one tick without a leader,
      *     before another leader can end their sessions
      * @param quota maximum size of the state in bytes
+     * @param random the source of random numbers. It must not repeat those of an earlier process
+     * @param millis the time of day, in milliseconds since 1970
      */
     public ReplicatedEnsemble(
             ClientProtocol<C, A, S> protocol,
@@ -112,15 +116,18 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
             Replica.Network network,
             Supplier<ReplicaStatus> status,
             int tickMillis,
-            long quota) {
+            long quota,
+            LongSupplier random,
+            LongSupplier millis) {
         this.protocol = protocol;
-        duties = protocol.duties();
+        duties = protocol.duties(random);
         machine = new AppliedState<>(protocol.machine(), new Applying());
         this.self = self;
         this.mailbox = mailbox;
         this.network = network;
         this.status = status;
         this.quota = quota;
+        this.millis = millis;
         patience = tickMillis * 1000L;
         contact = new Contact(patience / 4);
     }
@@ -352,7 +359,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
         long next = Math.min(resendAt, unsent.isEmpty() && !announces ? contact.next(now) : now);
         if (leads()) {
             if (now >= duties.next()) {
-                duties.look(machine.state(), now, System.currentTimeMillis())
+                duties.look(machine.state(), now, millis.getAsLong())
                         .forEach(command -> admitted.add(protocol.encode(command)));
             }
             next = Math.min(next, Math.min(duties.next(), admitted.next(now)));

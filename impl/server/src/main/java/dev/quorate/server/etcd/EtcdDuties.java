@@ -7,11 +7,11 @@ import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.ensemble.LeaderDuties;
 import dev.quorate.server.machine.Executed;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * The duties of a leader for etcd's clients. It forgets old revisions when the memory is needed. It times the leases,
@@ -29,7 +29,7 @@ final class EtcdDuties implements LeaderDuties<Submission, Answer, State> {
     /** A request without an effect for this long is submitted again. */
     private static final long RETRY = 5 * SECOND;
 
-    private final SecureRandom random = new SecureRandom();
+    private final LongSupplier random;
     private final HistoryLimit history;
 
     /** When each lease was granted or kept alive. Others have their full time since {@link #start}. */
@@ -46,7 +46,8 @@ final class EtcdDuties implements LeaderDuties<Submission, Answer, State> {
     private boolean isCrowded;
 
     /** @param quota maximum size of the state in bytes */
-    EtcdDuties(long quota) {
+    EtcdDuties(long quota, LongSupplier random) {
+        this.random = random;
         history = new HistoryLimit(quota);
     }
 
@@ -54,7 +55,7 @@ final class EtcdDuties implements LeaderDuties<Submission, Answer, State> {
     public void begin(long now) {
         heard.clear();
         ending.clear();
-        keeper = random.nextLong();
+        keeper = random.getAsLong();
         isKeeper = false;
         keeperSubmitted = now - RETRY;
         start = now;
@@ -121,6 +122,6 @@ final class EtcdDuties implements LeaderDuties<Submission, Answer, State> {
     }
 
     private Submission submission(Request request) {
-        return new Submission(0, random.nextLong(), request);
+        return new Submission(0, random.getAsLong(), request);
     }
 }

@@ -8,6 +8,7 @@ import dev.quorate.server.ensemble.ClientProtocol;
 import dev.quorate.server.ensemble.LeaderDuties;
 import dev.quorate.server.machine.EtcdMachine;
 import dev.quorate.server.machine.Executed;
+import java.util.function.LongSupplier;
 
 /** etcd's keys, leases and rules. */
 public final class EtcdProtocol implements ClientProtocol<Submission, Answer, State> {
@@ -35,7 +36,7 @@ public final class EtcdProtocol implements ClientProtocol<Submission, Answer, St
     }
 
     @Override
-    public LeaderDuties<Submission, Answer, State> duties() {
-        return new EtcdDuties(quota);
+    public LeaderDuties<Submission, Answer, State> duties(LongSupplier random) {
+        return new EtcdDuties(quota, random);
     }
 }

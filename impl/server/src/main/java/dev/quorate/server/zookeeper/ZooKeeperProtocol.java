@@ -9,6 +9,7 @@ import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.State;
 import dev.quorate.zookeeper.Transaction;
+import java.util.function.LongSupplier;
 
 /** ZooKeeper's tree, sessions and rules. */
 public final class ZooKeeperProtocol implements ClientProtocol<Transaction, Outcome, State> {
@@ -29,7 +30,7 @@ public final class ZooKeeperProtocol implements ClientProtocol<Transaction, Outc
     }
 
     @Override
-    public LeaderDuties<Transaction, Outcome, State> duties() {
+    public LeaderDuties<Transaction, Outcome, State> duties(LongSupplier random) {
         return new SessionDuties();
     }
 }

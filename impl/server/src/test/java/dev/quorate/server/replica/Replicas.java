@@ -58,6 +58,7 @@ final class Replicas implements AutoCloseable {
     private long longestTurn;
     private long inTasks;
     private int commands;
+    private long lives;
 
     /** The tasks that wait until {@link #continueTasks}; empty if they run at once. */
     private Optional<List<Runnable>> waiting = Optional.empty();
@@ -90,7 +91,15 @@ final class Replicas implements AutoCloseable {
             Mailbox<Input> mailbox = options.mailbox();
             Replica.Network network = (to, payload) -> send(id, to, payload);
             ensemble = new ReplicatedEnsemble<>(
-                    new ZooKeeperProtocol(), id, mailbox, network, this::status, 2000, options.quota());
+                    new ZooKeeperProtocol(),
+                    id,
+                    mailbox,
+                    network,
+                    this::status,
+                    2000,
+                    options.quota(),
+                    () -> ++lives,
+                    () -> now / 1000);
             AppliedState<?, ?> applied = tree ? ensemble.machine() : machine;
             replica = replica(engines.large(random::nextLong, applied::condense), applied, mailbox, network);
         }
