@@ -37,6 +37,24 @@ class SimulationsTest {
                 simulate(spec, 5, ReadMode.LOG, 5000, "chaos", Optional.empty()).problems());
     }
 
+    /** The numbers begin just below 2^31 and 2^32. A node that loses its disk begins at 0 again. */
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"raft-complete, elections won", "multi-paxos, elections won", "zab, leaders established"})
+    void propertiesHoldWhere32BitsEnd(String spec, String elections) {
+        for (int bits = 31; bits <= 32; bits++) {
+            String profile = "chaos lost-disks=0.5 head-start=" + ((1L << bits) - 3);
+            Simulated simulated = simulate(spec, 3, ReadMode.QUORUM, 20_000, profile, Optional.empty());
+            assertEquals(List.of(), simulated.problems(), profile);
+            var statistics = simulated.result().statistics();
+            for (String event : List.of(elections, "ReadIndex", "Compact")) {
+                assertTrue(
+                        statistics.of(event) > 3 * simulated.result().runs(),
+                        () -> event + " is too rare: " + statistics.all());
+            }
+        }
+    }
+
     /**
      * Simulates clusters of each of these sizes under each of these profiles. CI takes only the first size and the last
      * profile of each row.

@@ -11,62 +11,73 @@ import dev.quorate.paxos.multi.Event;
 import dev.quorate.paxos.multi.Message;
 import dev.quorate.paxos.multi.Message.Accept;
 import dev.quorate.paxos.multi.MultiPaxos;
+import dev.quorate.paxos.multi.MultiPaxosHeadStart;
 import dev.quorate.paxos.multi.MultiPaxosReads;
 import dev.quorate.paxos.multi.Node;
 import dev.quorate.paxos.multi.Role;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /** {@link MultiPaxos} and {@code specs/paxos/MultiPaxos.tla}. */
 public final class MultiPaxosBinding extends Binding<Node, Event, Message> {
-    /** That each slot up to the commit index has a command is a property, so a hole is an entry here. */
-    static final LogView<Node, Command> LOG = new LogView<>(
-            Node::ballot,
-            s -> s.role() == Role.LEADER,
-            Node::commitIndex,
-            s -> 0,
-            s -> ClientService.view(
-                    s.snapshot().state(),
-                    s.log(),
-                    Math.toIntExact(s.lastSlot()),
-                    proposal -> proposal.command().orElse(new Command("None"))));
-
     public MultiPaxosBinding() {
         super(
                 "multi-paxos",
                 Node.class,
                 Event.class,
                 Message.class,
-                constants -> constants.has("Window")
-                        ? new MultiPaxos(
-                                constants.nodes("Node"), constants.number("Window", 0), UnaryOperator.identity())
-                        : new MultiPaxos(constants.nodes("Node")));
+                constants ->
+                        new MultiPaxosHeadStart(constants.nodes("Node")).of(code(constants), constants.headStart()));
+    }
+
+    private static MultiPaxos code(Constants constants) {
+        return constants.has("Window")
+                ? new MultiPaxos(constants.nodes("Node"), constants.number("Window", 0), UnaryOperator.identity())
+                : new MultiPaxos(constants.nodes("Node"));
+    }
+
+    /** That each slot up to the commit index has a command is a property, so a hole is an entry here. */
+    private static LogView<Node, Command> log(long origin) {
+        // A node with a new disk begins at slot 0 again.
+        ToLongFunction<Node> skipped = s -> Math.min(origin, s.snapshot().lastIndex());
+        return new LogView<>(
+                Node::ballot,
+                s -> s.role() == Role.LEADER,
+                Node::commitIndex,
+                skipped,
+                s -> ClientService.view(
+                        s.snapshot().state(),
+                        s.log(),
+                        Math.toIntExact(s.lastSlot() - skipped.applyAsLong(s)),
+                        proposal -> proposal.command().orElse(new Command("None"))));
     }
 
     @Override
     public Simulation<Node, Event, ?> simulation(Constants constants) {
+        LogView<Node, Command> log = log(constants.headStart());
         return simulated(() -> new MultiPaxosTiming(constants.nodes()))
                 .serving(new ClientService.Log<>(
                         s -> s.commands(s.commitIndex()), Optional.of(MultiPaxosReads.INSTANCE), Optional.empty()))
-                .ghost(LogView.Ghost.initial(), LOG.next(MultiPaxosReads.INSTANCE))
+                .ghost(LogView.Ghost.initial(constants.headStart()), log.next(MultiPaxosReads.INSTANCE))
                 .replacing((node, others, ghost) -> replacement(node, others))
                 .step("Nontriviality", MultiPaxosProperties::nontriviality)
                 .step("BallotMonotonic", (before, event, after) -> after.ballot() >= before.ballot())
                 .step("AcceptedMonotonic", MultiPaxosProperties::acceptedMonotonic)
-                .step("CommitIndexMonotonic", LOG::keepsCommitIndex)
+                .step("CommitIndexMonotonic", log::keepsCommitIndex)
                 .invariant("OneProposalPerBallot", MultiPaxosProperties::oneProposalPerBallot)
                 .invariant("ChosenStays", MultiPaxosProperties::chosenStays)
                 .invariant("CompactedStays", MultiPaxosProperties::compactedStays)
                 .invariant("Consistency", MultiPaxosProperties::consistency)
                 .invariant(
-                        "ReadsLinearizable", m -> LOG.readsLinearizable(MultiPaxosReads.INSTANCE, m.ghostBefore(), m))
+                        "ReadsLinearizable", m -> log.readsLinearizable(MultiPaxosReads.INSTANCE, m.ghostBefore(), m))
                 .counting(
                         "elections won with gaps to fill",
-                        (before, event, after) -> LOG.wins(before, event, after) && fillsAGap(before, after))
-                .counting("elections won", LOG::wins)
-                .counting("leaders deposed", LOG::isDeposed)
+                        (before, event, after) -> log.wins(before, event, after) && fillsAGap(before, after))
+                .counting("elections won", log::wins)
+                .counting("leaders deposed", log::isDeposed)
                 .counting(
                         "proposals overwritten",
                         (before, event, after) -> event instanceof Event.Receive receive

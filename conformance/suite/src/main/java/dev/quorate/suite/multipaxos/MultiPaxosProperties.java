@@ -49,18 +49,20 @@ final class MultiPaxosProperties {
     static boolean compactedStays(ClusterStep<Node, Event, Ghost<Command>> m) {
         Node s = m.after();
         return changed(m.before(), s)
-                        .allMatch(slot -> m.nodes().stream().allMatch(n -> agrees(n, slot, s.proposalAt(slot))))
+                        .allMatch(slot ->
+                                m.nodes().stream().allMatch(n -> agrees(m.ghost(), n, slot, s.proposalAt(slot))))
                 && (s.snapshot().equals(m.before().snapshot())
                         || m.nodes().stream()
                                 .allMatch(
                                         n -> LongStream.rangeClosed(n.snapshot().lastIndex() + 1, n.lastSlot())
-                                                .allMatch(slot -> agrees(s, slot, n.proposalAt(slot)))));
+                                                .allMatch(slot -> agrees(m.ghost(), s, slot, n.proposalAt(slot)))));
     }
 
-    private static boolean agrees(Node n, long slot, Proposal q) {
+    private static boolean agrees(Ghost<Command> ghost, Node n, long slot, Proposal q) {
         return slot > n.snapshot().lastIndex()
+                || slot <= ghost.origin()
                 || q.ballot() < n.ballot()
-                || q.command().equals(Optional.of(n.snapshot().state().get(Math.toIntExact(slot - 1))));
+                || q.command().equals(Optional.of(n.snapshot().state().get(ghost.count(slot) - 1)));
     }
 
     /** The committed entries of a node are those that were committed. */
@@ -69,10 +71,10 @@ final class MultiPaxosProperties {
         Snapshot snapshot = s.snapshot();
         List<Command> state = snapshot.state();
         boolean isCommitted = snapshot.equals(m.before().snapshot())
-                || (state.size() == snapshot.lastIndex()
+                || (state.size() == m.ghost().count(snapshot.lastIndex())
                         && LongStream.rangeClosed(1, state.size())
-                                .allMatch(i ->
-                                        state.get((int) i - 1).equals(m.ghost().at(i))));
+                                .allMatch(i -> state.get((int) i - 1)
+                                        .equals(m.ghost().at(m.ghost().origin() + i))));
         long known = Math.max(m.before().commitIndex(), snapshot.lastIndex());
         return isCommitted
                 && LongStream.concat(
@@ -120,10 +122,14 @@ final class MultiPaxosProperties {
 
     /** The slots in which a log has changed, without those that are compacted now. */
     private static LongStream changed(Node before, Node after) {
-        return before.log() == after.log()
-                ? LongStream.empty()
-                : LongStream.rangeClosed(
-                                after.snapshot().lastIndex() + 1, Math.max(before.lastSlot(), after.lastSlot()))
-                        .filter(slot -> !before.proposalAt(slot).equals(after.proposalAt(slot)));
+        if (before.log() == after.log()) {
+            return LongStream.empty();
+        }
+        // After a disk is lost, billions of slots may lie between the two logs. Both have holes there.
+        LongStream kept = LongStream.rangeClosed(after.snapshot().lastIndex() + 1, after.lastSlot());
+        LongStream lost = LongStream.rangeClosed(
+                Math.max(after.lastSlot(), before.snapshot().lastIndex()) + 1, before.lastSlot());
+        return LongStream.concat(kept, lost)
+                .filter(slot -> !before.proposalAt(slot).equals(after.proposalAt(slot)));
     }
 }

@@ -12,6 +12,7 @@ import dev.quorate.raft.complete.Event;
 import dev.quorate.raft.complete.Message;
 import dev.quorate.raft.complete.Node;
 import dev.quorate.raft.complete.RaftComplete;
+import dev.quorate.raft.complete.RaftHeadStart;
 import dev.quorate.raft.complete.RaftReads;
 import dev.quorate.raft.complete.Role;
 import java.util.List;
@@ -28,7 +29,12 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
             s -> s.log().entries());
 
     public RaftCompleteBinding() {
-        super("raft-complete", Node.class, Event.class, Message.class, RaftCompleteBinding::code);
+        super(
+                "raft-complete",
+                Node.class,
+                Event.class,
+                Message.class,
+                constants -> RaftHeadStart.INSTANCE.of(code(constants), constants.headStart()));
     }
 
     /** Where a model says nothing else, the limits are those of {@code TraceRaftComplete.cfg}. */
@@ -46,7 +52,7 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
         return simulated(() -> new RaftCompleteTiming(code(constants), constants.nodes(), window(constants)))
                 .serving(new ClientService.Log<>(
                         s -> s.log().stateAt(s.commitIndex()), Optional.of(RaftReads.INSTANCE), Optional.empty()))
-                .ghost(LogView.Ghost.initial(), LOG.next(RaftReads.INSTANCE))
+                .ghost(LogView.Ghost.initial(constants.headStart()), LOG.next(RaftReads.INSTANCE))
                 .replacing((node, others, ghost) -> replacement(node, others, ghost, initial))
                 .step("GrantsBindNobody", RaftCompleteProperties::grantsBindNobody)
                 .step("CandidatesDeposeNobody", RaftCompleteProperties::candidatesDeposeNobody)

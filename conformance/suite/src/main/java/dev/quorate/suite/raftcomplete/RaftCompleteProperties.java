@@ -31,8 +31,8 @@ final class RaftCompleteProperties {
         }
         List<Command> commands = new ArrayList<>();
         Configuration configuration = initial;
-        long lastTerm = 0;
-        for (Committed<Entry> each : m.ghost().committed().first(Math.toIntExact(snapshot.lastIndex()))) {
+        long lastTerm = snapshot.lastIndex() == 0 ? 0 : m.ghost().origin();
+        for (Committed<Entry> each : m.ghost().committed().first(m.ghost().count(snapshot.lastIndex()))) {
             lastTerm = each.entry().term();
             if (each.entry() instanceof Entry.Client client) {
                 commands.add(client.command());

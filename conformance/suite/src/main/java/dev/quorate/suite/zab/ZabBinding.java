@@ -16,6 +16,7 @@ import dev.quorate.zab.broadcast.Message;
 import dev.quorate.zab.broadcast.Node;
 import dev.quorate.zab.broadcast.Transaction;
 import dev.quorate.zab.broadcast.Zab;
+import dev.quorate.zab.broadcast.ZabHeadStart;
 import dev.quorate.zab.zookeeper.ZabReads;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,9 @@ public final class ZabBinding extends Binding<Node, Event, Message> {
                 Node.class,
                 Event.class,
                 Message.class,
-                constants -> new Zab(constants.nodes("Node"), observers(constants), constants.number("MaxBatch", 10)));
+                constants -> ZabHeadStart.INSTANCE.of(
+                        new Zab(constants.nodes("Node"), observers(constants), constants.number("MaxBatch", 10)),
+                        constants.headStart()));
     }
 
     private static Set<NodeId> observers(Constants constants) {
@@ -59,20 +62,22 @@ public final class ZabBinding extends Binding<Node, Event, Message> {
         List<NodeId> candidates = constants.nodes().stream()
                 .filter(node -> !observers(constants).contains(node))
                 .toList();
+        ZabGhost initial = ZabGhost.initial(constants.headStart());
         return simulated(() -> new ZabTiming(candidates))
                 .serving(new ClientService.Log<>(
                         s -> ClientService.view(
                                 s.history().snapshot().state(),
                                 s.history().transactions(),
-                                Math.toIntExact(s.lastCommitted()),
+                                initial.log().count(s.lastCommitted()),
                                 Transaction::command),
                         Optional.of(ZabReads.INSTANCE),
                         Optional.of(new ClientService.Syncs<>(
                                 Node::leader,
                                 (node, s) -> leads(node, s)
-                                        ? OptionalLong.of(s.history().length())
+                                        ? OptionalLong.of(
+                                                initial.log().count(s.history().length()))
                                         : OptionalLong.empty()))))
-                .ghost(ZabGhost.INITIAL, ZabGhost::after)
+                .ghost(initial, ZabGhost::after)
                 .replacing((node, others, ghost) -> replacement(node, others))
                 .step(
                         "SnapshotsDelivered",

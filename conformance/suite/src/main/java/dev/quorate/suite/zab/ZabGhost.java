@@ -19,7 +19,9 @@ import java.util.Optional;
  * @param primaries the leaders that came to broadcast
  */
 record ZabGhost(Ghost<Transaction> log, PersistentList<Primary> primaries) {
-    static final ZabGhost INITIAL = new ZabGhost(Ghost.initial(), PersistentList.empty());
+    static ZabGhost initial(long origin) {
+        return new ZabGhost(Ghost.initial(origin), PersistentList.empty());
+    }
 
     /**
      * A leader that has begun to broadcast.
@@ -54,7 +56,7 @@ record ZabGhost(Ghost<Transaction> log, PersistentList<Primary> primaries) {
             i--;
         }
         Primary known = i < 0
-                ? new Primary(s.newEpoch(), n, Math.toIntExact(s.lastCommitted()), PersistentList.empty())
+                ? new Primary(s.newEpoch(), n, log.count(s.lastCommitted()), PersistentList.empty())
                 : primaries.get(i);
         PersistentList<Transaction> history = known.history;
         while (history.size()
@@ -71,10 +73,13 @@ record ZabGhost(Ghost<Transaction> log, PersistentList<Primary> primaries) {
     /** An element of the spec's Whole: a history as it was before it was compacted. */
     Transaction whole(History history, int i) {
         int compacted = compacted(history);
-        return i < compacted ? log.at(i + 1) : history.transactions().get(i - compacted);
+        return i < compacted
+                ? log.committed().get(i).entry()
+                : history.transactions().get(i - compacted);
     }
 
     private int compacted(History history) {
-        return (int) Math.min(history.snapshot().lastIndex(), log.committed().size());
+        return Math.min(
+                log.count(history.snapshot().lastIndex()), log.committed().size());
     }
 }

@@ -29,19 +29,21 @@ final class ZabProperties {
     static boolean snapshotsDelivered(ClusterStep<Node, Event, ZabGhost> m) {
         Snapshot snapshot = m.after().history().snapshot();
         Ghost<Transaction> log = m.ghost().log();
-        int last = Math.toIntExact(snapshot.lastIndex());
+        int last = log.count(snapshot.lastIndex());
         return snapshot.state() == m.before().history().snapshot().state()
                 || (last <= log.committed().size()
                         && snapshot.state().size() == last
-                        && snapshot.lastZxid().equals(zxid(log, last))
+                        && snapshot.lastZxid().equals(snapshot.lastIndex() == 0 ? Zxid.NONE : zxid(log, last))
                         && IntStream.range(0, last)
                                 .allMatch(i -> snapshot.state()
                                         .get(i)
-                                        .equals(log.at(i + 1).command())));
+                                        .equals(log.committed().get(i).entry().command())));
     }
 
     private static Zxid zxid(Ghost<Transaction> log, long index) {
-        return index == 0 ? Zxid.NONE : log.at(index).zxid();
+        return index == 0
+                ? new Zxid(log.origin(), log.origin())
+                : log.at(log.origin() + index).zxid();
     }
 
     /** A leader never asks a server to drop transactions in its snapshot. */
@@ -69,8 +71,12 @@ final class ZabProperties {
                                 m.ghostBefore().log().committed().size(),
                                 log.committed().size())
                         .allMatch(i -> isNext(log, i + 1)
-                                && primaries.stream().anyMatch(e -> isBroadcast(e, i, log.at(i + 1)))
-                                && primaries.stream().allMatch(e -> survives(e, i, log.at(i + 1))))
+                                && primaries.stream()
+                                        .anyMatch(e -> isBroadcast(
+                                                e, i, log.committed().get(i).entry()))
+                                && primaries.stream()
+                                        .allMatch(e -> survives(
+                                                e, i, log.committed().get(i).entry())))
                 && (!hasNewLeader || hasAll(primaries, log));
     }
 
@@ -93,7 +99,9 @@ final class ZabProperties {
     private static boolean hasAll(List<Primary> primaries, Ghost<Transaction> log) {
         Primary newest = primaries.get(primaries.size() - 1);
         return primaries.stream().filter(e -> e.epoch() == newest.epoch()).count() == 1
-                && IntStream.range(0, log.committed().size()).allMatch(i -> survives(newest, i, log.at(i + 1)));
+                && IntStream.range(0, log.committed().size())
+                        .allMatch(
+                                i -> survives(newest, i, log.committed().get(i).entry()));
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -103,7 +111,7 @@ final class ZabProperties {
         List<Transaction> committed =
                 ghost.log().committed().stream().map(Committed::entry).toList();
         Set<List<Transaction>> deliveries = new HashSet<>(Set.of(committed));
-        nodes.forEach(s -> deliveries.add(IntStream.range(0, Math.toIntExact(s.lastCommitted()))
+        nodes.forEach(s -> deliveries.add(IntStream.range(0, ghost.log().count(s.lastCommitted()))
                 .mapToObj(i -> ghost.whole(s.history(), i))
                 .toList()));
         List<Primary> primaries = ghost.primaries();

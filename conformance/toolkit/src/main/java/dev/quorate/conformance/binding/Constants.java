@@ -11,6 +11,9 @@ import java.util.TreeSet;
 
 /** The constants of a model, converted to the Java types that a binding needs. */
 public final class Constants {
+    /** The name of the constant for {@link #headStart}. */
+    public static final String HEAD_START = "HeadStart";
+
     private final Map<String, Value> values;
 
     public Constants(Map<String, Value> values) {
@@ -82,5 +85,10 @@ public final class Constants {
             return Math.toIntExact(number.value());
         }
         throw new BadInputException("the constant " + name + " must be a number, because the Java code uses it");
+    }
+
+    /** The {@link dev.quorate.core.HeadStart} of a simulation; 0 for none. No spec has this constant. */
+    public long headStart() {
+        return values.get(HEAD_START) instanceof Value.Int number ? number.value() : 0;
     }
 }

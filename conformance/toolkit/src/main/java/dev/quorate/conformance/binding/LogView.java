@@ -35,13 +35,29 @@ public record LogView<S, T>(
     /**
      * The ghost variables of a replicated log.
      *
-     * @param committed every entry ever committed, in order
+     * @param origin the index at which the log began: 0, or a {@link dev.quorate.core.HeadStart}
+     * @param committed every entry ever committed after that, in order
      * @param reads the linearizable reads that wait for a quorum
      */
-    public record Ghost<T>(PersistentList<Committed<T>> committed, List<Read> reads) {
+    public record Ghost<T>(long origin, PersistentList<Committed<T>> committed, List<Read> reads) {
         /** Nothing is committed, and nobody reads. */
         public static <T> Ghost<T> initial() {
-            return new Ghost<>(PersistentList.empty(), List.of());
+            return initial(0);
+        }
+
+        /** Nothing is committed after an index, and nobody reads. */
+        public static <T> Ghost<T> initial(long origin) {
+            return new Ghost<>(origin, PersistentList.empty(), List.of());
+        }
+
+        /** The index of the last committed entry. */
+        public long last() {
+            return origin + committed.size();
+        }
+
+        /** The number of entries after the origin, up to an index. */
+        public int count(long index) {
+            return Math.toIntExact(Math.max(0, index - origin));
         }
 
         /** A committed entry, whose index counts from 1. */
@@ -50,7 +66,7 @@ public record LogView<S, T>(
         }
 
         private Committed<T> get(long index) {
-            return committed.get(Math.toIntExact(index - 1));
+            return committed.get(count(index) - 1);
         }
     }
 
@@ -115,10 +131,10 @@ public record LogView<S, T>(
     private Ghost<T> committed(Ghost<T> ghost, S after, List<Read> reads) {
         PersistentList<Committed<T>> grown = ghost.committed;
         long last = Math.min(commitIndex.applyAsLong(after), lastIndex(after));
-        while (grown.size() < last && grown.size() >= compacted.applyAsLong(after)) {
-            grown = grown.plus(new Committed<>(entry(after, grown.size() + 1), term.applyAsLong(after)));
+        for (long i = ghost.last(); i < last && i >= compacted.applyAsLong(after); i++) {
+            grown = grown.plus(new Committed<>(entry(after, i + 1), term.applyAsLong(after)));
         }
-        return grown == ghost.committed && reads.equals(ghost.reads) ? ghost : new Ghost<>(grown, reads);
+        return grown == ghost.committed && reads.equals(ghost.reads) ? ghost : new Ghost<>(ghost.origin, grown, reads);
     }
 
     /** The pending reads, and the one that a step begins. */
@@ -127,7 +143,7 @@ public record LogView<S, T>(
         return protocol.begun(before, event, after)
                 .map(ticket -> {
                     List<Read> more = new ArrayList<>(ghost.reads);
-                    more.add(new Read(node, ticket, ghost.committed.size()));
+                    more.add(new Read(node, ticket, ghost.last()));
                     return more;
                 })
                 .orElse(ghost.reads);
@@ -203,7 +219,7 @@ public record LogView<S, T>(
         boolean ledOn = leads.test(m.before()) && term.applyAsLong(m.before()) == term.applyAsLong(m.after());
         for (int n = 0; n < m.nodes().size(); n++) {
             S s = m.nodes().get(n);
-            Ghost<T> known = n == m.index() && !ledOn ? Ghost.initial() : m.ghostBefore();
+            Ghost<T> known = n == m.index() && !ledOn ? Ghost.initial(m.ghost().origin) : m.ghostBefore();
             if (leads.test(s) && !holdsAll(m, n, known, m.ghost(), by -> by < term.applyAsLong(s))) {
                 return false;
             }
@@ -219,9 +235,9 @@ public record LogView<S, T>(
      */
     public boolean holdsAll(ClusterStep<S, ?, ?> m, int node, Ghost<T> known, Ghost<T> ghost, LongPredicate terms) {
         S s = m.nodes().get(node);
-        long old = known.committed.size();
-        for (long i = node == m.index() ? Math.min(old, agreement(m.before(), s)) : old;
-                i < ghost.committed.size();
+        long old = known.last();
+        for (long i = Math.max(ghost.origin, node == m.index() ? Math.min(old, agreement(m.before(), s)) : old);
+                i < ghost.last();
                 i++) {
             Committed<T> committed = ghost.get(i + 1);
             if (terms.test(committed.by) && !holds(s, i + 1, committed.entry)) {
@@ -234,11 +250,11 @@ public record LogView<S, T>(
     /** StateMachineSafety: what a node has as committed is what was committed. */
     public boolean stateMachineSafety(ClusterStep<S, ?, ?> m, Ghost<T> ghost) {
         S s = m.after();
-        if (commitIndex.applyAsLong(s) > ghost.committed.size()) {
+        if (commitIndex.applyAsLong(s) > ghost.last()) {
             return false;
         }
         long old = Math.min(agreement(m.before(), s), commitIndex.applyAsLong(m.before()));
-        for (long i = old + 1; i <= commitIndex.applyAsLong(s); i++) {
+        for (long i = Math.max(old, ghost.origin) + 1; i <= commitIndex.applyAsLong(s); i++) {
             if (!holds(s, i, ghost.at(i))) {
                 return false;
             }

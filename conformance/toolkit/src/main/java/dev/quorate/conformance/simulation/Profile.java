@@ -44,7 +44,8 @@ public final class Profile {
                 0, 1, "1 if a node that lags behind receives a snapshot; 0 if it applies every command that it missed"),
         GIVE_UP(0, 1, "probability that a client gives up after a timeout instead of trying another node"),
         READERS(0, 1000, "with complete replicas: number of clients that only read"),
-        APPLIED(0, 1e6, "with complete replicas: maximum number of entries applied in a turn; 0 for a server's limit");
+        APPLIED(0, 1e6, "with complete replicas: maximum number of entries applied in a turn; 0 for a server's limit"),
+        HEAD_START(0, 1e15, "first index, term and round of the production protocols; no spec explains such a log");
 
         final double min;
         final double max;

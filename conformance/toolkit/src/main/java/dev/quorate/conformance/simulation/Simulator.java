@@ -4,6 +4,7 @@ import static dev.quorate.conformance.simulation.Profile.Setting.SESSIONS;
 
 import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.binding.ClientService;
+import dev.quorate.conformance.binding.Constants;
 import dev.quorate.conformance.binding.World;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.value.Fingerprint;
@@ -61,11 +62,12 @@ public final class Simulator {
 
         /** The constants of a model with this cluster. */
         public Map<String, Value> constants() {
-            return Map.of(
-                    "Node",
-                    Value.set(nodeIds().stream()
-                            .map(node -> Value.model(node.name()))
-                            .toList()));
+            Value names = Value.set(
+                    nodeIds().stream().map(node -> Value.model(node.name())).toList());
+            long headStart = (long) profile.get(Profile.Setting.HEAD_START);
+            return headStart == 0
+                    ? Map.of("Node", names)
+                    : Map.of("Node", names, Constants.HEAD_START, Value.of(headStart));
         }
     }
 

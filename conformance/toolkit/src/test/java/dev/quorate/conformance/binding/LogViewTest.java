@@ -23,6 +23,7 @@ class LogViewTest {
             PersistentList.from(IntStream.rangeClosed(1, 100).boxed().toList());
 
     private static final Ghost<Integer> COMMITTED = new Ghost<>(
+            0,
             PersistentList.from(
                     HUNDRED.stream().map(entry -> new Committed<>(entry, 1)).toList()),
             List.of());

@@ -1,6 +1,7 @@
 package dev.quorate.server.paxos;
 
 import dev.quorate.core.Command;
+import dev.quorate.core.HeadStart;
 import dev.quorate.core.LinearizableReads;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
@@ -9,6 +10,7 @@ import dev.quorate.paxos.Ballots;
 import dev.quorate.paxos.multi.Event;
 import dev.quorate.paxos.multi.Message;
 import dev.quorate.paxos.multi.MultiPaxos;
+import dev.quorate.paxos.multi.MultiPaxosHeadStart;
 import dev.quorate.paxos.multi.MultiPaxosReads;
 import dev.quorate.paxos.multi.Node;
 import dev.quorate.paxos.multi.Role;
@@ -31,6 +33,7 @@ public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
     private final int window;
     private final MultiPaxos paxos;
     private final Ballots ballots;
+    private final MultiPaxosHeadStart headStart;
     private final MultiPaxosTiming timing;
     private final MultiPaxosCodec codec;
 
@@ -57,6 +60,7 @@ public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
         this.window = window;
         paxos = new MultiPaxos(nodes, window, condense);
         ballots = new Ballots(nodes);
+        headStart = new MultiPaxosHeadStart(Set.copyOf(nodes));
         timing = new MultiPaxosTiming(nodes);
         codec = new MultiPaxosCodec();
     }
@@ -84,6 +88,11 @@ public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
     @Override
     public LinearizableReads<Node, Event> reads() {
         return MultiPaxosReads.INSTANCE;
+    }
+
+    @Override
+    public HeadStart<Node, Event> headStart() {
+        return headStart;
     }
 
     @Override

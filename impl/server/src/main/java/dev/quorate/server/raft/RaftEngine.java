@@ -1,6 +1,7 @@
 package dev.quorate.server.raft;
 
 import dev.quorate.core.Command;
+import dev.quorate.core.HeadStart;
 import dev.quorate.core.LinearizableReads;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
@@ -13,6 +14,7 @@ import dev.quorate.raft.complete.Message;
 import dev.quorate.raft.complete.Message.AppendEntriesReply;
 import dev.quorate.raft.complete.Node;
 import dev.quorate.raft.complete.RaftComplete;
+import dev.quorate.raft.complete.RaftHeadStart;
 import dev.quorate.raft.complete.RaftReads;
 import dev.quorate.raft.complete.RaftTiming;
 import dev.quorate.raft.complete.Role;
@@ -88,6 +90,11 @@ public final class RaftEngine implements Engine<Node, Event, Message> {
     @Override
     public LinearizableReads<Node, Event> reads() {
         return RaftReads.INSTANCE;
+    }
+
+    @Override
+    public HeadStart<Node, Event> headStart() {
+        return RaftHeadStart.INSTANCE;
     }
 
     @Override

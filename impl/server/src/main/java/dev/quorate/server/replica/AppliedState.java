@@ -128,6 +128,12 @@ public final class AppliedState<S, A> {
         return () -> restore(index, loaded);
     }
 
+    /** Continues after entries that have left the initial state unchanged. */
+    void skipTo(long index) {
+        S initial = machine.initial();
+        restore(index, new SnapshotFile<>(new Header(0, machine.summary(initial)), initial));
+    }
+
     void restore(long index, SnapshotFile<S> snapshot) {
         applied = index;
         commands = snapshot.header().applied();

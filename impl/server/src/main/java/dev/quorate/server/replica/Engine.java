@@ -1,6 +1,7 @@
 package dev.quorate.server.replica;
 
 import dev.quorate.core.Command;
+import dev.quorate.core.HeadStart;
 import dev.quorate.core.LinearizableReads;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
@@ -66,6 +67,8 @@ public interface Engine<S, E, M> {
     Timing<S, E> timing();
 
     LinearizableReads<S, E> reads();
+
+    HeadStart<S, E> headStart();
 
     ProtocolCodec<S, E, M> codec();
 

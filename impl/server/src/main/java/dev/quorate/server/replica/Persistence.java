@@ -62,6 +62,14 @@ final class Persistence<S, E, M> {
         private S state;
     }
 
+    /** Writes a whole state to an empty disk. It is one record, so that a crash leaves all of it or nothing. */
+    void begin(S state) {
+        encoder.clear();
+        engine.codec().checkpoint(state).forEach(write -> write.accept(encoder));
+        storage.append(encoder.view());
+        storage.sync();
+    }
+
     long position() {
         return storage.position();
     }

@@ -1,6 +1,7 @@
 package dev.quorate.server.replica;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.core.Protocol;
 import dev.quorate.core.Step;
 import dev.quorate.server.wire.Encoder;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ final class ProtocolDriver<S, E, M> {
 
     private final NodeId self;
     private final Engine<S, E, M> engine;
+    private final Protocol<S, E, M> protocol;
     private final Persistence<S, E, M> disk;
     private final Replica.Network network;
     private final Tracer<S, E, M> tracer;
@@ -42,6 +44,7 @@ final class ProtocolDriver<S, E, M> {
     ProtocolDriver(
             NodeId self,
             Engine<S, E, M> engine,
+            long headStart,
             Persistence<S, E, M> disk,
             Replica.Network network,
             Tracer<S, E, M> tracer,
@@ -52,7 +55,12 @@ final class ProtocolDriver<S, E, M> {
         this.network = network;
         this.tracer = tracer;
         alarms = new Alarms(engine.timing().timers(), random);
+        protocol = engine.headStart().of(engine.protocol(), headStart);
         state = disk.recover();
+        if (headStart > 0 && disk.position() == 0) {
+            state = protocol.step(protocol.initial(self), engine.restart(self)).state();
+            disk.begin(state);
+        }
         durable = state;
         tracer.started(state, disk.position());
     }
@@ -81,7 +89,7 @@ final class ProtocolDriver<S, E, M> {
 
     /** Gives one event to the core. */
     void step(E event) {
-        taken(event, engine.protocol().step(state, event));
+        taken(event, protocol.step(state, event));
     }
 
     /** Takes a step that was computed before, from a message with this clock. */

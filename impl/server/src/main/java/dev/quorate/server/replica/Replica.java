@@ -2,7 +2,6 @@ package dev.quorate.server.replica;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
-import dev.quorate.core.SnapshotReference;
 import dev.quorate.core.Step;
 import dev.quorate.server.disk.DiskException;
 import dev.quorate.server.disk.DiskFullException;
@@ -68,9 +67,19 @@ public final class Replica<S, E, M> implements Turns {
      * @param pieceBytes how many bytes of a snapshot a message to another replica contains
      * @param quota maximum size of the state, as {@link dev.quorate.core.StateSummary#bytes} counts it
      * @param applied maximum number of entries that a turn applies, counted like {@code compactEvery}
+     * @param headStart for tests: the {@link dev.quorate.core.HeadStart} of a replica whose disk is empty. All replicas of
+     *     a cluster need the same one
      */
     public record Options(
-            int turn, int turnBytes, int waiting, int compactEvery, int kept, int pieceBytes, long quota, int applied) {
+            int turn,
+            int turnBytes,
+            int waiting,
+            int compactEvery,
+            int kept,
+            int pieceBytes,
+            long quota,
+            int applied,
+            long headStart) {
         public static final Options DEFAULT = new Options(4096, 4 << 20, 20_000, 250_000, 20_000, 256 << 10);
 
         public Options {
@@ -97,17 +106,22 @@ public final class Replica<S, E, M> implements Turns {
 
         /** Options without a limit on the state. */
         public Options(int turn, int turnBytes, int waiting, int compactEvery, int kept, int pieceBytes) {
-            this(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, Long.MAX_VALUE, 20_000);
+            this(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, Long.MAX_VALUE, 20_000, 0);
         }
 
         /** A copy with another limit on the state. */
         public Options withQuota(long bytes) {
-            return new Options(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, bytes, applied);
+            return new Options(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, bytes, applied, headStart);
         }
 
         /** A copy that applies another number of entries in a turn. */
         public Options withApplied(int entries) {
-            return new Options(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, entries);
+            return new Options(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, entries, headStart);
+        }
+
+        /** A copy with which a new cluster begins at a large index, term and round. No spec explains its logs. */
+        public Options withHeadStart(long number) {
+            return new Options(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, applied, number);
         }
     }
 
@@ -180,18 +194,18 @@ public final class Replica<S, E, M> implements Turns {
         this.options = options;
         this.mailbox = mailbox;
         disk = new Persistence<>(self, engine, storage, pace, new Aside<>(background, this::wake));
-        driver = new ProtocolDriver<>(self, engine, disk, network, tracer, random);
+        driver = new ProtocolDriver<>(self, engine, options.headStart(), disk, network, tracer, random);
         compaction = new Compaction(self, machine, snapshots, options, random, new Aside<>(background, this::wake));
         transfers = new SnapshotTransfers(self, snapshots, network, options.pieceBytes(), pace, background, this::wake);
         held = new HeldMessages<>(self, engine, snapshots, transfers, driver.alarms());
-        loader = new StateLoader(self, machine, snapshots, new Aside<>(background, this::wake));
+        loader = new StateLoader(self, machine, snapshots, options.headStart(), new Aside<>(background, this::wake));
         cleanup = new SnapshotCleanup(self, snapshots, new Aside<>(background, this::wake));
         this.services = Stream.concat(Stream.of(transfers), services.stream()).toList();
         requests = new ClientRequests<>(self, engine, driver, machine, compaction, options);
         S state = driver.state();
         checkpointed = engine.snapshotIndex(state);
         if (checkpointed > 0) {
-            loader.loadNow(checkpointed, SnapshotReference.parse(engine.snapshot(state)));
+            loader.loadNow(checkpointed, engine.snapshot(state));
         }
         status = ReplicaStatus.of(self, engine, state, machine, List.of());
         configuration = engine.configuration(state);
@@ -346,7 +360,7 @@ public final class Replica<S, E, M> implements Turns {
         long index = engine.snapshotIndex(driver.state());
         // A snapshot that is being written needs the old state. Together with the new one, that is too much memory.
         if (!loader.hasReached(index) && !compaction.isWriting()) {
-            loader.load(index, () -> SnapshotReference.parse(engine.snapshot(driver.state())));
+            loader.load(index, engine.snapshot(driver.state()));
         }
         return index <= machine.applied();
     }

@@ -1,10 +1,11 @@
 package dev.quorate.server.replica;
 
+import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.SnapshotReference;
 import dev.quorate.server.disk.DiskException;
 import dev.quorate.server.snapshot.SnapshotStore;
-import java.util.function.Supplier;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +16,7 @@ final class StateLoader {
     private final NodeId node;
     private final AppliedState<?, ?> machine;
     private final SnapshotStore snapshots;
+    private final long headStart;
     private final Aside<Loaded> loading;
 
     /**
@@ -25,10 +27,12 @@ final class StateLoader {
      */
     record Loaded(long index, Runnable install) {}
 
-    StateLoader(NodeId node, AppliedState<?, ?> machine, SnapshotStore snapshots, Aside<Loaded> loading) {
+    StateLoader(
+            NodeId node, AppliedState<?, ?> machine, SnapshotStore snapshots, long headStart, Aside<Loaded> loading) {
         this.node = node;
         this.machine = machine;
         this.snapshots = snapshots;
+        this.headStart = headStart;
         this.loading = loading;
     }
 
@@ -38,8 +42,8 @@ final class StateLoader {
      * @param index the index of the last entry that the snapshot covers
      * @throws DiskException if the snapshot is missing or damaged
      */
-    void loadNow(long index, SnapshotReference snapshot) {
-        machine.load(index, snapshots, snapshot).run();
+    void loadNow(long index, List<Command> snapshot) {
+        read(index, snapshot).run();
     }
 
     /** Whether the state includes everything that the log's snapshot covers. */
@@ -51,13 +55,22 @@ final class StateLoader {
     }
 
     /** Starts to load a snapshot in the background, unless one is being loaded. There is no state until it is complete. */
-    void load(long index, Supplier<SnapshotReference> reference) {
+    void load(long index, List<Command> snapshot) {
         if (loading.isIdle()) {
             // There may not be enough memory for both states.
             machine.drop();
-            SnapshotReference snapshot = reference.get();
-            LOG.info("{}: loading the snapshot {}", node, snapshot.applied());
-            loading.start(() -> new Loaded(index, machine.load(index, snapshots, snapshot)));
+            LOG.info(
+                    "{}: loading the snapshot {}",
+                    node,
+                    index == headStart ? 0 : SnapshotReference.parse(snapshot).applied());
+            loading.start(() -> new Loaded(index, read(index, snapshot)));
         }
+    }
+
+    /** The snapshot of a head start has no file: its entries changed nothing. */
+    private Runnable read(long index, List<Command> snapshot) {
+        return index == headStart
+                ? () -> machine.skipTo(index)
+                : machine.load(index, snapshots, SnapshotReference.parse(snapshot));
     }
 }

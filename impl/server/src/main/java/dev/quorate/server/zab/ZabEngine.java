@@ -1,6 +1,7 @@
 package dev.quorate.server.zab;
 
 import dev.quorate.core.Command;
+import dev.quorate.core.HeadStart;
 import dev.quorate.core.LinearizableReads;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
@@ -11,6 +12,7 @@ import dev.quorate.server.replica.ProtocolCodec;
 import dev.quorate.zab.broadcast.Phase;
 import dev.quorate.zab.zookeeper.ConnectionId;
 import dev.quorate.zab.zookeeper.ServerEvent;
+import dev.quorate.zab.zookeeper.ServerHeadStart;
 import dev.quorate.zab.zookeeper.ServerMessage;
 import dev.quorate.zab.zookeeper.ServerState;
 import dev.quorate.zab.zookeeper.ServerTransition;
@@ -98,6 +100,11 @@ public final class ZabEngine implements Engine<ServerState, ServerEvent, ServerM
     @Override
     public LinearizableReads<ServerState, ServerEvent> reads() {
         return ZabReads.OfServer.INSTANCE;
+    }
+
+    @Override
+    public HeadStart<ServerState, ServerEvent> headStart() {
+        return ServerHeadStart.INSTANCE;
     }
 
     @Override

@@ -1,0 +1,33 @@
+package dev.quorate.raft.complete;
+
+import dev.quorate.core.HeadStart;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Starts Raft at large terms, indexes and rounds. */
+public enum RaftHeadStart implements HeadStart<Node, Event> {
+    INSTANCE;
+
+    @Override
+    public Node initial(Node s, long number) {
+        Snapshot snapshot =
+                new Snapshot(number, number, List.of(), s.log().snapshot().configuration());
+        return new Node(
+                number,
+                Optional.empty(),
+                new Log(snapshot, List.of()),
+                s.role(),
+                s.leader(),
+                Set.of(),
+                s.leading(),
+                number);
+    }
+
+    @Override
+    public Node before(Node s, Event event, long number) {
+        return event instanceof Event.ReadIndex && s.leading().round() == 0
+                ? s.withLeading(s.leading().withRound(number).withExpired(number))
+                : s;
+    }
+}
