@@ -122,6 +122,12 @@ ReadEarly(s) == TRUE
 \* For Answered: a late answer counts for all reads that have begun since.
 LateAnswer(s, m) == s.leading.round
 
+\* For Outdated: the refusal repeats the round of the old message. This spec had that fault.
+OldRound(s, m) == [AppendEntriesReply(m.to, m.from, s.currentTerm, FALSE, 0, 0) EXCEPT !.round = m.round]
+
+\* For Outdated: the same, but only for snapshots.
+OldRoundOfSnapshot(s, m) == [OldRound(s, m) EXCEPT !.round = IF m.type = "InstallSnapshot" THEN @ ELSE 0]
+
 \* For Answerers: no other node is asked.
 NobodyIsAsked(n, s, round) == Node
 

@@ -67,18 +67,18 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
-\* Types.
+\* Types. They are LOCAL, because more names would weaken the symmetry of the models (../MODELS.md).
 
-Term == Nat
-Index == Nat
-ConfigurationType == [voters : SUBSET Node, learners : SUBSET Node]
-Snapshot == [lastIndex : Index, lastTerm : Term, state : Seq(Command), configuration : ConfigurationType]
-Entry ==
+LOCAL Term == Nat
+LOCAL Index == Nat
+LOCAL ConfigurationType == [voters : SUBSET Node, learners : SUBSET Node]
+LOCAL Snapshot == [lastIndex : Index, lastTerm : Term, state : Seq(Command), configuration : ConfigurationType]
+LOCAL Entry ==
     [type : {"Client"}, term : Term, command : Command]
         \cup [type : {"NoOp"}, term : Term]
         \cup [type : {"Change"}, term : Term, configuration : ConfigurationType]
 
-NodeOK(n, s) ==
+LOCAL NodeOK(n, s) ==
     /\ DOMAIN s = DOMAIN InitialNode
     /\ s.currentTerm \in Term
     /\ s.votedFor \in Node \cup {None}
@@ -107,7 +107,7 @@ NodeOK(n, s) ==
        ELSE s.leading = NotLeading
     /\ s.commitIndex \in s.log.snapshot.lastIndex..LastIndex(s.log)
 
-MessageOK(m) ==
+LOCAL MessageOK(m) ==
     /\ m.from \in Node
     /\ m.to \in Node \ {m.from}
     /\ m.term \in Term

@@ -48,7 +48,7 @@ AppendEntries(from, to, term, prevLogIndex, prevLogTerm, entries, leaderCommit, 
      entries |-> entries, leaderCommit |-> leaderCommit, round |-> round]
 
 \* matchIndex: if successful, the logs agree up to this index; if not, they agree at most up to
-\* it. round: the round in the message that this answers.
+\* it. round: the round in the message that this answers; 0 if that is of an earlier term.
 AppendEntriesReply(from, to, term, success, matchIndex, round) ==
     [type |-> "AppendEntriesReply", from |-> from, to |-> to, term |-> term,
      success |-> success, matchIndex |-> matchIndex, round |-> round]

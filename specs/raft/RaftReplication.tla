@@ -16,6 +16,11 @@ IsCompacted(log, index) == index <= log.snapshot.lastIndex
 \* one. Replaceable.
 IsLate(s, snapshot) == snapshot.lastIndex <= s.commitIndex
 
+\* The answer to a message of an earlier term. It has the node's own term, and the sender may lead
+\* again in that term. So it must repeat nothing from the message: rounds begin at 0 in each term.
+\* Replaceable.
+Outdated(s, m) == AppendEntriesReply(m.to, m.from, s.currentTerm, FALSE, 0, 0)
+
 \* The index up to which the log of a follower agrees after a successful answer, which may be an
 \* old one. Replaceable.
 Matched(s, m) == Max(s.leading.matchIndex[m.from], m.matchIndex)
@@ -79,7 +84,7 @@ HandleAppendEntries(m) ==
         follower == [Follower(s) EXCEPT !.leader = m.from]
         lastNew == m.prevLogIndex + Len(m.entries)
     IN  IF m.term < s.currentTerm THEN
-            Step(n, s, {AppendEntriesReply(n, m.from, s.currentTerm, FALSE, 0, m.round)})
+            Step(n, s, {Outdated(s, m)})
         ELSE IF ~Agrees(s.log, m.prevLogIndex, m.prevLogTerm) THEN
             Step(n, follower,
                  {AppendEntriesReply(n, m.from, s.currentTerm, FALSE, Min(m.prevLogIndex - 1, LastIndex(s.log)), m.round)})
@@ -96,7 +101,7 @@ HandleInstallSnapshot(m) ==
         s == Adopt(nodes[n], m.term)
         follower == [Follower(s) EXCEPT !.leader = m.from]
     IN  IF m.term < s.currentTerm THEN
-            Step(n, s, {AppendEntriesReply(n, m.from, s.currentTerm, FALSE, 0, m.round)})
+            Step(n, s, {Outdated(s, m)})
         ELSE
             Step(n, IF IsLate(s, m.snapshot)
                     THEN follower

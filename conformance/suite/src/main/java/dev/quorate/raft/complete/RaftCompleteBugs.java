@@ -266,6 +266,16 @@ final class RaftCompleteBugs {
     }
 
     @Bug(
+            value = "A refusal carries the round of an earlier term into the next, where it confirms reads.",
+            method = "outdated",
+            model = "raft-complete/old-round")
+    static AppendEntriesReply oldRound(Original<AppendEntriesReply> outdated, Node s, Message m) {
+        AppendEntriesReply reply = outdated.call(s, m);
+        long round = m instanceof AppendEntries entries ? entries.round() : ((InstallSnapshot) m).round();
+        return new AppendEntriesReply(reply.from(), reply.to(), reply.term(), false, reply.matchIndex(), round);
+    }
+
+    @Bug(
             value = "A leader keeps its lease while it hands over to another node.",
             method = "transferLeadership",
             model = "raft-complete/lease-through-transfer",

@@ -62,6 +62,7 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
                 .invariant("MatchedIsHeld", RaftCompleteProperties::matchedIsHeld)
                 .invariant("FlowControl", m -> RaftCompleteProperties.flowControl(m.after(), window(constants)))
                 .invariant("LeadersAreVoters", m -> RaftCompleteProperties.leadersAreVoters(m.after(), m.node()))
+                .invariant("AnswersFollowRounds", m -> RaftCompleteProperties.answersFollowRounds(m.after()))
                 .invariant("ReadsLinearizable", m -> LOG.readsLinearizable(RaftReads.INSTANCE, m.ghostBefore(), m))
                 .counting("elections won", LOG::wins)
                 .counting("leaders deposed", LOG::isDeposed)

@@ -73,6 +73,12 @@ final class RaftCompleteProperties {
                         .allMatch(each -> now.getOrDefault(each.getKey(), Long.MAX_VALUE) >= each.getValue());
     }
 
+    /** No member has answered a round that has not begun. */
+    static boolean answersFollowRounds(Node s) {
+        return s.leading().acked().values().stream()
+                .allMatch(round -> round <= s.leading().round());
+    }
+
     /** A removed node ceases to lead when its removal is committed. */
     static boolean leadersAreVoters(Node s, NodeId n) {
         long last = s.log().lastIndex();

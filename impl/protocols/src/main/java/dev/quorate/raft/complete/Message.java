@@ -51,7 +51,7 @@ public sealed interface Message {
      * A follower's answer to {@link AppendEntries} or {@link InstallSnapshot}.
      *
      * @param matchIndex if successful, the logs agree up to this index; if not, they agree at most up to it
-     * @param round the round in the message that this answers
+     * @param round the round in the message that this answers; 0 if that is of an earlier term
      */
     record AppendEntriesReply(NodeId from, NodeId to, long term, boolean success, long matchIndex, long round)
             implements Message {}

@@ -388,6 +388,14 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         return snapshot.lastIndex() <= s.commitIndex();
     }
 
+    /**
+     * The answer to a message of an earlier term. It has the node's own term, and the sender may lead again in that
+     * term. So it must repeat nothing from the message: rounds begin at 0 in each term.
+     */
+    private static AppendEntriesReply outdated(Node s, Message m) {
+        return new AppendEntriesReply(m.to(), m.from(), s.currentTerm(), false, 0, 0);
+    }
+
     /** The number of entries to send to p: those that p may be missing, as far as flow control allows. */
     private long batch(Node s, NodeId p) {
         long next = s.leading().nextIndex().get(p);
@@ -448,7 +456,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         Node follower = follower(s).withLeader(Optional.of(m.from()));
         long lastNew = m.prevLogIndex() + m.entries().size();
         if (m.term() < s.currentTerm()) {
-            return new Step<>(s, Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), false, 0, m.round())));
+            return new Step<>(s, Set.of(outdated(s, m)));
         } else if (!s.log().agrees(m.prevLogIndex(), m.prevLogTerm())) {
             long bound = Math.min(m.prevLogIndex() - 1, s.log().lastIndex());
             return new Step<>(
@@ -470,7 +478,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         Node follower = follower(s).withLeader(Optional.of(m.from()));
         long lastIndex = m.snapshot().lastIndex();
         if (m.term() < s.currentTerm()) {
-            return new Step<>(s, Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), false, 0, m.round())));
+            return new Step<>(s, Set.of(outdated(s, m)));
         }
         return new Step<>(
                 isLate(s, m.snapshot())

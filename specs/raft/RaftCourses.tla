@@ -1,0 +1,209 @@
+----------------------------- MODULE RaftCourses -----------------------------
+(***************************************************************************)
+(* Courses of events for MCRaftCourse.tla: one for each pair of features,  *)
+(* and some for other situations that no full search reaches.              *)
+(*                                                                         *)
+(* A course is a sequence of steps. A step is an event at a node, and the  *)
+(* arrival of all messages that follow from it. The last step is Expect.   *)
+(***************************************************************************)
+EXTENDS RaftNodes
+
+CONSTANTS A, B, C, D, E     \* the nodes; D and E only take part in FiveNodes
+
+All == {A, B, C, D, E}
+
+Pause == [type |-> "Plan"]
+
+\* lost: the links that lose their messages in this step. slow: the types of the messages that wait
+\* for a later step.
+Do(e) == <<[event |-> e, lost |-> {}, slow |-> {}]>>
+
+Stand(n)         == Do([type |-> "Timeout", node |-> n])
+Check(n)         == Do([type |-> "CheckQuorum", node |-> n])
+Transfer(n, p)   == Do([type |-> "TransferLeadership", node |-> n, peer |-> p])
+Abort(n)         == Do([type |-> "AbortTransfer", node |-> n])
+Read(n)          == Do([type |-> "ReadIndex", node |-> n])
+Expire(n)        == Do([type |-> "LeaseExpires", node |-> n])
+Write(n)         == Do([type |-> "ClientRequest", node |-> n, command |-> CHOOSE c \in Command : TRUE])
+Send(n, p)       == Do([type |-> "SendAppendEntries", node |-> n, peer |-> p])
+Snap(n, index)   == Do([type |-> "Compact", node |-> n, index |-> index])
+Make(n, p, as)   == Do([type |-> "ChangeMembership", node |-> n, member |-> p, as |-> as])
+NewDisk(n, term) == Do([type |-> "Replace", node |-> n, term |-> term])
+Reboot(n)        == Do([type |-> "Restart", node |-> n])
+Expect(n, facts) == Do([type |-> "Expect", of |-> n, facts |-> facts])
+Arrive           == Do(Pause)
+
+\* The steps, while some nodes hear nothing, or while they are cut off in both directions.
+Deaf(some, steps) == [i \in DOMAIN steps |-> [steps[i] EXCEPT !.lost = @ \cup (All \X some)]]
+Cut(some, steps) == [i \in DOMAIN steps |-> [steps[i] EXCEPT !.lost = @ \cup (All \X some) \cup (some \X All)]]
+
+\* The steps, while messages of some types wait.
+Slow(types, steps) == [i \in DOMAIN steps |-> [steps[i] EXCEPT !.slow = @ \cup types]]
+
+\* A follower loses contact with its leader, so it can vote again.
+Forget(n) == Cut({n}, Stand(n))
+
+StepDown(n) == Check(n) \o Check(n)
+
+Leads(n, term, commit) == Expect(n, [role |-> "Leader", term |-> term, commit |-> commit])
+
+-----------------------------------------------------------------------------
+\* Every course begins after these steps. They include a read, so that the messages of term 1 have
+\* a round. Courses respect the assumption about clocks: a lease expires before a node that supports
+\* it times out or restarts. Replaceable.
+Start == Stand(A) \o Send(A, B) \o Read(A) \o Send(A, C) \o Expire(A) \o Leads(A, 1, 1)
+
+StartOfFive == Stand(A) \o Send(A, B) \o Send(A, C) \o Send(A, D) \o Send(A, E) \o Leads(A, 1, 1)
+
+\* A is cut off and goes on leading. B leads in term 2, and commits its first entry with C.
+Usurp == Forget(C) \o Cut({A}, Stand(B) \o Send(B, C))
+
+\* A removes C, which then gets an empty disk.
+ReplaceC == Make(A, C, "Removed") \o Send(A, B) \o NewDisk(C, 1) \o Expect(C, [last |-> 0])
+
+Courses == [
+    \* The answer to a snapshot confirms a read. Then its receiver confirms a read of the next leader.
+    ReadsSnapshots |->
+        Write(A) \o Send(A, B) \o Snap(A, 2) \o Read(A) \o Send(A, C) \o Expect(C, [snapshot |-> 2])
+        \o Expect(A, [confirmed |-> 2]) \o Expire(A) \o Usurp \o Read(B) \o Send(B, C) \o Expect(B, [confirmed |-> 1]),
+
+    \* Reads wait while the quorum changes. Neither a learner nor a leader that leaves confirms one.
+    ReadsMembership |->
+        Read(A) \o Make(A, C, "Learner") \o Send(A, C) \o Expect(A, [confirmed |-> 1])
+        \o Send(A, B) \o Expect(A, [confirmed |-> 2, lease |-> FALSE])
+        \o Make(A, A, "Removed") \o Read(A) \o Send(A, C) \o Expect(A, [round |-> 3, confirmed |-> 2])
+        \o Send(A, B) \o Stand(B) \o Read(B) \o Expect(B, [term |-> 2, confirmed |-> 1]),
+
+    \* A leader with a lease hands over, does not hear of its successor, and is asked for a read.
+    ReadsTransfer |->
+        Read(A) \o Send(A, C) \o Expect(A, [lease |-> TRUE]) \o Deaf({A}, Transfer(A, B)) \o Send(B, C) \o Leads(B, 2, 2)
+        \o Read(A) \o Expect(A, [round |-> 3, confirmed |-> 2, lease |-> FALSE])
+        \o Send(A, C) \o Read(B) \o Send(B, A) \o Expect(B, [confirmed |-> 1]),
+
+    \* A follower restarts during a read, and the leader during the next one.
+    ReadsRestarts |->
+        Read(A) \o Reboot(B) \o Send(A, B) \o Expect(A, [confirmed |-> 2]) \o Read(A) \o Reboot(A)
+        \o Forget(C) \o Stand(A) \o Send(A, C) \o Read(A) \o Send(A, B) \o Expect(A, [term |-> 2, confirmed |-> 1]),
+
+    \* A node leads twice, with reads in both terms. Then another one leads, and a third read waits.
+    ReadsReelection |->
+        Read(A) \o Send(A, B) \o Send(A, C) \o StepDown(A) \o Forget(C) \o Stand(A) \o Send(A, C) \o Send(A, B)
+        \o Read(A) \o Send(A, C) \o Expire(A) \o Usurp \o Leads(B, 3, 3)
+        \o Read(A) \o Expect(A, [term |-> 2, round |-> 2, confirmed |-> 1]),
+
+    \* A change stays in the log after a compaction. Then a snapshot tells a node that it is a learner.
+    SnapshotsMembership |->
+        Write(A) \o Send(A, B) \o Make(A, C, "Learner") \o Snap(A, 2) \o Expect(A, [snapshot |-> 2, last |-> 3])
+        \o Send(A, C) \o Send(A, B) \o Snap(A, 3) \o Send(A, C) \o Expect(C, [snapshot |-> 3, learners |-> {C}])
+        \o Make(A, C, "Voter") \o Send(A, C) \o Leads(A, 1, 4),
+
+    \* The successor catches up by a snapshot, and is elected without any entry.
+    SnapshotsTransfer |->
+        Write(A) \o Send(A, B) \o Snap(A, 2) \o Transfer(A, C) \o Send(A, C)
+        \o Expect(C, [role |-> "Leader", snapshot |-> 2]) \o Send(C, B) \o Send(C, A) \o Leads(C, 2, 3),
+
+    \* Sender and receiver of a snapshot restart.
+    SnapshotsRestarts |->
+        Write(A) \o Send(A, B) \o Write(A) \o Snap(A, 2) \o Send(A, C) \o Reboot(C) \o Expect(C, [commit |-> 2])
+        \o Reboot(A) \o Stand(A) \o Send(A, C) \o Send(A, C) \o Send(A, C) \o Leads(A, 2, 4),
+
+    \* A node sends a snapshot in each of its two terms.
+    SnapshotsReelection |->
+        Write(A) \o Send(A, B) \o Snap(A, 2) \o Send(A, C) \o StepDown(A) \o Forget(B) \o Stand(A)
+        \o Send(A, B) \o Snap(A, 3) \o Send(A, C) \o Expect(C, [term |-> 2, snapshot |-> 3]),
+
+    \* The request to take over reaches a node that has become a learner. As a voter again, it takes over.
+    MembershipTransfer |->
+        Slow({"TimeoutNow"}, Transfer(A, B) \o Abort(A) \o Make(A, B, "Learner") \o Send(A, B)) \o Arrive
+        \o Expect(B, [term |-> 1, learners |-> {B}])
+        \o Send(A, C) \o Make(A, B, "Voter") \o Transfer(A, B) \o Send(A, B) \o Expect(B, [role |-> "Leader"]),
+
+    \* The leader restarts with a change that only it has, commits it, and starts a second change.
+    MembershipRestarts |->
+        Make(A, C, "Removed") \o Reboot(A) \o Expect(A, [voters |-> {A, B}]) \o Forget(B) \o Stand(A)
+        \o Send(A, B) \o Send(A, B) \o Reboot(B)
+        \o Make(A, C, "Voter") \o Send(A, C) \o Send(A, C) \o Send(A, C) \o Leads(A, 2, 4),
+
+    \* A leader's change is overwritten. It leads again, and makes another one.
+    MembershipReelection |->
+        Make(A, C, "Removed") \o Usurp \o Expect(A, [voters |-> {A, B}]) \o Send(B, A) \o Expect(A, [voters |-> {A, B, C}])
+        \o StepDown(B) \o Stand(A) \o Send(A, C) \o Make(A, B, "Learner") \o Send(A, C) \o Leads(A, 3, 4),
+
+    \* Both nodes restart during a transfer. In the next one, the candidate restarts.
+    TransferRestarts |->
+        Slow({"TimeoutNow"}, Transfer(A, B) \o Reboot(B) \o Reboot(A)) \o Arrive \o Send(B, C) \o Leads(B, 2, 2)
+        \o Slow({"RequestVote"}, Transfer(B, C) \o Reboot(C)) \o Arrive \o Expect(C, [role |-> "Follower", term |-> 3])
+        \o Stand(C) \o Send(C, B) \o Leads(C, 4, 3),
+
+    \* A leader hands over, and gets the leadership back.
+    TransferReelection |->
+        Transfer(A, B) \o Send(B, A) \o Transfer(B, A) \o Write(A) \o Send(A, C) \o Send(A, C) \o Send(A, C) \o Leads(A, 3, 4),
+
+    \* A node leads three times. A quorum has its earlier entries, which does not commit them.
+    RestartsReelection |->
+        Write(A) \o Send(A, C) \o Reboot(A) \o Reboot(C) \o Stand(A) \o Reboot(A) \o Stand(A)
+        \o Send(A, B) \o Send(A, B) \o Expect(B, [last |-> 3]) \o Leads(A, 3, 0) \o Send(A, B) \o Leads(A, 3, 4),
+
+    \* Old and new server of a node each confirm a read, the new one with an empty log.
+    ReadsReplaced |->
+        Read(A) \o Send(A, C) \o ReplaceC \o Read(A) \o Make(A, C, "Voter") \o Expect(A, [round |-> 3, confirmed |-> 2])
+        \o Send(A, C) \o Expect(A, [confirmed |-> 3, commit |-> 2]) \o Send(A, C) \o Leads(A, 1, 3),
+
+    \* The new server gets a snapshot in which it is no member.
+    SnapshotsReplaced |->
+        ReplaceC \o Snap(A, 2) \o Make(A, C, "Learner") \o Send(A, C) \o Send(A, C)
+        \o Expect(C, [snapshot |-> 2, voters |-> {A, B}, learners |-> {}]) \o Send(A, C) \o Expect(C, [learners |-> {C}]),
+
+    \* A node is removed and replaced while it believes that it leads. It becomes a learner, then a voter.
+    MembershipReplaced |->
+        Usurp \o Make(B, A, "Removed") \o Send(B, C) \o Leads(A, 1, 1) \o NewDisk(A, 2)
+        \o Make(B, A, "Learner") \o Send(B, A) \o Send(B, A) \o Send(B, C) \o Make(B, A, "Voter") \o Send(B, A) \o Leads(B, 2, 5),
+
+    \* The leader hands over to the new server while that is still empty.
+    TransferReplaced |->
+        ReplaceC \o Make(A, C, "Voter") \o Transfer(A, C) \o Send(A, C) \o Send(A, C) \o Send(C, A) \o Send(C, A) \o Leads(C, 2, 4),
+
+    \* The new server restarts before and after it gets the log. Then the leader restarts.
+    RestartsReplaced |->
+        ReplaceC \o Reboot(C) \o Make(A, C, "Voter") \o Send(A, C) \o Send(A, C) \o Reboot(C) \o Reboot(A)
+        \o Stand(C) \o Send(C, A) \o Send(C, A) \o Leads(C, 2, 4),
+
+    \* The vote of the empty server elects the leader again.
+    ReelectionReplaced |->
+        ReplaceC \o Make(A, C, "Voter") \o StepDown(A) \o Stand(A) \o Expect(C, [term |-> 2, last |-> 0])
+        \o Send(A, C) \o Send(A, C) \o Send(A, C) \o Leads(A, 2, 4),
+
+    \* A leader that removes itself does not count in its own quorum check. It leads again to commit this.
+    LeaderLeaves |->
+        Make(A, A, "Removed") \o Check(A) \o Send(A, B) \o Leads(A, 1, 1) \o Check(A) \o Expect(A, [role |-> "Follower"])
+        \o Forget(B) \o Forget(C) \o Stand(A) \o Send(A, B) \o Send(A, C) \o Leads(A, 2, 1)
+        \o Send(A, C) \o Expect(A, [role |-> "Follower", commit |-> 3]),
+
+    \* A snapshot replaces several entries that conflict with it, among them a change.
+    SnapshotOverConflict |->
+        Write(A) \o Make(A, C, "Removed") \o Write(A) \o Usurp \o Write(B) \o Send(B, C) \o Snap(B, 2)
+        \o Reboot(B) \o Forget(C) \o Cut({A}, Stand(B)) \o Send(B, A) \o Send(B, A) \o Send(B, A)
+        \o Expect(A, [snapshot |-> 2, last |-> 2, voters |-> {A, B, C}]),
+
+    \* A longer log of an earlier term wins no vote.
+    LongerLog |->
+        Write(A) \o Write(A) \o Write(A) \o Usurp \o StepDown(A) \o Forget(C) \o Stand(A) \o Stand(A)
+        \o Expect(A, [role |-> "PreCandidate", term |-> 2]),
+
+    \* Two of five commit nothing and confirm nothing. Three leaders, and then four voters.
+    FiveNodes |->
+        Write(A) \o Read(A) \o Send(A, B) \o Expect(A, [commit |-> 1, confirmed |-> 0]) \o Expire(A)
+        \o Forget(C) \o Forget(D) \o Cut({A, B}, Stand(E)) \o Leads(E, 2, 1)
+        \o Send(A, C) \o Forget(B) \o Cut({D, E}, Stand(A)) \o Send(A, B) \o Send(A, C) \o Send(A, C) \o Leads(A, 3, 3)
+        \o Make(A, D, "Removed") \o Send(A, B) \o Leads(A, 3, 3) \o Send(A, E) \o Send(A, E) \o Send(A, E) \o Leads(A, 3, 4)]
+
+-----------------------------------------------------------------------------
+\* Sets of courses.
+
+WithNewDisks ==
+    {"ReadsReplaced", "SnapshotsReplaced", "MembershipReplaced", "TransferReplaced", "RestartsReplaced", "ReelectionReplaced"}
+
+WithThreeNodes == DOMAIN Courses \ {"FiveNodes"}
+
+WithOldDisks == WithThreeNodes \ WithNewDisks
+=============================================================================
