@@ -1412,3 +1412,34 @@
   command: check etcd/lost-deletion
   finds: violates EventsAreKept
   verdict: refuted
+
+# ---------------------------------------------------------------------------------------------------------------------
+# Forwarding, reads at followers, and the expiry of sessions
+
+- id: forwarding/reads-at-followers
+  claim: A follower that waits until it has applied the leader's read index gives linearizable reads.
+  source: Ongaro (2014), section 6.4
+  command: check forwarding/restart
+  finds: verified
+  verdict: checked
+
+- id: forwarding/numbered-questions
+  claim: A follower that counts its questions from 1 in each process can tell which question an answer belongs to.
+  source: Quorate's own server, which once did this
+  command: check forwarding/former-life
+  finds: violates ReadsLinearizable
+  verdict: refuted
+
+- id: forwarding/sessions-last
+  claim: A session expires only if no sign of life was confirmed within its timeout.
+  source: Hunt et al., ZooKeeper (2010), sections 2.1 and 4.4
+  command: check forwarding/leads-again
+  finds: verified
+  verdict: checked
+
+- id: forwarding/expiry-by-a-plain-entry
+  claim: It is enough that only a leader proposes the entry that ends a session.
+  source: Quorate's own server, which once did this over Multi-Paxos
+  command: check forwarding/deposed-leader
+  finds: violates SessionsLast
+  verdict: refuted

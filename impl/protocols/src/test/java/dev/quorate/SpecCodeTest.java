@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.quorate.forwarding.Forwarding;
 import dev.quorate.paxos.basic.BasicPaxos;
 import dev.quorate.paxos.fast.FastPaxos;
 import dev.quorate.paxos.log.PaxosLog;
@@ -103,7 +104,12 @@ class SpecCodeTest {
                         List.of("replication/PrimaryBackup.tla"),
                         Set.of("without", "initialNode")),
                 arguments(Gossip.class, List.of("replication/Gossip.tla"), Set.of()),
-                arguments(DnsCache.class, List.of("replication/DnsCache.tla"), Set.of()));
+                arguments(DnsCache.class, List.of("replication/DnsCache.tla"), Set.of()),
+                // The first three are in ForwardingLog.tla.
+                arguments(
+                        Forwarding.class,
+                        List.of("forwarding/Forwarding.tla"),
+                        Set.of("isNextKeeper", "isOfKeeper", "hasStamp", "persistent", "union", "leading")));
     }
 
     @Test

@@ -43,6 +43,7 @@ class MachinesTest {
     private static final Map<String, String> FAULTS = Map.of(
             "etcd/skipped-version", "etcd/submissions",
             "etcd-watches/back-in-time", "etcd-watches/one-server",
+            "forwarding/former-life", "forwarding/restart",
             "sessions/uncounted-no-op", "sessions/one-session",
             "tree/partial-multi", "tree/multi",
             "watches/path-of-watch", "watches/cache");
@@ -63,6 +64,14 @@ class MachinesTest {
                         + " Advance without progress, CatchUp with progress, CatchUp without progress,"
                         + " FallBehind without progress, Notify with progress, ReadAgain, Watch with progress,"
                         + " Watch without progress",
+                "forwarding | Advance, Advance Release, Advance Serving, Apply, Apply Answer, Ask,"
+                        + " Ask Question, Confirmed, Confirmed Confirmation, Decide Chore valid,"
+                        + " Decide Chore void, Decide Expire valid, Decide Expire void,"
+                        + " Decide TakeOver valid, Decide TakeOver void, Hear, Hear Confirm, Interrupt,"
+                        + " Interrupt Serving, Learn, Learn Forward, Look, Look Decide,"
+                        + " Receive Confirmation, Receive Confirmation Remaining, Receive Forward,"
+                        + " Receive Forward Propose, Receive Question, Resend, Resend Forward, Restart,"
+                        + " Submit, Submit Forward",
                 "sessions | Apply Done, Apply Expired, Apply Ignored, Apply Outdated, Apply Registered, Init, Restart,"
                         + " Restore",
                 "tree | CloseSession Closed, CloseSession Failed, Init, MoveSession Connected, MoveSession Failed,"
@@ -144,7 +153,7 @@ class MachinesTest {
         String traces = Files.createDirectory(folder.resolve("traces")).toString();
         Files.copy(Repository.TRACES.root().resolve("raft/figure-8.itf.json"), Path.of(traces, "one.itf.json"));
         Path report = folder.resolve("report");
-        quorate("verify", "--traces", traces).assertEnds(0, "0 protocols and 5 state machines");
+        quorate("verify", "--traces", traces).assertEnds(0, "0 protocols and 6 state machines");
         quorate("verify", "--traces", traces).assertEnds(0, "unchanged since");
         for (String bug : FAULTS.keySet()) {
             BugCatalog.find(bug).orElseThrow().plant().writeTo(folder.resolve("classes"));

@@ -28,7 +28,8 @@ public final class BugCatalog {
             "dev.quorate.zookeeper.TreeBugs",
             "dev.quorate.zookeeper.WatchBugs",
             "dev.quorate.etcd.EtcdBugs",
-            "dev.quorate.etcd.EtcdWatchBugs");
+            "dev.quorate.etcd.EtcdWatchBugs",
+            "dev.quorate.forwarding.ForwardingBugs");
 
     private BugCatalog() {}
 

@@ -1,0 +1,27 @@
+package dev.quorate.forwarding;
+
+import java.util.Map;
+
+/**
+ * What a node knows of the replicated state.
+ *
+ * @param applied the index of the last entry that it has applied
+ * @param sessions ZooKeeper's sessions or etcd's leases, by id. Only {@link Event.Look} reads all of them
+ */
+public record View(long applied, Keeper keeper, Map<Long, Session> sessions) {
+    /**
+     * The last leader that has taken over by an entry in the log.
+     *
+     * @param number counts the takeovers. Terms cannot do that: they begin again when a cluster is restored from a backup
+     * @param term the term, ballot or epoch of that leader; 0 if there was none
+     */
+    public record Keeper(long number, long term) {}
+
+    /**
+     * A session.
+     *
+     * @param stamp changes when the session moves, or when another one gets its id
+     * @param timeout in the unit of the clock
+     */
+    public record Session(long stamp, long timeout) {}
+}
