@@ -11,11 +11,14 @@ import org.pcollections.TreePSet;
 /**
  * The leases that have not ended.
  *
- * @param keeper the leadership that times them, from the last {@link Request.KeepLeases}
+ * @param keeper the number of the leader that times them
+ * @param term the term of that leader. It is 0 in logs from before there were takeovers, where {@link Request.KeepLeases}
+ *     has set the keeper
+ * @param stamp the stamp of the last lease. Stamps begin with the first takeover, so old logs lead to the old states
  * @param digest the sum of their hashes
  */
-public record Leases(PSortedMap<Long, Lease> byId, long keeper, long digest) {
-    public static final Leases NONE = new Leases(TreePMap.empty(), 0, 0);
+public record Leases(PSortedMap<Long, Lease> byId, long keeper, long term, long stamp, long digest) {
+    public static final Leases NONE = new Leases(TreePMap.empty(), 0, 0, 0, 0);
 
     /** Distinguishes the hash of a lease from others in the state. */
     private static final long LEASE = 2;
@@ -25,21 +28,30 @@ public record Leases(PSortedMap<Long, Lease> byId, long keeper, long digest) {
     }
 
     public Leases grant(long id, long ttl) {
-        return new Leases(byId.plus(id, new Lease(ttl, TreePSet.empty())), keeper, digest + digest(id, ttl));
+        return grant(id, ttl, term == 0 ? 0 : stamp + 1);
+    }
+
+    /** Adds a lease that has its stamp already. */
+    public Leases grant(long id, long ttl, long given) {
+        Lease lease = new Lease(ttl, given, TreePSet.empty());
+        return new Leases(byId.plus(id, lease), keeper, term, Math.max(stamp, given), digest + digest(id, lease));
     }
 
     /** The leases without one that exists. */
     Leases end(long id) {
-        return new Leases(
-                byId.minus(id), keeper, digest - digest(id, byId.get(id).ttl()));
+        return new Leases(byId.minus(id), keeper, term, stamp, digest - digest(id, byId.get(id)));
     }
 
     public Leases keep(long newKeeper) {
-        return new Leases(byId, newKeeper, digest);
+        return keep(newKeeper, 0, stamp);
     }
 
-    private static long digest(long id, long ttl) {
-        return new Hash(LEASE).add(id).add(ttl).end();
+    public Leases keep(long newKeeper, long newTerm, long lastStamp) {
+        return new Leases(byId, newKeeper, newTerm, lastStamp, digest);
+    }
+
+    private static long digest(long id, Lease lease) {
+        return new Hash(LEASE).add(id).add(lease.ttl()).end() + lease.stamp();
     }
 
     /** The leases after a key has changed. */
@@ -53,8 +65,8 @@ public record Leases(PSortedMap<Long, Lease> byId, long keeper, long digest) {
 
     /** Changes the keys of a lease. 0 means that the key has no lease. */
     private Leases attach(long id, UnaryOperator<PSortedSet<String>> change) {
-        return get(id).map(lease -> new Lease(lease.ttl(), change.apply(lease.keys())))
-                .map(lease -> new Leases(byId.plus(id, lease), keeper, digest))
+        return get(id).map(lease -> new Lease(lease.ttl(), lease.stamp(), change.apply(lease.keys())))
+                .map(lease -> new Leases(byId.plus(id, lease), keeper, term, stamp, digest))
                 .orElse(this);
     }
 }

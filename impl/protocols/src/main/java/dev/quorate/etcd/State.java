@@ -27,7 +27,14 @@ public record State(Store store, Leases leases, Connections connections) {
                 .add(leases.keeper())
                 .add(connections.opened())
                 .end();
-        return store.summary().plus(new StateSummary(0, rest + leases.digest() + connections.digest()));
+        // Adds nothing to a state from before the first takeover.
+        long kept = rest * leases.term() + leases.stamp();
+        return store.summary().plus(new StateSummary(0, rest + kept + leases.digest() + connections.digest()));
+    }
+
+    /** The state after a leader has taken over. */
+    public State keep(long keeper, long term) {
+        return with(leases.keep(keeper, term, leases.stamp()));
     }
 
     State with(Leases changed) {

@@ -9,12 +9,15 @@ import org.pcollections.TreePMap;
  * The sessions that have not ended.
  *
  * @param byId the sessions by number
+ * @param keeper the number of the leader that times them; 0 if no leader has taken over yet
+ * @param term the term of that leader
  * @param digest a 64-bit hash of them, without their ephemeral znodes, which are in the tree
  */
-public record Sessions(PSortedMap<Long, Session> byId, long digest) {
-    static final Sessions NONE = new Sessions(TreePMap.empty(), 0);
+public record Sessions(PSortedMap<Long, Session> byId, long keeper, long term, long digest) {
+    static final Sessions NONE = new Sessions(TreePMap.empty(), 0, 0, 0);
 
     private static final long SESSION = 4;
+    private static final long KEEPER = 6;
 
     /** The session with this number, if it has not ended. */
     public Optional<Session> get(long id) {
@@ -22,11 +25,21 @@ public record Sessions(PSortedMap<Long, Session> byId, long digest) {
     }
 
     Sessions with(long id, Session session) {
-        return new Sessions(byId.plus(id, session), digest - digest(id) + digest(id, session));
+        return new Sessions(byId.plus(id, session), keeper, term, digest - digest(id) + digest(id, session));
     }
 
     Sessions without(long id) {
-        return new Sessions(byId.minus(id), digest - digest(id));
+        return new Sessions(byId.minus(id), keeper, term, digest - digest(id));
+    }
+
+    Sessions keep(long newKeeper, long newTerm) {
+        return new Sessions(
+                byId, newKeeper, newTerm, digest - keeperDigest(keeper, term) + keeperDigest(newKeeper, newTerm));
+    }
+
+    /** States from before the first takeover keep their digests. */
+    private static long keeperDigest(long keeper, long term) {
+        return keeper == 0 ? 0 : new Hash(KEEPER).add(keeper).add(term).end();
     }
 
     private long digest(long id) {

@@ -14,6 +14,9 @@ public sealed interface Snapshot {
     /** The start of a snapshot. */
     record Start(long zxid, long digest) implements Snapshot {}
 
+    /** The leader that times the sessions. It follows the start, if a leader has taken over. */
+    record Keeper(long number, long term) implements Snapshot {}
+
     /** A session. Its ephemeral znodes are among the znodes. */
     record Client(long id, String password, int timeout, long connection, long written) implements Snapshot {}
 
@@ -65,6 +68,9 @@ public sealed interface Snapshot {
         record Place(int depth, String name, Node node) {}
 
         out.accept(new Start(s.zxid(), s.digest()));
+        if (s.sessions().keeper() != 0) {
+            out.accept(new Keeper(s.sessions().keeper(), s.sessions().term()));
+        }
         s.sessions()
                 .byId()
                 .forEach((id, session) -> out.accept(new Client(

@@ -20,6 +20,7 @@ import org.pcollections.TreePSet;
 public final class SnapshotReader {
     private final long zxid;
     private final long digest;
+    private final List<Snapshot.Keeper> kept = new ArrayList<>(1);
     private final SortedMap<Long, Session> sessions = new TreeMap<>();
 
     /** The paths of the ephemeral znodes of each session, and under 0 those of other temporary znodes. */
@@ -42,7 +43,9 @@ public final class SnapshotReader {
 
     /** Adds the next part. */
     public void add(Snapshot next) {
-        if (next instanceof Snapshot.Client client) {
+        if (next instanceof Snapshot.Keeper keeper) {
+            kept.add(keeper);
+        } else if (next instanceof Snapshot.Client client) {
             sessions.put(
                     client.id(),
                     new Session(
@@ -86,6 +89,9 @@ public final class SnapshotReader {
         close(0);
         sessions.replaceAll((id, session) -> session.withEphemerals(paths(id)));
         Sessions all = Sessions.NONE;
+        for (Snapshot.Keeper keeper : kept) {
+            all = all.keep(keeper.number(), keeper.term());
+        }
         for (var session : sessions.entrySet()) {
             all = all.with(session.getKey(), session.getValue());
         }

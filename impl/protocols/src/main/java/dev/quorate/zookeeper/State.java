@@ -80,6 +80,11 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
                 .isPresent();
     }
 
+    /** The state after a leader has taken over. */
+    public State keep(long keeper, long term) {
+        return new State(zxid, tree, sessions.keep(keeper, term), temporary);
+    }
+
     State nextZxid() {
         return new State(zxid + 1, tree, sessions, temporary);
     }

@@ -36,6 +36,13 @@ final class AdmittedCommands {
         }
     }
 
+    /** Adds a decision of the leader. Signs of life may wait for it, so it does not wait for the clients' commands. */
+    void addFirst(Command decision) {
+        if (present.add(decision)) {
+            waiting.addFirst(decision);
+        }
+    }
+
     /** Hands over the commands for which there is room now, in order. */
     List<Input> handOver(long now) {
         List<Input> next = new ArrayList<>();

@@ -1,9 +1,8 @@
 package dev.quorate.server.ensemble;
 
 import dev.quorate.core.Command;
+import dev.quorate.server.machine.ClientMachine;
 import dev.quorate.server.machine.Executed;
-import dev.quorate.server.machine.Machine;
-import java.util.function.LongSupplier;
 
 /**
  * The differences between the protocols of clients.
@@ -14,7 +13,7 @@ import java.util.function.LongSupplier;
  */
 public interface ClientProtocol<C, A, S> {
     /** The state machine that all servers apply the log to. */
-    Machine<S, Executed<C, A>> machine();
+    ClientMachine<C, A, S> machine();
 
     /** Writes a command for the log. */
     Command encode(C command);
@@ -22,6 +21,6 @@ public interface ClientProtocol<C, A, S> {
     /** Whether a command has had no effect yet, because an earlier one that it must follow got lost. */
     boolean isPremature(Executed<C, A> executed);
 
-    /** Creates the duties of this server, for when it leads. */
-    LeaderDuties<C, A, S> duties(LongSupplier random);
+    /** Creates the chores for one term in which this server leads. */
+    Chores<C, S> chores();
 }

@@ -52,8 +52,8 @@ public interface Ensemble<C, A, S> {
         default void turnEnded() {}
 
         /**
-         * The leader has received these signs of life in time, so the sessions continue for another timeout. Others may
-         * have come too late or got lost.
+         * The leader has received these signs of life in time, so the sessions continue for another timeout. Those
+         * that came too late are missing: their sessions have ended.
          *
          * @param sessions see {@link #touch}
          */
@@ -90,10 +90,12 @@ public interface Ensemble<C, A, S> {
      * Reports a sign of life of a client: it has connected, sent a request or sent a ping. The leader closes a session
      * (or what the protocol has in its place, such as a lease) by a command if no server has heard from its client for as
      * long as the session's timeout.
+     *
+     * <p>A later {@link #sync} confirms the sign of life: if the session exists then, it lasts for its timeout from now.
      */
     void touch(long session);
 
-    /** Asks the leader how long a session lasts if it hears nothing more of it. The listener receives the answer. */
+    /** Asks the leader how long a session lasts if it hears nothing more of it. The listener receives the answer before a later {@link #sync} ends. */
     void ask(long session);
 
     /** Whether the state has reached its quota. The front end should refuse commands that need more space. */

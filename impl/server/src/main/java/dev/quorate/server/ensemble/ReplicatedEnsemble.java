@@ -2,6 +2,14 @@ package dev.quorate.server.ensemble;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
+import dev.quorate.core.Step;
+import dev.quorate.forwarding.Event;
+import dev.quorate.forwarding.Forwarding;
+import dev.quorate.forwarding.Message;
+import dev.quorate.forwarding.Node;
+import dev.quorate.forwarding.View;
+import dev.quorate.server.machine.ClientMachine;
+import dev.quorate.server.machine.CommandFormat;
 import dev.quorate.server.machine.Executed;
 import dev.quorate.server.replica.AppliedState;
 import dev.quorate.server.replica.Input;
@@ -11,10 +19,11 @@ import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.Reply;
 import dev.quorate.server.replica.Service;
 import dev.quorate.server.wire.Decoder;
-import dev.quorate.server.wire.Encoder;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,78 +34,72 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
- * The cluster, as clients see it from one of its servers. This server sends the commands of its clients to the
- * leader. It sends them again when another leader takes over, or when they seem to be lost. If a command is in the log
- * twice, the state machine ignores the second one.
+ * The cluster, as clients see it from one of its servers. This class drives the core {@link Forwarding}: it turns
+ * requests, messages and the passing of time into events, and carries out the messages that result. Its timers decide
+ * when something is tried, and never whether it is safe.
  *
  * <p>The other methods run in the turns of the replica. Only those of {@link Ensemble} may be called by any thread.
  */
 public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Service {
-    // The kinds of messages.
-    private static final int COMMANDS = 0;
-    private static final int QUESTION = 1;
-    private static final int CONFIRMATION = 2;
-
-    /** A message contains commands of about this many bytes. */
-    private static final int MESSAGE_BYTES = 1 << 20;
-
-    /** After this many microseconds without an answer, the commands are sent again. */
+    /** If the oldest command has no answer for this many microseconds, all are sent again. */
     private static final long RETRY = 2_000_000;
 
     /** After this many microseconds, the commands that follow a lost one have been applied, without an effect. */
     private static final long PAUSE = 20_000;
 
+    /** How often a leader looks for what is due, in microseconds. */
+    private static final long LOOK = 100_000;
+
+    /** If a leader did not look for this long, it did not run. */
+    private static final long AWAY = 1_000_000;
+
+    /** While this many questions have no answer, reads wait for the next regular question. */
+    private static final int WINDOW = 16;
+
     private final NodeId self;
     private final Mailbox<Input> mailbox;
-    private final Replica.Network network;
+    private final ForwardingCodec peers;
     private final Supplier<ReplicaStatus> status;
     private final long patience;
     private final long quota;
     private final LongSupplier millis;
     private final ClientProtocol<C, A, S> protocol;
-    private final LeaderDuties<C, A, S> duties;
-    private final Encoder encoder = new Encoder();
+    private final ClientMachine<C, A, S> rules;
     private final AppliedState<S, Executed<C, A>> machine;
+    private final Forwarding core;
 
     // From any thread.
-    private final Queue<Submitted<C, A>> submitted = new ConcurrentLinkedQueue<>();
+    private final Queue<Submitted<A>> submitted = new ConcurrentLinkedQueue<>();
     private final Queue<Runnable> syncs = new ConcurrentLinkedQueue<>();
     private final Set<Long> touched = ConcurrentHashMap.newKeySet();
-    private final Set<Long> asked = ConcurrentHashMap.newKeySet();
+    private final Set<Long> wanted = ConcurrentHashMap.newKeySet();
     private volatile Optional<Listener<C, A, S>> listener = Optional.empty();
 
     // In the turns of the replica.
-    /** The commands without an answer, in the order in which they were submitted. */
-    private final Map<Command, Open<A>> open = new LinkedHashMap<>();
-
-    /** The commands that the leader does not have yet. */
-    private final List<Command> unsent = new ArrayList<>();
-
-    private final List<Input> reads = new ArrayList<>();
+    private Node node;
+    private Chores<C, S> chores;
+    private final Map<Command, Consumer<A>> unanswered = new HashMap<>();
+    private final Deque<Read> reads = new ArrayDeque<>();
+    private final AdmittedCommands admitted = new AdmittedCommands();
+    private final List<Input> confirmations = new ArrayList<>();
 
     /** Whether clients at other servers wait until those learn what is committed. */
     private boolean announces;
 
-    private final AdmittedCommands admitted = new AdmittedCommands();
-    private final Contact contact;
-    private boolean serving;
-    private boolean preparing;
     private long now;
-
-    /** When the open commands are sent again, if one of them seems to be lost. */
     private long resendAt = Long.MAX_VALUE;
+    private long askAt = Long.MIN_VALUE;
+    private long lookedAt;
 
-    /** The leader to which the commands were sent, and its term. */
-    private Optional<NodeId> leader = Optional.empty();
+    /** The keeper at the last look; empty if there was no look in this term. */
+    private Optional<View.Keeper> lookedFor = Optional.empty();
 
-    private long term;
+    private record Submitted<A>(Command command, Consumer<A> answered) {}
 
-    private record Submitted<C, A>(C command, Consumer<A> answered) {}
-
-    private record Open<A>(Consumer<A> answered, long since) {}
+    /** A read, and the first question that is asked after it has arrived. */
+    private record Read(long question, Runnable caughtUp) {}
 
     /**
      * Creates an ensemble that serves nobody yet.
@@ -120,16 +123,19 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
             LongSupplier random,
             LongSupplier millis) {
         this.protocol = protocol;
-        duties = protocol.duties(random);
-        machine = new AppliedState<>(protocol.machine(), new Applying());
         this.self = self;
         this.mailbox = mailbox;
-        this.network = network;
         this.status = status;
         this.quota = quota;
         this.millis = millis;
+        peers = new ForwardingCodec(network);
+        rules = protocol.machine();
+        machine = new AppliedState<>(rules, new Applying());
+        chores = protocol.chores();
         patience = tickMillis * 1000L;
-        contact = new Contact(patience / 4);
+        core = new Forwarding(patience);
+        node = core.step(core.initial(self), new Event.Restart(self, random.getAsLong()))
+                .state();
     }
 
     /** The state that the replica must apply its log to. */
@@ -147,7 +153,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
 
     @Override
     public void submit(C command, Consumer<A> answered) {
-        submitted.add(new Submitted<>(command, answered));
+        submitted.add(new Submitted<>(protocol.encode(command), answered));
         mailbox.wake();
     }
 
@@ -164,7 +170,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
 
     @Override
     public void ask(long session) {
-        asked.add(session);
+        wanted.add(session);
     }
 
     @Override
@@ -172,7 +178,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
         return machine.bytes() >= quota;
     }
 
-    // In the turns of the replica.
+    // Events for the core, in the turns of the replica.
 
     @Override
     public Kind kind() {
@@ -181,266 +187,248 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
 
     @Override
     public void receive(NodeId from, Decoder message) {
-        switch (message.natural()) {
-            case COMMANDS -> message.all(Decoder::bytes).forEach(name -> admit(new Command(name)));
-            case QUESTION -> {
-                long question = message.number();
-                List<Long> heard = hear(message.all(Decoder::number));
-                Map<Long, Long> remaining = remaining(message.all(Decoder::number));
-                confirm(applied -> {
-                    Kind.CLIENTS
-                            .begin(encoder)
-                            .number(CONFIRMATION)
-                            .number(question)
-                            .number(applied)
-                            .all(heard, Encoder::number)
-                            .all(
-                                    remaining.entrySet(),
-                                    (out, session) ->
-                                            out.number(session.getKey()).number(session.getValue()));
-                    network.send(from, encoder.toBytes());
-                });
-            }
-            case CONFIRMATION -> {
-                contact.confirmed(message.number(), message.number());
-                tell(message.all(Decoder::number), message.all(in -> Map.entry(in.number(), in.number())));
-            }
-            default -> throw message.malformed("a kind of message");
-        }
-    }
-
-    /** Other servers may know sooner than this one that it leads. */
-    private void admit(Command command) {
-        if (leader.isEmpty() || leads()) {
-            admitted.add(command);
-        }
-    }
-
-    private boolean leads() {
-        return leader.equals(Optional.of(self));
-    }
-
-    /** Returns those that were heard in time. */
-    private List<Long> hear(List<Long> alive) {
-        return alive.stream().filter(id -> duties.hear(id, now)).toList();
-    }
-
-    private Map<Long, Long> remaining(List<Long> sessions) {
-        return sessions.stream()
-                .distinct()
-                .collect(Collectors.toMap(id -> id, id -> duties.remaining(id, machine.state(), now)));
-    }
-
-    private void tell(List<Long> heard, Collection<Map.Entry<Long, Long>> remaining) {
-        if (serving && !heard.isEmpty()) {
-            listener.get().heard(heard);
-        }
-        if (serving && !remaining.isEmpty()) {
-            listener.get()
-                    .remaining(remaining.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
-        }
-    }
-
-    /** Answers a question when a quorum has confirmed that this server leads. */
-    private void confirm(Consumer<Long> answer) {
-        reads.add(new Input.Read(reply -> {
-            if (reply instanceof Reply.Current) {
-                answer.accept((long) machine.applied());
-            }
-        }));
+        step(new Event.Receive(self, ForwardingCodec.read(from, self, message)));
     }
 
     @Override
     public List<Input> inputs(long micros, boolean answers) {
         now = micros;
-        for (Submitted<C, A> next = submitted.poll(); next != null; next = submitted.poll()) {
-            if (serving) {
-                Command command = protocol.encode(next.command());
-                open.put(command, new Open<>(next.answered(), now));
-                unsent.add(command);
-            }
-        }
+        submit();
         for (Runnable next = syncs.poll(); next != null; next = syncs.poll()) {
-            if (serving) {
-                contact.sync(next);
+            if (node.serving()) {
+                reads.add(new Read(node.reads().question() + 1, next));
             }
         }
-        if (leader.isPresent()) {
-            send(leader.get());
+        if (now >= nextQuestion()) {
+            askLeader();
         }
+        hear();
         boolean announcing = announces && leads();
         announces = false;
+        List<Input> inputs = new ArrayList<>(confirmations);
+        confirmations.clear();
         if (announcing) {
-            // Some protocols would only tell the others with the next command or heartbeat what is committed. The
-            // messages
+            // Some protocols tell the others what is committed only with the next command or heartbeat. The messages
             // of a read tell them, too, and at once if there are no commands in the same turn.
-            confirm(applied -> {});
-        }
-        List<Input> inputs = new ArrayList<>(reads);
-        reads.clear();
-        if (leads() && !answers && !announcing) {
+            inputs.add(new Input.Read(reply -> {}));
+        } else if (leads() && !answers) {
             inputs.addAll(admitted.handOver(now));
         }
         return inputs;
     }
 
-    private void send(NodeId to) {
-        if (to.equals(self)) {
-            unsent.forEach(admitted::add);
-        } else {
-            List<Command> part = new ArrayList<>();
-            long bytes = 0;
-            for (Command command : unsent) {
-                part.add(command);
-                bytes += command.name().length();
-                if (bytes >= MESSAGE_BYTES) {
-                    send(to, part);
-                    part.clear();
-                    bytes = 0;
-                }
+    private void submit() {
+        List<Command> commands = new ArrayList<>();
+        while (canSubmit()) {
+            Submitted<A> next = submitted.remove();
+            if (node.serving()) {
+                unanswered.put(next.command(), next.answered());
+                commands.add(next.command());
             }
-            send(to, part);
         }
-        unsent.clear();
-        if (now >= contact.next(now)) {
-            ask(to);
-        }
-    }
-
-    private void send(NodeId to, List<Command> commands) {
         if (!commands.isEmpty()) {
-            Kind.CLIENTS.begin(encoder).number(COMMANDS).all(commands, (out, command) -> out.bytes(command.name()));
-            network.send(to, encoder.toBytes());
+            resendAt = node.writes().open().isEmpty() ? now + RETRY : resendAt;
+            step(new Event.Submit(self, commands));
         }
     }
 
-    /** Asks the leader whether it still leads, and reports the clients' signs of life. */
-    private void ask(NodeId to) {
-        long question = contact.ask(now);
-        List<Long> alive = take(touched);
-        List<Long> ending = take(asked);
-        if (to.equals(self)) {
-            List<Long> heard = hear(alive);
-            Map<Long, Long> remaining = remaining(ending);
-            confirm(applied -> {
-                contact.confirmed(question, applied);
-                tell(heard, remaining.entrySet());
-            });
-        } else {
-            Kind.CLIENTS
-                    .begin(encoder)
-                    .number(QUESTION)
-                    .number(question)
-                    .all(alive, Encoder::number)
-                    .all(ending, Encoder::number);
-            network.send(to, encoder.toBytes());
-        }
+    /** The core recognizes a command by its bytes. So one that equals an open command waits for that. */
+    private boolean canSubmit() {
+        Submitted<A> next = submitted.peek();
+        return next != null
+                && !unanswered.containsKey(next.command())
+                && !node.writes().early().contains(next.command());
     }
 
-    private static List<Long> take(Set<Long> sessions) {
-        List<Long> taken = List.copyOf(sessions);
+    private long nextQuestion() {
+        if (node.leader().isEmpty() || listener.isEmpty() || machine.isLoading()) {
+            return Long.MAX_VALUE;
+        }
+        boolean isAwaited =
+                !reads.isEmpty() && reads.getLast().question() > node.reads().question();
+        return isAwaited && node.reads().asked().size() < WINDOW ? now : Math.max(now, askAt);
+    }
+
+    private void askLeader() {
+        askAt = now + patience / 4;
+        Set<Long> signs = take(touched);
+        if (node.serving() && !signs.isEmpty()) {
+            reads.add(new Read(
+                    node.reads().question() + 1,
+                    () -> listener.get()
+                            .heard(signs.stream()
+                                    .filter(view().sessions()::containsKey)
+                                    .toList())));
+        }
+        step(new Event.Ask(self, now, signs, take(wanted)));
+    }
+
+    private static Set<Long> take(Set<Long> sessions) {
+        Set<Long> taken = new LinkedHashSet<>(sessions);
         taken.forEach(sessions::remove);
         return taken;
+    }
+
+    private void hear() {
+        if (!node.duties().held().isEmpty() && !machine.isLoading()) {
+            step(new Event.Hear(self, now, view()));
+        }
     }
 
     @Override
     public long turn(long micros) {
         now = micros;
         followLeader();
-        contact.reached(machine.applied());
-        serveIfPossible();
+        if (machine.isLoading()) {
+            step(new Event.Interrupt(self));
+        }
+        step(new Event.Advance(self, now, machine.applied()));
         listener.ifPresent(Listener::turnEnded);
-        if (now >= resendAt || open.values().stream().limit(1).anyMatch(oldest -> now - oldest.since() > RETRY)) {
-            sendAgain();
+        if (now >= resendAt) {
+            resendAt = unanswered.isEmpty() ? Long.MAX_VALUE : now + RETRY;
+            step(new Event.Resend(self));
         }
-        if (leader.isEmpty()) {
-            return serving ? contact.confirmedAt() + patience : Long.MAX_VALUE;
+        long next = Math.min(resendAt, nextQuestion());
+        if (node.serving()) {
+            next = Math.min(next, node.reads().contact() + patience + 1);
         }
-        long next = Math.min(resendAt, unsent.isEmpty() && !announces ? contact.next(now) : now);
-        if (leads()) {
-            if (now >= duties.next()) {
-                duties.look(machine.state(), now, millis.getAsLong())
-                        .forEach(command -> admitted.add(protocol.encode(command)));
-            }
-            next = Math.min(next, Math.min(duties.next(), admitted.next(now)));
+        if (leads() && !machine.isLoading()) {
+            look();
+            hear();
+            next = Math.min(next, Math.min(lookedAt + LOOK, admitted.next(now)));
         }
-        return next;
+        return announces || !confirmations.isEmpty() || canSubmit() ? now : next;
     }
 
     private void followLeader() {
         ReplicaStatus present = status.get();
-        if (present.leader().equals(leader) && present.term() == term) {
+        if (present.leader().equals(node.leader()) && present.term() == node.term()) {
             return;
         }
-        leader = present.leader();
-        term = present.term();
-        sendAgain();
-        contact.askAgain();
-        if (leads()) {
-            duties.begin(now);
-        } else if (leader.isPresent()) {
+        step(new Event.Learn(self, present.leader(), present.term()));
+        if (present.leader().isPresent() && !leads()) {
             admitted.clear();
         }
+        resendAt = now + RETRY;
+        askAt = now;
+        lookedFor = Optional.empty();
+        chores = protocol.chores();
     }
 
-    private void sendAgain() {
-        resendAt = Long.MAX_VALUE;
-        open.replaceAll((command, one) -> new Open<>(one.answered(), now));
-        unsent.clear();
-        unsent.addAll(open.keySet());
-    }
-
-    private void serveIfPossible() {
-        if (serving && now - contact.confirmedAt() > patience) {
-            interrupt("no contact with a leader for " + patience / 1000 + " ms");
-        } else if (serving && machine.isLoading()) {
-            interrupt("a snapshot replaces the state of this server");
-        } else if (!serving && !preparing && !machine.isLoading() && listener.isPresent()) {
-            preparing = true;
-            contact.sync(() -> {
-                preparing = false;
-                serving = true;
-                listener.get().serving(machine.state());
-            });
+    /** A leader looks regularly, and at once when the keeper has changed: its own takeover may have come too late. */
+    private void look() {
+        View view = view();
+        boolean keeps = Forwarding.isKeeper(node, view);
+        if (now >= lookedAt + LOOK
+                || !lookedFor.equals(Optional.of(view.keeper()))
+                || (keeps && chores.isUrgent(machine.state()))) {
+            List<C> due = keeps ? chores.due(machine.state(), millis.getAsLong()) : List.of();
+            boolean paused = now - lookedAt > AWAY;
+            lookedAt = now;
+            lookedFor = Optional.of(view.keeper());
+            step(new Event.Look(
+                    self, now, view, paused, due.stream().map(protocol::encode).toList()));
         }
     }
 
-    private void interrupt(String why) {
-        serving = false;
-        preparing = false;
-        open.clear();
-        unsent.clear();
-        contact.clear();
-        listener.ifPresent(clients -> clients.interrupted(why));
+    private boolean leads() {
+        return node.leader().isPresent() && node.leader().get().equals(self);
+    }
+
+    private View view() {
+        return rules.view(machine.state(), machine.applied());
     }
 
     /** Hears what the replica applies. */
     private final class Applying implements AppliedState.Listener<S, Executed<C, A>> {
         @Override
         public void applied(Command command, Executed<C, A> executed, S state) {
+            boolean isOwn = unanswered.containsKey(command);
             if (leads()) {
-                duties.applied(executed, state, now);
+                chores.applied(executed.command(), state);
+                announces |= !isOwn;
             }
-            announces |= leads() && !open.containsKey(command);
-            if (!serving) {
-                return;
+            if (node.serving()) {
+                listener.get().applied(executed.command(), executed.answer(), state);
             }
-            listener.get().applied(executed.command(), executed.answer(), state);
-            if (!open.containsKey(command)) {
-                return;
+            if (isOwn) {
+                answer(command, executed);
             }
-            if (protocol.isPremature(executed)) {
+        }
+
+        private void answer(Command command, Executed<C, A> executed) {
+            int open = node.writes().open().size();
+            Step<Node, Message> step = core.step(node, new Event.Apply(self, command, protocol.isPremature(executed)));
+            node = step.state();
+            if (step.messages().isEmpty()) {
                 resendAt = Math.min(resendAt, now + PAUSE);
-            } else {
-                open.remove(command).answered().accept(executed.answer());
+                return;
             }
+            if (node.writes().open().size() < open && resendAt > now + PAUSE) {
+                resendAt = now + RETRY;
+            }
+            unanswered.remove(command).accept(executed.answer());
         }
 
         @Override
         public void restored(S state) {
-            if (serving) {
-                interrupt("a snapshot has replaced the state of this server");
+            step(new Event.Interrupt(self));
+        }
+    }
+
+    // The messages of the core.
+
+    private void step(Event event) {
+        Step<Node, Message> step = core.step(node, event);
+        node = step.state();
+        for (Message message : step.messages()) {
+            if (message instanceof Message.Forward m) {
+                send(m.to(), m, peers::send);
+            } else if (message instanceof Message.Question m) {
+                send(m.to(), m, peers::send);
+            } else if (message instanceof Message.Confirmation m) {
+                send(m.to(), m, peers::send);
+            } else if (message instanceof Message.Propose m) {
+                m.commands().forEach(admitted::add);
+            } else if (message instanceof Message.Decide m) {
+                admitted.addFirst(CommandFormat.DECISIONS.write(m.decision()));
+            } else if (message instanceof Message.Confirm m) {
+                confirmations.add(new Input.Read(reply -> {
+                    if (reply instanceof Reply.Current) {
+                        step(new Event.Confirmed(self, m, view()));
+                    }
+                }));
+            } else {
+                tell(listener.orElseThrow(), message, event);
             }
+        }
+    }
+
+    private <M extends Message> void send(NodeId to, M message, Consumer<M> network) {
+        if (to.equals(self)) {
+            step(new Event.Receive(self, message));
+        } else {
+            network.accept(message);
+        }
+    }
+
+    private void tell(Listener<C, A, S> clients, Message message, Event cause) {
+        if (message instanceof Message.Release m) {
+            while (!reads.isEmpty() && reads.peek().question() <= m.number()) {
+                reads.poll().caughtUp().run();
+            }
+        } else if (message instanceof Message.Remaining m) {
+            clients.remaining(m.remaining());
+        } else if (((Message.Serving) message).serving()) {
+            clients.serving(machine.state());
+        } else {
+            unanswered.clear();
+            reads.clear();
+            askAt = now;
+            clients.interrupted(
+                    cause instanceof Event.Interrupt
+                            ? "a snapshot replaces the state of this server"
+                            : "no contact with a leader for " + patience / 1000 + " ms");
         }
     }
 }

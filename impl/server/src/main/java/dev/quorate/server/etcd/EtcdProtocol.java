@@ -4,11 +4,10 @@ import dev.quorate.core.Command;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
+import dev.quorate.server.ensemble.Chores;
 import dev.quorate.server.ensemble.ClientProtocol;
-import dev.quorate.server.ensemble.LeaderDuties;
 import dev.quorate.server.machine.EtcdMachine;
 import dev.quorate.server.machine.Executed;
-import java.util.function.LongSupplier;
 
 /** etcd's keys, leases and rules. */
 public final class EtcdProtocol implements ClientProtocol<Submission, Answer, State> {
@@ -36,7 +35,7 @@ public final class EtcdProtocol implements ClientProtocol<Submission, Answer, St
     }
 
     @Override
-    public LeaderDuties<Submission, Answer, State> duties(LongSupplier random) {
-        return new EtcdDuties(quota, random);
+    public Chores<Submission, State> chores() {
+        return new HistoryLimit(quota);
     }
 }

@@ -39,8 +39,6 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     /** How many requests may wait for the cluster. */
     private static final int MAX_WAITING = 50_000;
 
-    private static final long RETRY_MILLIS = 100;
-
     /** How long a request waits while there is no leader. */
     private static final long PATIENCE_SECONDS = 5;
 
@@ -48,9 +46,6 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     interface Listener {
         /** The server has reached this state. It may have skipped others, but none before a compaction. */
         default void reached(State state) {}
-
-        /** The leader has heard in time that clients keep these leases alive. */
-        default void heard(List<Long> leases) {}
 
         /** The leader has answered how many microseconds these leases last. */
         default void remaining(Map<Long, Long> leases) {}
@@ -163,11 +158,6 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     }
 
     @Override
-    public void heard(List<Long> leases) {
-        replica.afterTurn(() -> listeners.forEach(listener -> listener.heard(leases)));
-    }
-
-    @Override
     public void remaining(Map<Long, Long> leases) {
         replica.afterTurn(() -> listeners.forEach(listener -> listener.remaining(leases)));
     }
@@ -272,14 +262,12 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
         }
     }
 
-    /** Reports that a client keeps a lease alive. */
-    void touch(long lease) {
-        ensemble.touch(lease);
-    }
-
-    /** Asks the leader how long a lease lasts. Listeners receive the answer. */
-    void ask(long lease) {
-        ensemble.ask(lease);
+    /** Tells the cluster something about a lease, and reads. An interruption between the two fails the call. */
+    void readAfter(Consumer<Ensemble<?, ?, ?>> tell, Call call, Consumer<State> read) {
+        whenServing(call, () -> {
+            tell.accept(ensemble);
+            read(call, read);
+        });
     }
 
     /** Continues a call when something slow is done. */
@@ -305,11 +293,6 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     /** Does something after everything that the thread does now. */
     void soon(Runnable task) {
         thread.execute(task);
-    }
-
-    /** Does something after a short time. */
-    void later(Runnable task) {
-        Future<?> unused = thread.schedule(task, RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     boolean isFull() {

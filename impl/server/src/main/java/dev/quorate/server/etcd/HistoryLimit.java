@@ -2,13 +2,15 @@ package dev.quorate.server.etcd;
 
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.State;
-import java.util.Optional;
+import dev.quorate.etcd.Submission;
+import dev.quorate.server.ensemble.Chores;
+import java.util.List;
 
 /**
  * Decides when to forget old revisions. They are in memory, so a client that only changes one key again and again would
  * fill the server. Clients that read or watch old revisions must expect a compaction at any time anyway.
  */
-final class HistoryLimit {
+final class HistoryLimit implements Chores<Submission, State> {
     /** The part of the quota in tenths above which the history is dropped. Below the warning that the state is large. */
     private static final int TENTHS = 7;
 
@@ -25,24 +27,27 @@ final class HistoryLimit {
         this.quota = quota;
     }
 
-    boolean isReached(State state) {
+    @Override
+    public boolean isUrgent(State state) {
         long bytes = state.summary().bytes();
         return bytes / TENTHS >= quota / 10
                 && bytes - kept >= quota / GROWTH
                 && state.revision() > state.store().compacted();
     }
 
-    /** A request that drops the history, if it is time for that. */
-    Optional<Request> compaction(State state) {
-        if (!isReached(state)) {
-            return Optional.empty();
+    @Override
+    public List<Submission> due(State state, long millis) {
+        if (!isUrgent(state)) {
+            return List.of();
         }
         kept = state.summary().bytes();
-        return Optional.of(new Request.Compact(state.revision()));
+        return List.of(new Submission(0, 0, new Request.Compact(state.revision())));
     }
 
-    /** A compaction has led to this state. */
-    void compacted(State state) {
-        kept = state.summary().bytes();
+    @Override
+    public void applied(Submission command, State state) {
+        if (command.request() instanceof Request.Compact) {
+            kept = state.summary().bytes();
+        }
     }
 }

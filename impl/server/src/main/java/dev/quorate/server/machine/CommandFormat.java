@@ -1,33 +1,52 @@
 package dev.quorate.server.machine;
 
 import dev.quorate.core.Command;
+import dev.quorate.forwarding.Decision;
 import dev.quorate.server.wire.ByteFormat;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Decoder.MalformedException;
 import dev.quorate.server.wire.Encoder;
+import dev.quorate.server.wire.RecordFormats;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes the commands of a state machine for the log, and reads them again. Each starts with a number that a protocol's own
- * commands do not start with.
+ * Writes the commands of a state machine for the log, and reads them again.
+ *
+ * @param mark the first byte of each. A protocol's own commands do not start with it
  */
-public record CommandFormat<C>(ByteFormat<C> format) {
-    private static final int MARK = 1;
+public record CommandFormat<C>(char mark, ByteFormat<C> format) {
+    /** The decisions of leaders, for all state machines. */
+    public static final CommandFormat<Decision> DECISIONS = new CommandFormat<>(
+            (char) 4,
+            new RecordFormats()
+                    .kinds(
+                            Decision.class,
+                            List.of(Decision.TakeOver.class, Decision.Expire.class, Decision.Chore.class))
+                    .of(Decision.class));
+
+    /** The commands of clients. */
+    CommandFormat(ByteFormat<C> format) {
+        this((char) 2, format);
+    }
 
     public Command write(C command) {
-        Encoder out = new Encoder().number(MARK);
+        // A small number takes one byte, with twice its value.
+        Encoder out = new Encoder().number(mark / 2);
         format.write(out, command);
         return new Command(out.toByteString());
     }
 
-    /** Reads a command. The result is empty if it is not one of this state machine, such as a protocol's no-op. */
+    /** Reads a command. The result is empty if it has another format, as a protocol's no-op does. */
     Optional<C> read(Command command) {
-        Decoder in = new Decoder(ByteBuffer.wrap(command.name().getBytes(StandardCharsets.ISO_8859_1)));
+        if (command.name().charAt(0) != mark) {
+            return Optional.empty();
+        }
+        byte[] bytes = command.name().getBytes(StandardCharsets.ISO_8859_1);
         try {
-            in.check(in.number() == MARK, "a command of the state machine");
-            return Optional.of(format.readLast(in));
+            return Optional.of(format.readLast(new Decoder(ByteBuffer.wrap(bytes, 1, bytes.length - 1))));
         } catch (MalformedException e) {
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import dev.quorate.core.Command;
 import dev.quorate.core.StateSummary;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Compare;
+import dev.quorate.etcd.Leases;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Request.Compact;
 import dev.quorate.etcd.Request.DeleteRange;
@@ -20,6 +21,7 @@ import dev.quorate.etcd.Request.Txn;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
+import dev.quorate.forwarding.View;
 import dev.quorate.server.disk.RecordReader;
 import dev.quorate.server.disk.RecordWriter;
 import dev.quorate.server.wire.RecordFormats;
@@ -27,7 +29,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** etcd's keys and leases. */
-public final class EtcdMachine implements Machine<State, Executed<Submission, Answer>> {
+public final class EtcdMachine implements ClientMachine<Submission, Answer, State> {
     static final RecordFormats FORMATS = new RecordFormats()
             .kinds(Compare.class, List.of(Compare.Metadata.class, Compare.Value.class))
             .kinds(Operation.class, List.of(Range.class, Put.class, DeleteRange.class, Txn.class))
@@ -56,8 +58,36 @@ public final class EtcdMachine implements Machine<State, Executed<Submission, An
     }
 
     @Override
-    public Applied<State, Executed<Submission, Answer>> apply(State state, Command command) {
-        Submission submission = COMMANDS.read(command).orElse(NOTHING);
+    public Submission decode(Command command) {
+        return COMMANDS.read(command).orElse(NOTHING);
+    }
+
+    @Override
+    public Submission nothing() {
+        return NOTHING;
+    }
+
+    @Override
+    public Submission expiry(State state, long lease) {
+        return new Submission(0, 0, new Expire(lease, state.leases().keeper()));
+    }
+
+    @Override
+    public View view(State state, long applied) {
+        Leases leases = state.leases();
+        return new View(
+                applied,
+                new View.Keeper(leases.keeper(), leases.term()),
+                new SessionsView<>(leases.byId(), lease -> new View.Session(lease.stamp(), lease.ttl() * 1_000_000)));
+    }
+
+    @Override
+    public State keep(State state, long keeper, long term) {
+        return state.keep(keeper, term);
+    }
+
+    @Override
+    public Applied<State, Executed<Submission, Answer>> execute(State state, Submission submission) {
         StateMachine.Applied next = StateMachine.apply(state, submission);
         return new Applied<>(next.state(), new Executed<>(submission, next.answer()));
     }

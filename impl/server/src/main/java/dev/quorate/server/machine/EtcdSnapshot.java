@@ -56,6 +56,10 @@ final class EtcdSnapshot {
         Encoder next = new Encoder();
         next.number(FORMAT).number(state.summary().digest()).number(store.compacted());
         next.number(state.leases().keeper()).number(state.connections().opened());
+        // States from before the first takeover keep their bytes.
+        if (state.leases().term() != 0 || state.leases().stamp() != 0) {
+            next.number(state.leases().term()).number(state.leases().stamp());
+        }
         out.add(next.view());
         for (var connection : state.connections().numbers().entrySet()) {
             next.clear().number(CONNECTION).number(connection.getKey()).number(connection.getValue());
@@ -66,6 +70,9 @@ final class EtcdSnapshot {
                     .number(LEASE)
                     .number(lease.getKey())
                     .number(lease.getValue().ttl());
+            if (lease.getValue().stamp() != 0) {
+                next.number(lease.getValue().stamp());
+            }
             out.add(next.view());
         }
         for (KeyValue kv : store.keys().values()) {
@@ -86,6 +93,8 @@ final class EtcdSnapshot {
         long compacted = header.number();
         long keeper = header.number();
         long opened = header.number();
+        long term = optional(header);
+        long stamp = optional(header);
         header.end();
         EtcdSnapshot snapshot = new EtcdSnapshot();
         for (Optional<ByteBuffer> record = in.next(); record.isPresent(); record = in.next()) {
@@ -94,16 +103,20 @@ final class EtcdSnapshot {
         Collections.reverse(snapshot.events);
         State state = new State(
                 Store.of(TreePMap.fromSortedMap(snapshot.keys), snapshot.events, compacted),
-                snapshot.leases.keep(keeper),
+                snapshot.leases.keep(keeper, term, stamp),
                 Connections.of(opened, TreePMap.fromSortedMap(snapshot.connections)));
         header.check(state.summary().digest() == digest, "a snapshot that matches its digest");
         return state;
     }
 
+    private static long optional(Decoder in) {
+        return in.hasMore() ? in.number() : 0;
+    }
+
     private void add(Decoder in) {
         switch (in.natural()) {
             case CONNECTION -> connections.put(in.number(), in.number());
-            case LEASE -> leases = leases.grant(in.number(), in.number());
+            case LEASE -> leases = leases.grant(in.number(), in.number(), optional(in));
             case KEY -> {
                 KeyValue kv = KEYS.read(in);
                 keys.put(kv.key(), kv);

@@ -2,6 +2,7 @@ package dev.quorate.server.machine;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.StateSummary;
+import dev.quorate.forwarding.View;
 import dev.quorate.server.disk.RecordReader;
 import dev.quorate.server.disk.RecordWriter;
 import dev.quorate.server.wire.ByteFormat;
@@ -10,6 +11,7 @@ import dev.quorate.server.wire.Encoder;
 import dev.quorate.server.wire.RecordFormats;
 import dev.quorate.zookeeper.Operation;
 import dev.quorate.zookeeper.Outcome;
+import dev.quorate.zookeeper.Sessions;
 import dev.quorate.zookeeper.Snapshot;
 import dev.quorate.zookeeper.SnapshotReader;
 import dev.quorate.zookeeper.State;
@@ -22,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** ZooKeeper's tree with its sessions. */
-public final class TreeMachine implements Machine<State, Executed<Transaction, Outcome>> {
+public final class TreeMachine implements ClientMachine<Transaction, Outcome, State> {
     /** Strings are text or data. Numbers may be negative, such as the version of a write to any version. */
     private static final RecordFormats FORMATS = new RecordFormats()
             .with(String.class, new ByteFormat<>(Encoder::string, Decoder::string))
@@ -46,7 +48,9 @@ public final class TreeMachine implements Machine<State, Executed<Transaction, O
                             Transaction.DeleteUnused.class,
                             Transaction.SetConfiguration.class,
                             Transaction.NoOp.class))
-            .kinds(Snapshot.class, List.of(Snapshot.Start.class, Snapshot.Client.class, Snapshot.Znode.class));
+            .kinds(
+                    Snapshot.class,
+                    List.of(Snapshot.Start.class, Snapshot.Client.class, Snapshot.Znode.class, Snapshot.Keeper.class));
 
     public static final CommandFormat<Transaction> COMMANDS = new CommandFormat<>(FORMATS.of(Transaction.class));
 
@@ -58,8 +62,37 @@ public final class TreeMachine implements Machine<State, Executed<Transaction, O
     }
 
     @Override
-    public Applied<State, Executed<Transaction, Outcome>> apply(State state, Command command) {
-        Transaction transaction = COMMANDS.read(command).orElseGet(Transaction.NoOp::new);
+    public Transaction decode(Command command) {
+        return COMMANDS.read(command).orElseGet(this::nothing);
+    }
+
+    @Override
+    public Transaction nothing() {
+        return new Transaction.NoOp();
+    }
+
+    @Override
+    public Transaction expiry(State state, long session) {
+        return new Transaction.CloseSession(
+                session, state.sessions().get(session).orElseThrow().connection());
+    }
+
+    @Override
+    public View view(State state, long applied) {
+        Sessions all = state.sessions();
+        return new View(
+                applied,
+                new View.Keeper(all.keeper(), all.term()),
+                new SessionsView<>(all.byId(), one -> new View.Session(one.connection(), one.timeout() * 1000L)));
+    }
+
+    @Override
+    public State keep(State state, long keeper, long term) {
+        return state.keep(keeper, term);
+    }
+
+    @Override
+    public Applied<State, Executed<Transaction, Outcome>> execute(State state, Transaction transaction) {
         StateMachine.Applied next = StateMachine.apply(state, transaction);
         return new Applied<>(next.state(), new Executed<>(transaction, next.outcome()));
     }

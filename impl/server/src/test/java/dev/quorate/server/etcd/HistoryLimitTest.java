@@ -8,7 +8,7 @@ import dev.quorate.etcd.Request.Put;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
-import java.util.Optional;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HistoryLimitTest {
@@ -25,10 +25,9 @@ class HistoryLimitTest {
         int compactions = 0;
         for (int i = 0; i < 1_000; i++) {
             state = apply(state, Put.of("key", String.valueOf(i).repeat(300)));
-            Optional<Request> request = limit.compaction(state);
-            if (request.isPresent()) {
-                state = apply(state, request.get());
-                limit.compacted(state);
+            for (Submission compaction : limit.due(state, 0)) {
+                state = apply(state, compaction.request());
+                limit.applied(compaction, state);
                 compactions++;
             }
             assertTrue(state.summary().bytes() < QUOTA, "after " + i);
@@ -40,8 +39,8 @@ class HistoryLimitTest {
     void keysWithoutAHistoryAreNotCompactedAgainAndAgain() {
         HistoryLimit limit = new HistoryLimit(QUOTA);
         State state = apply(StateMachine.initial(), Put.of("key", "v".repeat(80_000)));
-        assertTrue(limit.compaction(state).isPresent());
-        assertEquals(Optional.empty(), limit.compaction(state));
-        assertEquals(Optional.empty(), limit.compaction(apply(state, Put.of("other", "small"))));
+        assertEquals(1, limit.due(state, 0).size());
+        assertEquals(List.of(), limit.due(state, 0));
+        assertEquals(List.of(), limit.due(apply(state, Put.of("other", "small")), 0));
     }
 }

@@ -63,7 +63,7 @@ class HandshakeTest {
         assertRefused(
                 new Frame(FrameType.HELLO, later),
                 Refusal.Reason.VERSION,
-                "expected frames of version 4, found version 5");
+                "expected frames of version 5, found version 6");
     }
 
     @Test

@@ -178,6 +178,18 @@ class TreeTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void equalCommandsEachGetAnAnswer(TestEngines engines) {
+        try (Replicas cluster = cluster(engines)) {
+            Port port = new Port(cluster, cluster.at(follower(cluster)));
+            List<Outcome> answers = new ArrayList<>();
+            port.server.ensemble.submit(new Transaction.SetConfiguration("same", 0), answers::add);
+            port.server.ensemble.submit(new Transaction.SetConfiguration("same", 0), answers::add);
+            port.await("both answers", () -> answers.size() == 2);
+        }
+    }
+
     private static void passWith(Client alive, int seconds) {
         for (int i = 0; i < seconds; i++) {
             alive.ping();
