@@ -40,11 +40,12 @@ VARIABLES
     sent,       \* ghost: the messages of the last step of a node
     submitted,  \* ghost: the commands that were submitted
     answered,   \* ghost: the answers to them: [command, index at which it was given]
+    abandoned,  \* ghost: the commands that were given up
     waiting,    \* ghost: waiting[n] has the reads that wait at n: [number, at, signs, committed]
     released    \* ghost: the reads that were released: [at, signs, committed, index]
 
 logVars == <<log, applied, term, leader, now>>
-nodeVars == <<nodes, network, sent, submitted, answered, waiting, released>>
+nodeVars == <<nodes, network, sent, submitted, answered, abandoned, waiting, released>>
 vars == <<logVars, nodeVars>>
 
 -----------------------------------------------------------------------------
@@ -78,6 +79,10 @@ Confirm(question, keeper, remaining) ==
 
 Answer(command) ==
     [type |-> "Answer", command |-> command]
+
+\* The command will get no answer.
+Abandon(command) ==
+    [type |-> "Abandon", command |-> command]
 
 \* Releases the reads of all questions up to this number.
 Release(number) ==
@@ -124,6 +129,7 @@ Init ==
     /\ sent = {}
     /\ submitted = {}
     /\ answered = {}
+    /\ abandoned = {}
     /\ waiting = [n \in Node |-> {}]
     /\ released = {}
 
@@ -142,6 +148,10 @@ ForwardAgain(n, s) == ToLeader(n, s, Pending(s))
 
 \* Whether an entry answers its command. Replaceable.
 IsAnswer(premature) == ~premature
+
+\* Whether a premature command waits for one that the node will never send. A client can submit it
+\* before it learns that an interruption has dropped the one before. Replaceable.
+IsOrphan(s, c) == s.writes.open[1] = c
 
 \* The signs of life in a question: all that are not confirmed. So it can stand for the earlier
 \* questions, which may be lost. Replaceable.
@@ -199,10 +209,11 @@ Step(n, s, messages) ==
         new == {[number |-> q.number, at |-> now, signs |-> s.reads.asked[Len(s.reads.asked)].signs,
                  committed |-> Len(log)] : q \in Of("Question")}
     IN  /\ nodes' = [nodes EXCEPT ![n] = s]
-        /\ network' = network \cup {m \in messages : m.type \notin {"Answer", "Release", "Remaining", "Serving"}}
+        /\ network' = network \cup {m \in messages : m.type \notin {"Answer", "Abandon", "Release", "Remaining", "Serving"}}
         /\ sent' = messages
         /\ submitted' = submitted \cup Range(s.writes.open)
         /\ answered' = answered \cup {[command |-> m.command, index |-> applied[n] + 1] : m \in Of("Answer")}
+        /\ abandoned' = abandoned \cup {m.command : m \in Of("Abandon")}
         /\ waiting' = [waiting EXCEPT ![n] = IF s.serving THEN (@ \ freed) \cup new ELSE {}]
         /\ released' = released \cup
               {[at |-> r.at, signs |-> r.signs, committed |-> r.committed, index |-> applied[n]] : r \in freed}
@@ -227,8 +238,9 @@ Apply(n, c, premature) ==
         open == s.writes.open
         early == s.writes.early \cup {c}
         rest == SubSeq(open, 1 + Cardinality({i \in DOMAIN open : \A j \in 1..i : open[j] \in early}), Len(open))
-    IN  IF IsAnswer(premature)
-        THEN Step(n, [s EXCEPT !.writes = [open |-> rest, early |-> early \cap Range(rest)]], {Answer(c)})
+    IN  IF IsAnswer(premature) \/ IsOrphan(s, c)
+        THEN Step(n, [s EXCEPT !.writes = [open |-> rest, early |-> early \cap Range(rest)]],
+                  {IF IsAnswer(premature) THEN Answer(c) ELSE Abandon(c)})
         ELSE Step(n, s, {})
 
 \* The node asks the leader a question, for the reads and signs of life that have arrived. A node
@@ -334,6 +346,9 @@ Receive(m) ==
 
 IsToNode(m) == m.type \in {"Forward", "Question", "Confirmation"}
 
+\* The commands of a connection are submitted once and in order. Some may be left out.
+Submittable == {c \in Command \ submitted : \A pair \in Follows : pair[2] = c => pair[1] \notin submitted}
+
 \* Whether the next entry that node n applies is one of its pending commands.
 IsOwnNext(n) ==
     /\ applied[n] < Len(log)
@@ -345,8 +360,8 @@ CanConfirm(m) == m.type = "Confirm" /\ m.question.to = leader /\ applied[leader]
 Next ==
     \/ /\ UNCHANGED logVars
        /\ \/ \E n \in Node :
-                \/ \E c \in Command \ submitted : Submit(n, <<c>>)
-                \/ \E signs, wanted \in SUBSET Session : Ask(n, signs, wanted)
+                \/ \E c \in Submittable : Submit(n, <<c>>)
+                \/ \E signs \in SUBSET Session, wanted \in SUBSET Session : Ask(n, signs, wanted)
                 \/ \E l \in {leader, None} : Learn(n, l, term)
                 \/ \E paused \in BOOLEAN, chores \in {<<>>} \cup {<<c>> : c \in Chores} : Look(n, paused, chores)
                 \/ Resend(n) \/ Advance(n) \/ Hear(n)
@@ -416,6 +431,13 @@ NoDecisionAgainstAPromise ==
 AnswersAreCurrent ==
     \A n \in Node : \A g \in Range(nodes[n].reads.goals) : \A r \in waiting[n] :
         r.number <= g.number => \E h \in Range(nodes[n].reads.goals) : h.number <= g.number /\ h.index >= r.committed
+
+\* A command is given up only if the one before it has no answer, and will get none.
+OnlyOrphansAreAbandoned ==
+    \A c \in abandoned : \E pair \in Follows :
+        /\ pair[1] = c
+        /\ \A a \in answered : a.command # pair[2]
+        /\ \A n \in Node : pair[2] \notin Range(Pending(nodes[n]))
 
 \* A pending command can still be answered: the node has not passed its entry, and its leader was sent it.
 NoCommandIsStranded ==

@@ -18,7 +18,7 @@ VARIABLE event      \* the last step; View hides it from the fingerprint, so it 
 
 mcVars == <<vars, event>>
 
-View == <<log, applied, term, leader, now, nodes, network, submitted, answered, waiting, released>>
+View == <<log, applied, term, leader, now, nodes, network, submitted, answered, abandoned, waiting, released>>
 
 Bounds ==
     /\ Len(log) <= MaxLog
@@ -34,7 +34,7 @@ Established ==
         /\ applied = [n \in Node |-> Len(log)]
         /\ term = 1 /\ leader = First /\ now = 0
         /\ nodes = [n \in Node |-> [InitialNode EXCEPT !.leader = First, !.term = 1, !.serving = TRUE]]
-        /\ network = {} /\ sent = {} /\ submitted = {} /\ answered = {} /\ released = {}
+        /\ network = {} /\ sent = {} /\ submitted = {} /\ answered = {} /\ abandoned = {} /\ released = {}
         /\ waiting = [n \in Node |-> {}]
         /\ event = [type |-> "Init"]
 
@@ -47,8 +47,8 @@ IsOfLog(type) == UNCHANGED nodeVars /\ event' = [type |-> type]
 
 \* The events that leave the log as it is.
 AtNode(n) ==
-    \/ \E c \in Command \ submitted :
-          /\ n \in Served /\ \A pair \in Follows : pair[1] = c => pair[2] \in submitted
+    \/ \E c \in Submittable :
+          /\ n \in Served
           /\ Submit(n, <<c>>) /\ Is(n, [type |-> "Submit", node |-> n, commands |-> <<c>>])
     \/ Has("Resend") /\ Resend(n) /\ Is(n, [type |-> "Resend", node |-> n])
     \/ \E signs \in SUBSET Session, wanted \in {IF Has("Remaining") THEN Session ELSE {}} :
@@ -104,7 +104,7 @@ BAfterA == {<<b, a>>}
 -----------------------------------------------------------------------------
 \* Planted faults: each replaces an operator in a model that must then violate a property.
 
-\* For IsOfKeeper, IsNextKeeper, IsForThisLife, IsKeeper and IsStillHeard: the check is missing.
+\* For IsOfKeeper, IsNextKeeper, IsOrphan, IsForThisLife, IsKeeper and IsStillHeard: the check is missing.
 Always(x, y) == TRUE
 
 \* For HasStamp: a decision ends whatever session has that id now.

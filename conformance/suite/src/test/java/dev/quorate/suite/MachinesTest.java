@@ -64,7 +64,7 @@ class MachinesTest {
                         + " Advance without progress, CatchUp with progress, CatchUp without progress,"
                         + " FallBehind without progress, Notify with progress, ReadAgain, Watch with progress,"
                         + " Watch without progress",
-                "forwarding | Advance, Advance Release, Advance Serving, Apply, Apply Answer, Ask,"
+                "forwarding | Advance, Advance Release, Advance Serving, Apply, Apply Abandon, Apply Answer, Ask,"
                         + " Ask Question, Confirmed, Confirmed Confirmation, Decide Chore valid,"
                         + " Decide Chore void, Decide Expire valid, Decide Expire void,"
                         + " Decide TakeOver valid, Decide TakeOver void, Hear, Hear Confirm, Interrupt,"

@@ -8,6 +8,7 @@ import dev.quorate.core.Step;
 import dev.quorate.forwarding.Decision.Chore;
 import dev.quorate.forwarding.Decision.Expire;
 import dev.quorate.forwarding.Decision.TakeOver;
+import dev.quorate.forwarding.Message.Abandon;
 import dev.quorate.forwarding.Message.Answer;
 import dev.quorate.forwarding.Message.Confirm;
 import dev.quorate.forwarding.Message.Confirmation;
@@ -132,6 +133,11 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
                 n, s, s.writes().open().stream().filter(c -> !early.contains(c)).toList());
     }
 
+    /** Whether a premature command waits for one that the node will never send, because an interruption has dropped it. */
+    private static boolean isOrphan(Node s, Command c) {
+        return s.writes().open().get(0).equals(c);
+    }
+
     /** All signs of life that are not confirmed. So a question can stand for the earlier ones, which may be lost. */
     private static Set<Long> signs(List<Asked> asked) {
         return union(asked, Asked::signs);
@@ -228,7 +234,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
     }
 
     private static Step<Node, Message> apply(Node s, Command c, boolean premature) {
-        if (premature) {
+        if (premature && !isOrphan(s, c)) {
             return Step.to(s);
         }
         PersistentList<Command> open = PersistentList.from(s.writes().open());
@@ -242,7 +248,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
             early = persistent(early).minus(open.get(0));
             open = open.after(1);
         }
-        return new Step<>(s.with(new Writes(open, early)), Set.of(new Answer(c)));
+        return new Step<>(s.with(new Writes(open, early)), Set.of(premature ? new Abandon(c) : new Answer(c)));
     }
 
     /** A node that serves nobody forgets old questions. */

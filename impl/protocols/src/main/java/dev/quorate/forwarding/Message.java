@@ -15,6 +15,7 @@ public sealed interface Message
                 Message.Decide,
                 Message.Confirm,
                 Message.Answer,
+                Message.Abandon,
                 Message.Release,
                 Message.Remaining,
                 Message.Serving {
@@ -60,6 +61,9 @@ public sealed interface Message
 
     /** The entry that was just applied answers this command. */
     record Answer(Command command) implements Message {}
+
+    /** This command will get no answer. */
+    record Abandon(Command command) implements Message {}
 
     /** Releases the reads of all questions up to this number. Their signs of life are confirmed, too. */
     record Release(long number) implements Message {}

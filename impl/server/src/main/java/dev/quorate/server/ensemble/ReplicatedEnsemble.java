@@ -367,7 +367,10 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
             if (node.writes().open().size() < open && resendAt > now + PAUSE) {
                 resendAt = now + RETRY;
             }
-            unanswered.remove(command).accept(executed.answer());
+            Consumer<A> answered = unanswered.remove(command);
+            if (step.messages().iterator().next() instanceof Message.Answer) {
+                answered.accept(executed.answer());
+            }
         }
 
         @Override

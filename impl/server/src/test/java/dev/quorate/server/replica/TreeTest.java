@@ -190,6 +190,23 @@ class TreeTest {
         }
     }
 
+    /** A front end learns late of an interruption, in which the write before this one was dropped. */
+    @ParameterizedTest
+    @EnumSource
+    void aWriteThatCanNeverTakeEffectIsNotSentForEver(TestEngines engines) {
+        try (Replicas cluster = cluster(engines)) {
+            Port port = new Port(cluster, cluster.at(follower(cluster)));
+            Client client = new Client(port);
+            client.writes++;
+            client.create("/second", CreateMode.PERSISTENT);
+            passWith(client, 1);
+            long zxid = port.state.orElseThrow().zxid();
+            passWith(client, 3);
+            assertEquals(zxid, port.state.orElseThrow().zxid(), "the log does not grow any more");
+            assertEquals(List.of(), client.answers);
+        }
+    }
+
     private static void passWith(Client alive, int seconds) {
         for (int i = 0; i < seconds; i++) {
             alive.ping();
