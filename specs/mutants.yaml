@@ -176,8 +176,9 @@ raft:
     "Raft.Agrees: without TermAt(log, prevLogIndex) = prevLogTerm":
       The model raft/any-entry-agrees makes the same change and violates LogMatching.
     "Raft.HandleRequestVote: without m.term = s.currentTerm":
-      Unsafe only if the candidate has lost entries since its request and stands again. No small model has room for
-      that. The Java code would no longer conform.
+      Safe. The node still votes once in its term. If it has a committed entry of the request's term or an earlier one,
+      so had the candidate, which never loses it. If it has one of a later term, the request is not up to date. The
+      Java code would no longer conform.
     "Raft.HandleRequestVoteReply: without m.term = s.currentTerm":
       The model raft/count-old-votes makes the same change and violates ElectionSafety.
     "Raft.Max: a >= b": Equivalent.
@@ -193,14 +194,6 @@ raft:
 
 raft-complete:
   code:
-    "Entries.after: Replaced integer subtraction with addition": &changes
-      In no small model does a configuration change stay in the log when the entries before it are compacted.
-      EntriesProperties notices the mutant.
-    "Entries.after: changed conditional boundary":
-      Equivalent. The last compacted change gets position 0, which means that there is none.
-    "Entries.after: negated conditional": *changes
-    "Entries.after: replaced Integer return value with 0": *changes
-    "Entries.after: replaced boolean return with true": *changes
     "Log.agrees: changed conditional boundary":
       Equivalent. The last compacted entry is committed, so both logs have it with the same term.
     "Log.installed: changed conditional boundary":
@@ -214,9 +207,6 @@ raft-complete:
       Equivalent. The last compacted entry is committed, so both logs have it with the same term.
     "CompactedLog.Installed: snapshot.lastIndex < LastIndex(log)":
       Equivalent. No entry follows the last one.
-    "CompactedLog.Installed: without Agrees(log, snapshot.lastIndex, snapshot.lastTerm)":
-      In no small model does a snapshot replace several entries that conflict with it. RaftCompleteTest has this
-      situation.
     "CompactedLog.Installed: without snapshot.lastIndex <= LastIndex(log)":
       Equivalent. A log that is too short does not agree with the snapshot.
     "CompactedLog.Max: a >= b": Equivalent.
@@ -225,21 +215,15 @@ raft-complete:
       Equivalent. Without a transfer, the step changes nothing.
     "RaftElections.AbortTransfer: without s.role = \"Leader\"":
       Equivalent. Only a leader has a transferee.
-    "RaftElections.HandleTimeoutNow: without n \\in Configuration(s).voters":
-      In no small model does the request reach a learner. The medium model raft-complete/transfer-learner has this
-      situation.
     "RaftElections.Timeout: without s.leader # None":
       Equivalent. If the node has no leader, the step changes nothing.
-    "RaftElections.UpToDate: without lastLogTerm = own":
-      The model raft/earlier-term-wins makes the same change and violates LeaderCompleteness.
     "RaftElections.Urge: without s.leading.transferee # None":
       Equivalent. The node has a transferee, or has just stepped down.
     "RaftElections.Urge: without s.role = \"Leader\"":
       Equivalent. Only a leader has a transferee.
-    "RaftMembership.IsAddedAgain: without nodes[p].currentTerm >= term":
-      Differs only if an earlier leader still leads when the node is replaced. No small model has that.
     "RaftNodes.Pending: without s.currentTerm = before.currentTerm":
-      In no small model does a leader become the leader of another term in one step.
+      Equivalent. A leader only leads another term in one step if it gets a TimeoutNow of a later term. But the sender
+      of that has had an answer from it in this later term.
     "RaftReads.LeaseExpires: s.leading.expired <= s.leading.round": &expired
       Equivalent. If all rounds have expired, the step changes nothing.
     "RaftReads.LeaseExpires: without s.leading.expired < s.leading.round": *expired

@@ -23,7 +23,7 @@
 (*    [type |-> "NoOp", term]                                              *)
 (*    [type |-> "Change", term, configuration]                             *)
 (***************************************************************************)
-EXTENDS Naturals, Sequences
+EXTENDS Naturals, Sequences, FiniteSets
 
 Min(a, b) == IF a < b THEN a ELSE b
 Max(a, b) == IF a > b THEN a ELSE b
@@ -68,6 +68,14 @@ ConfigurationAt(log, index) ==
 Agrees(log, prevLogIndex, prevLogTerm) ==
     \/ prevLogIndex < log.snapshot.lastIndex
     \/ prevLogIndex <= LastIndex(log) /\ TermAt(log, prevLogIndex) = prevLogTerm
+
+\* Another log agrees with this one at most up to an index, and has no later term than `term` up to
+\* there. How far can the two agree? Terms never decrease in a log, so no entry of a later term is
+\* shared. Compacted entries may be. Replaceable.
+AgreesAtMost(log, index, term) ==
+    LET first == log.snapshot.lastIndex
+        last == Min(index, LastIndex(log))
+    IN  Min(last, (first + Cardinality({i \in first..last : TermAt(log, i) <= term})) - 1)
 
 \* A log that agrees with the leader up to prevLogIndex, after it has received the entries that
 \* follow, as in Raft.tla. It already has the compacted ones.

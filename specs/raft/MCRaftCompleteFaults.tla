@@ -15,6 +15,9 @@ HalfIsQuorum(configuration, S) == 2 * Cardinality(S \cap configuration.voters) >
 \* For Durable: the term is not written to disk.
 ForgetTerm(s) == [Follower(s) EXCEPT !.commitIndex = s.log.snapshot.lastIndex, !.currentTerm = 0, !.votedFor = None]
 
+\* For Durable: the vote is not written to disk.
+ForgetVote(s) == [Follower(s) EXCEPT !.commitIndex = s.log.snapshot.lastIndex, !.votedFor = None]
+
 \* For UpToDate: the first candidate that asks gets the vote.
 AnyLog(log, lastLogIndex, lastLogTerm) == TRUE
 
@@ -45,6 +48,9 @@ SendAndBelieve(n, p) ==
 
 \* For Agrees: any entry at this index is accepted.
 AnyEntry(log, prevLogIndex, prevLogTerm) == prevLogIndex <= LastIndex(log)
+
+\* For AgreesAtMost: terms are not compared, so each refusal goes back by one entry.
+OneByOne(log, index, term) == Min(index, LastIndex(log))
 
 \* For Matched: the last answer counts, even if it is an old one.
 LastWord(s, m) == m.matchIndex
@@ -123,10 +129,13 @@ ReadEarly(s) == TRUE
 LateAnswer(s, m) == s.leading.round
 
 \* For Outdated: the refusal repeats the round of the old message. This spec had that fault.
-OldRound(s, m) == [AppendEntriesReply(m.to, m.from, s.currentTerm, FALSE, 0, 0) EXCEPT !.round = m.round]
+OldRound(s, m) == Refusal(s, m, LastIndex(s.log), m.round)
 
 \* For Outdated: the same, but only for snapshots.
 OldRoundOfSnapshot(s, m) == [OldRound(s, m) EXCEPT !.round = IF m.type = "InstallSnapshot" THEN @ ELSE 0]
+
+\* For Informed: a follower leaves its leader because of a late answer. This spec had that fault.
+LateRefusal(s, term) == Adopt(s, term)
 
 \* For Answerers: no other node is asked.
 NobodyIsAsked(n, s, round) == Node

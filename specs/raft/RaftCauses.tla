@@ -17,4 +17,38 @@ RoundsStayInTerm ==
              \E asked \in network :
                 /\ asked.type \in {"AppendEntries", "InstallSnapshot"}
                 /\ asked.to = m.from /\ asked.term = m.term /\ asked.round = m.round]_vars
+
+\* A follower only leaves its leader for a later term if a leader wants this. Leases rely on it.
+ContactIsKept ==
+    [][\A n \in Node :
+          LET s == nodes[n]
+              t == nodes'[n]
+          IN  s.role = "Follower" /\ s.leader # None /\ t.role = "Follower" /\ t.leader = None /\ t.currentTerm > s.currentTerm =>
+                 \/ t = Blank(t.currentTerm)
+                 \/ \E m \in network :
+                       /\ m.to = n /\ m.term = t.currentTerm
+                       /\ m.type = "TimeoutNow" \/ (m.type = "RequestVote" /\ m.transfer)]_vars
+
+\* A node remembers its vote for as long as the vote can count.
+VotesAreRemembered ==
+    \A m \in network :
+        m.type = "RequestVoteReply" /\ m.granted /\ nodes[m.from].currentTerm = m.term => nodes[m.from].votedFor = m.to
+
+\* The last entry that a leader counts at a follower is the leader's own, and not another one.
+MatchedAgrees ==
+    \A n, p \in Node :
+        p \in DOMAIN nodes[n].leading.matchIndex /\ nodes[p].currentTerm = nodes[n].currentTerm =>
+            LET i == nodes[n].leading.matchIndex[p]
+                own == nodes[n].log
+                other == nodes[p].log
+            IN  i \in Max(own.snapshot.lastIndex, other.snapshot.lastIndex)..LastIndex(other) => TermAt(other, i) = TermAt(own, i)
+
+\* A change only exists once the change before it, and an entry of its own term, are committed.
+OneChangeAtATime ==
+    \A n \in Node :
+        LET log == nodes[n].log
+            change == LastChange(log, LastIndex(log))
+        IN  change > 0 =>
+               /\ LastChange(log, change - 1) <= Len(committed)
+               /\ \E i \in DOMAIN committed : committed[i].entry.term = EntryAt(log, change).term
 =============================================================================

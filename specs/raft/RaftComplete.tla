@@ -125,8 +125,8 @@ LOCAL MessageOK(m) ==
                  /\ m.entries \in Seq(Entry) /\ Len(m.entries) <= MaxBatch
                  /\ m.leaderCommit \in Index /\ m.round \in Nat
          [] m.type = "AppendEntriesReply" ->
-              m = AppendEntriesReply(m.from, m.to, m.term, m.success, m.matchIndex, m.round)
-                 /\ m.success \in BOOLEAN /\ m.matchIndex \in Index /\ m.round \in Nat
+              m = AppendEntriesReply(m.from, m.to, m.term, m.success, m.matchIndex, m.matchTerm, m.round)
+                 /\ m.success \in BOOLEAN /\ m.matchIndex \in Index /\ m.matchTerm \in Term /\ m.round \in Nat
          [] m.type = "InstallSnapshot" ->
               m = InstallSnapshot(m.from, m.to, m.term, m.snapshot, m.round)
                  /\ m.snapshot \in Snapshot /\ m.round \in Nat

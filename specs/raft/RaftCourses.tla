@@ -16,6 +16,7 @@ Pause == [type |-> "Plan"]
 
 \* lost: the links that lose their messages in this step. slow: the types of the messages that wait
 \* for a later step.
+\* The parameter must not have the name of a variable, or TLC computes the courses again in each state.
 Do(e) == <<[event |-> e, lost |-> {}, slow |-> {}]>>
 
 Stand(n)         == Do([type |-> "Timeout", node |-> n])
@@ -182,13 +183,32 @@ Courses == [
     \* A snapshot replaces several entries that conflict with it, among them a change.
     SnapshotOverConflict |->
         Write(A) \o Make(A, C, "Removed") \o Write(A) \o Usurp \o Write(B) \o Send(B, C) \o Snap(B, 2)
-        \o Reboot(B) \o Forget(C) \o Cut({A}, Stand(B)) \o Send(B, A) \o Send(B, A) \o Send(B, A)
+        \o Reboot(B) \o Forget(C) \o Cut({A}, Stand(B)) \o Send(B, A) \o Send(B, A)
         \o Expect(A, [snapshot |-> 2, last |-> 2, voters |-> {A, B, C}]),
 
     \* A longer log of an earlier term wins no vote.
     LongerLog |->
         Write(A) \o Write(A) \o Write(A) \o Usurp \o StepDown(A) \o Forget(C) \o Stand(A) \o Stand(A)
         \o Expect(A, [role |-> "PreCandidate", term |-> 2]),
+
+    \* After one refusal, the leader has skipped all its entries of term 2.
+    LeaderSkips |->
+        Write(A) \o Write(A) \o Write(A) \o Usurp \o Write(B) \o Write(B) \o Reboot(B) \o Forget(C) \o Cut({A}, Stand(B))
+        \o Send(B, A) \o Expect(B, [next |-> [p \in {A, C} |-> IF p = A THEN 2 ELSE 5]])
+        \o Send(B, A) \o Send(B, A) \o Leads(B, 3, 5),
+
+    \* In its first refusal, the follower skips all its entries of term 2.
+    FollowerSkips |->
+        Write(A) \o Write(A) \o Write(A) \o Forget(C) \o Cut({A}, Stand(B)) \o Write(B) \o Write(B)
+        \o Send(A, C) \o Cut({B}, Stand(A))
+        \o Send(A, B) \o Expect(A, [next |-> [p \in {B, C} |-> IF p = B THEN 2 ELSE 5]])
+        \o Send(A, B) \o Send(A, B) \o Leads(A, 3, 5),
+
+    \* A follower that supports a lease gets a refusal and a request for its vote, both of a later term.
+    LeaseAndCandidate |->
+        Slow({"RequestVote"}, Forget(B) \o Cut({A}, Stand(C)))
+        \o Slow({"RequestVote", "PreVoteReply"}, Cut({A}, Stand(B)) \o Read(A) \o Send(A, B))
+        \o Cut({A}, Arrive \o Stand(C)) \o Expect(A, [lease |-> TRUE]) \o Expect(B, [leader |-> A]),
 
     \* Two of five commit nothing and confirm nothing. Three leaders, and then four voters.
     FiveNodes |->

@@ -133,7 +133,7 @@ HandlePreVote(m) ==
 \* because pre-votes elect nobody: the candidate still needs the votes of a quorum.
 HandlePreVoteReply(m) ==
     LET n == m.to
-        s == IF m.granted THEN nodes[n] ELSE Adopt(nodes[n], m.term)
+        s == IF m.granted THEN nodes[n] ELSE Informed(nodes[n], m.term)
         counts == m.granted /\ m.term = s.currentTerm /\ s.role = "PreCandidate"
         asked == [s EXCEPT !.votesGranted = @ \cup {m.from}]
     IN  IF counts /\ IsQuorum(Configuration(s), asked.votesGranted)
@@ -159,7 +159,7 @@ HandleRequestVote(m) ==
 \* counted, and a set does not count a vote twice.
 HandleRequestVoteReply(m) ==
     LET n == m.to
-        s == Adopt(nodes[n], m.term)
+        s == Informed(nodes[n], m.term)
         counts == m.granted /\ m.term = s.currentTerm /\ s.role = "Candidate"
     IN  Step(n, IF counts THEN Tally(n, [s EXCEPT !.votesGranted = @ \cup {m.from}]) ELSE s, {})
 

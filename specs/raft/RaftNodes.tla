@@ -48,10 +48,11 @@ AppendEntries(from, to, term, prevLogIndex, prevLogTerm, entries, leaderCommit, 
      entries |-> entries, leaderCommit |-> leaderCommit, round |-> round]
 
 \* matchIndex: if successful, the logs agree up to this index; if not, they agree at most up to
-\* it. round: the round in the message that this answers; 0 if that is of an earlier term.
-AppendEntriesReply(from, to, term, success, matchIndex, round) ==
+\* it. matchTerm: in a refusal, the term of the sender's entry at matchIndex; otherwise 0.
+\* round: the round in the message that this answers; 0 if that is of an earlier term.
+AppendEntriesReply(from, to, term, success, matchIndex, matchTerm, round) ==
     [type |-> "AppendEntriesReply", from |-> from, to |-> to, term |-> term,
-     success |-> success, matchIndex |-> matchIndex, round |-> round]
+     success |-> success, matchIndex |-> matchIndex, matchTerm |-> matchTerm, round |-> round]
 
 \* Replaces compacted entries. The receiver answers with AppendEntriesReply.
 InstallSnapshot(from, to, term, snapshot, round) ==
@@ -101,6 +102,10 @@ Adopt(s, term) ==
     IF term > s.currentTerm
     THEN [Follower(s) EXCEPT !.currentTerm = term, !.votedFor = None]
     ELSE s
+
+\* A node learns of a term from an answer. A follower that is in contact with a leader ignores it:
+\* it asked in an earlier role, and its leader's lease may now rely on it. Replaceable.
+Informed(s, term) == IF s.role = "Follower" /\ s.leader # None THEN s ELSE Adopt(s, term)
 
 \* The state after a restart. Compacted entries are committed. Replaceable.
 Durable(s) ==

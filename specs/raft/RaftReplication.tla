@@ -16,10 +16,16 @@ IsCompacted(log, index) == index <= log.snapshot.lastIndex
 \* one. Replaceable.
 IsLate(s, snapshot) == snapshot.lastIndex <= s.commitIndex
 
+\* A node refuses a message, and tells its sender the last entry that the two may share. The sender
+\* skips its own entries of later terms, so each further refusal names an earlier term. The idea is
+\* from etcd (etcd-io/etcd#11964).
+Refusal(s, m, index, round) ==
+    AppendEntriesReply(m.to, m.from, s.currentTerm, FALSE, index, TermAt(s.log, index), round)
+
 \* The answer to a message of an earlier term. It has the node's own term, and the sender may lead
-\* again in that term. So it must repeat nothing from the message: rounds begin at 0 in each term.
-\* Replaceable.
-Outdated(s, m) == AppendEntriesReply(m.to, m.from, s.currentTerm, FALSE, 0, 0)
+\* again in that term. So it repeats nothing from the message, and only says where the node's log
+\* ends. Replaceable.
+Outdated(s, m) == Refusal(s, m, LastIndex(s.log), 0)
 
 \* The index up to which the log of a follower agrees after a successful answer, which may be an
 \* old one. Replaceable.
@@ -27,7 +33,7 @@ Matched(s, m) == Max(s.leading.matchIndex[m.from], m.matchIndex)
 
 \* The next entry for a follower that refuses. If its disk was damaged, it may have lost the end
 \* of its log. It then needs entries again that it had acknowledged. Replaceable.
-NextAfterRefusal(s, m) == Min(s.leading.nextIndex[m.from], m.matchIndex + 1)
+NextAfterRefusal(s, m) == Min(s.leading.nextIndex[m.from], AgreesAtMost(s.log, m.matchIndex, m.matchTerm) + 1)
 
 \* The number of entries to send to p: those that p may be missing, as far as flow control allows.
 \* If the log is longer than the window, the leader first waits until p has answered and told
@@ -83,15 +89,15 @@ HandleAppendEntries(m) ==
         s == Adopt(nodes[n], m.term)
         follower == [Follower(s) EXCEPT !.leader = m.from]
         lastNew == m.prevLogIndex + Len(m.entries)
+        shared == Max(s.log.snapshot.lastIndex, AgreesAtMost(s.log, m.prevLogIndex - 1, m.prevLogTerm))
     IN  IF m.term < s.currentTerm THEN
             Step(n, s, {Outdated(s, m)})
         ELSE IF ~Agrees(s.log, m.prevLogIndex, m.prevLogTerm) THEN
-            Step(n, follower,
-                 {AppendEntriesReply(n, m.from, s.currentTerm, FALSE, Min(m.prevLogIndex - 1, LastIndex(s.log)), m.round)})
+            Step(n, follower, {Refusal(s, m, shared, m.round)})
         ELSE
             Step(n, [follower EXCEPT !.log = Merge(@, m.prevLogIndex, m.entries),
                                      !.commitIndex = Max(@, Min(m.leaderCommit, lastNew))],
-                 {AppendEntriesReply(n, m.from, s.currentTerm, TRUE, lastNew, m.round)})
+                 {AppendEntriesReply(n, m.from, s.currentTerm, TRUE, lastNew, 0, m.round)})
 
 \* A follower installs the leader's snapshot, unless it knows that everything in it is committed
 \* (thesis, figure 5.3). Safe because a snapshot covers only committed entries. Later entries of
@@ -106,7 +112,7 @@ HandleInstallSnapshot(m) ==
             Step(n, IF IsLate(s, m.snapshot)
                     THEN follower
                     ELSE [follower EXCEPT !.log = Installed(@, m.snapshot), !.commitIndex = m.snapshot.lastIndex],
-                 {AppendEntriesReply(n, m.from, s.currentTerm, TRUE, m.snapshot.lastIndex, m.round)})
+                 {AppendEntriesReply(n, m.from, s.currentTerm, TRUE, m.snapshot.lastIndex, 0, m.round)})
 
 \* A leader learns how far a follower's log matches its own, and that the follower still follows
 \* it. An old refusal may make the leader forget what the follower has. This is safe, and the next
@@ -114,7 +120,7 @@ HandleInstallSnapshot(m) ==
 HandleAppendEntriesReply(m) ==
     LET n == m.to
         p == m.from
-        s == Adopt(nodes[n], m.term)
+        s == Informed(nodes[n], m.term)
         heard == Confirm(n, [s EXCEPT !.leading.active = @ \cup {p}, !.leading.acked[p] = Max(@, Answered(s, m))])
         match == Matched(s, m)
         matched == AdvanceCommitIndex(n, [heard EXCEPT !.leading.matchIndex[p] = match,

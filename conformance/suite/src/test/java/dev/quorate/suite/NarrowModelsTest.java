@@ -62,6 +62,7 @@ public class NarrowModelsTest {
                                 reply.term(),
                                 false,
                                 Math.min(m.prevLogIndex(), s.log().lastIndex()),
+                                reply.matchTerm(),
                                 m.round())));
     }
 

@@ -29,7 +29,9 @@ import java.util.function.UnaryOperator;
             "5 chaos clients=20 think=5 loss=0.2 crash-every=300",
             // A read is only wrong if a cut-off leader hears from a follower that has elected another one since.
             "3 reads chaos clients=20 think=5 partial=1 one-way=0 partition-every=300 partition-for=1000 stragglers=0.3"
-                    + " duplication=0.3 delay=10 loss=0 skew=1 crash-every=0 lost-disks=0"
+                    + " duplication=0.3 delay=10 loss=0 skew=1 crash-every=0 lost-disks=0",
+            // With few clients, a run lasts long enough for several changes of the members.
+            "4 chaos clients=2 crash-every=300"
         })
 final class RaftCompleteBugs {
     private RaftCompleteBugs() {}
@@ -262,7 +264,9 @@ final class RaftCompleteBugs {
             Original<Step<Node, Message>> handle, NodeId n, Node s, AppendEntriesReply m) {
         long round = Math.max(m.round(), s.leading().round());
         return handle.call(
-                n, s, new AppendEntriesReply(m.from(), m.to(), m.term(), m.success(), m.matchIndex(), round));
+                n,
+                s,
+                new AppendEntriesReply(m.from(), m.to(), m.term(), m.success(), m.matchIndex(), m.matchTerm(), round));
     }
 
     @Bug(
@@ -272,7 +276,25 @@ final class RaftCompleteBugs {
     static AppendEntriesReply oldRound(Original<AppendEntriesReply> outdated, Node s, Message m) {
         AppendEntriesReply reply = outdated.call(s, m);
         long round = m instanceof AppendEntries entries ? entries.round() : ((InstallSnapshot) m).round();
-        return new AppendEntriesReply(reply.from(), reply.to(), reply.term(), false, reply.matchIndex(), round);
+        return new AppendEntriesReply(
+                reply.from(), reply.to(), reply.term(), false, reply.matchIndex(), reply.matchTerm(), round);
+    }
+
+    @Bug(
+            value = "A late refusal makes a follower leave its leader, whose lease relies on it.",
+            method = "informed",
+            model = "raft-complete/late-refusal")
+    static Node lateRefusal(Original<Node> informed, Node s, long term) {
+        return informed.call(term > s.currentTerm() ? s.withLeader(Optional.empty()) : s, term);
+    }
+
+    @Bug(
+            value = "A leader goes back by one entry for each refusal, so a long conflict stops writes for minutes.",
+            method = "agreesAtMost",
+            in = Log.class,
+            model = "raft-complete/slow-backtracking")
+    static long slowBacktracking(Log log, long index, long term) {
+        return Math.min(index, log.lastIndex());
     }
 
     @Bug(

@@ -57,6 +57,7 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
                 .step("GrantsBindNobody", RaftCompleteProperties::grantsBindNobody)
                 .step("CandidatesDeposeNobody", RaftCompleteProperties::candidatesDeposeNobody)
                 .step("MatchIndexMonotonic", RaftCompleteProperties::matchIndexMonotonic)
+                .step("ContactIsKept", RaftCompleteProperties::contactIsKept)
                 .checking(LOG.raftProperties(Entry::term))
                 .invariant("StateMachineSafety", m -> RaftCompleteProperties.snapshotsAreCommitted(m, initial))
                 .invariant("MatchedIsHeld", RaftCompleteProperties::matchedIsHeld)

@@ -13,6 +13,7 @@ import dev.quorate.raft.complete.Event;
 import dev.quorate.raft.complete.Message.AppendEntriesReply;
 import dev.quorate.raft.complete.Message.PreVote;
 import dev.quorate.raft.complete.Message.RequestVote;
+import dev.quorate.raft.complete.Message.TimeoutNow;
 import dev.quorate.raft.complete.Node;
 import dev.quorate.raft.complete.Snapshot;
 import java.util.ArrayList;
@@ -77,6 +78,16 @@ final class RaftCompleteProperties {
     static boolean answersFollowRounds(Node s) {
         return s.leading().acked().values().stream()
                 .allMatch(round -> round <= s.leading().round());
+    }
+
+    /** A follower only leaves its leader for a later term if a leader wants this. */
+    static boolean contactIsKept(Node before, Event event, Node after) {
+        return !(event instanceof Event.Receive receive)
+                || before.role() == LEADER
+                || before.leader().isEmpty()
+                || after.leader().isPresent()
+                || receive.message() instanceof TimeoutNow
+                || (receive.message() instanceof RequestVote request && request.transfer());
     }
 
     /** A removed node ceases to lead when its removal is committed. */

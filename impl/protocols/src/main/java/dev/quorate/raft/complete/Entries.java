@@ -37,15 +37,20 @@ final class Entries extends AbstractList<Entry> {
     }
 
     Entries plusAll(Collection<Entry> following) {
-        PStack<Integer> more = changes;
-        int count = all.size();
+        return new Entries(all.plusAll(following), withChanges(changes, all.size(), following));
+    }
+
+    /** Adds the positions of the changes among entries that follow {@code before} others. */
+    private static PStack<Integer> withChanges(PStack<Integer> known, int before, Collection<Entry> following) {
+        PStack<Integer> more = known;
+        int count = before;
         for (Entry entry : following) {
             count++;
             if (entry instanceof Entry.Change) {
                 more = more.plus(count);
             }
         }
-        return new Entries(all.plusAll(following), more);
+        return more;
     }
 
     /** The first {@code count} entries. */
@@ -55,11 +60,8 @@ final class Entries extends AbstractList<Entry> {
 
     /** This list without its first {@code count} entries. */
     Entries after(int count) {
-        List<Integer> left = changes.stream()
-                .filter(change -> change > count)
-                .map(change -> change - count)
-                .toList();
-        return new Entries(all.after(count), ConsPStack.from(left));
+        PersistentList<Entry> left = all.after(count);
+        return new Entries(left, withChanges(ConsPStack.empty(), 0, left));
     }
 
     /** The position, from 1, of the last configuration change among the first {@code count} entries; 0 if none. */

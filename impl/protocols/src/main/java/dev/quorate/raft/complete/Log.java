@@ -76,6 +76,24 @@ public record Log(Snapshot snapshot, List<Entry> entries) {
     }
 
     /**
+     * How far this log can agree with another one that agrees at most up to {@code index}, and has no later term than
+     * {@code term} up to there. Terms never decrease in a log, so a binary search finds the first entry of a later term.
+     */
+    public long agreesAtMost(long index, long term) {
+        long later = Math.min(index, lastIndex()) + 1;
+        long low = snapshot.lastIndex();
+        while (low < later) {
+            long middle = (low + later) >>> 1;
+            if (termAt(middle) <= term) {
+                low = middle + 1;
+            } else {
+                later = middle;
+            }
+        }
+        return later - 1;
+    }
+
+    /**
      * This log after it has received the entries that follow {@code prevLogIndex}, up to which it agrees with the
      * leader's. Compacted entries are skipped, because they are here already.
      */

@@ -51,9 +51,11 @@ public sealed interface Message {
      * A follower's answer to {@link AppendEntries} or {@link InstallSnapshot}.
      *
      * @param matchIndex if successful, the logs agree up to this index; if not, they agree at most up to it
+     * @param matchTerm in a refusal, the term of the follower's entry at {@code matchIndex}; otherwise 0
      * @param round the round in the message that this answers; 0 if that is of an earlier term
      */
-    record AppendEntriesReply(NodeId from, NodeId to, long term, boolean success, long matchIndex, long round)
+    record AppendEntriesReply(
+            NodeId from, NodeId to, long term, boolean success, long matchIndex, long matchTerm, long round)
             implements Message {}
 
     /** A leader sends its snapshot to a follower that needs compacted entries. */

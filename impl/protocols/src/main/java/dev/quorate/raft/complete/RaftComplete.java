@@ -130,6 +130,14 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         return term > s.currentTerm() ? follower(s).withCurrentTerm(term).withVotedFor(Optional.empty()) : s;
     }
 
+    /**
+     * A node learns of a term from an answer. A follower that is in contact with a leader ignores it: it asked in an
+     * earlier role, and its leader's lease may now rely on it.
+     */
+    private static Node informed(Node s, long term) {
+        return s.role() == FOLLOWER && s.leader().isPresent() ? s : adopt(s, term);
+    }
+
     /** The state after a restart. On disk are the term, the vote and the log. Compacted entries are committed. */
     private static Node durable(Node s) {
         return follower(s).withCommitIndex(s.log().snapshot().lastIndex());
@@ -306,7 +314,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
 
     /** A pre-candidate counts the pre-votes, and starts an election once a quorum has said yes. */
     private static Step<Node, Message> handlePreVoteReply(NodeId n, Node old, PreVoteReply m) {
-        Node s = m.granted() ? old : adopt(old, m.term());
+        Node s = m.granted() ? old : informed(old, m.term());
         boolean counts = m.granted() && m.term() == s.currentTerm() && s.role() == PRE_CANDIDATE;
         if (!counts) {
             return Step.to(s);
@@ -333,7 +341,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
 
     /** A candidate counts the votes of its current term (§5.2). */
     private static Step<Node, Message> handleRequestVoteReply(NodeId n, Node old, RequestVoteReply m) {
-        Node s = adopt(old, m.term());
+        Node s = informed(old, m.term());
         boolean counts = m.granted() && m.term() == s.currentTerm() && s.role() == CANDIDATE;
         return Step.to(counts ? tally(n, s.withVotesGranted(with(s.votesGranted(), m.from()))) : s);
     }
@@ -389,11 +397,20 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     }
 
     /**
+     * A node refuses a message, and tells its sender the last entry that the two may share. The sender skips its own
+     * entries of later terms, so each further refusal names an earlier term.
+     */
+    private static AppendEntriesReply refusal(Node s, Message m, long index, long round) {
+        return new AppendEntriesReply(
+                m.to(), m.from(), s.currentTerm(), false, index, s.log().termAt(index), round);
+    }
+
+    /**
      * The answer to a message of an earlier term. It has the node's own term, and the sender may lead again in that
-     * term. So it must repeat nothing from the message: rounds begin at 0 in each term.
+     * term. So it repeats nothing from the message, and only says where the node's log ends.
      */
     private static AppendEntriesReply outdated(Node s, Message m) {
-        return new AppendEntriesReply(m.to(), m.from(), s.currentTerm(), false, 0, 0);
+        return refusal(s, m, s.log().lastIndex(), 0);
     }
 
     /** The number of entries to send to p: those that p may be missing, as far as flow control allows. */
@@ -458,14 +475,14 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         if (m.term() < s.currentTerm()) {
             return new Step<>(s, Set.of(outdated(s, m)));
         } else if (!s.log().agrees(m.prevLogIndex(), m.prevLogTerm())) {
-            long bound = Math.min(m.prevLogIndex() - 1, s.log().lastIndex());
-            return new Step<>(
-                    follower, Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), false, bound, m.round())));
+            long shared = Math.max(
+                    s.log().snapshot().lastIndex(), s.log().agreesAtMost(m.prevLogIndex() - 1, m.prevLogTerm()));
+            return new Step<>(follower, Set.of(refusal(s, m, shared, m.round())));
         } else {
             return new Step<>(
                     follower.withLog(s.log().merge(m.prevLogIndex(), m.entries()))
                             .withCommitIndex(Math.max(s.commitIndex(), Math.min(m.leaderCommit(), lastNew))),
-                    Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), true, lastNew, m.round())));
+                    Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), true, lastNew, 0, m.round())));
         }
     }
 
@@ -492,13 +509,13 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
                                 Set.of(),
                                 Leading.NOT,
                                 lastIndex),
-                Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), true, lastIndex, m.round())));
+                Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), true, lastIndex, 0, m.round())));
     }
 
     /** A leader learns how far a follower's log matches its own, and that the follower still follows it (§5.3). */
     private static Step<Node, Message> handleAppendEntriesReply(NodeId n, Node old, AppendEntriesReply m) {
         NodeId p = m.from();
-        Node s = adopt(old, m.term());
+        Node s = informed(old, m.term());
         Leading leading = s.leading();
         Long match = leading.matchIndex().get(p);
         if (m.term() < s.currentTerm() || match == null) {
@@ -521,7 +538,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         }
         // Usually, the follower lacks entries that it has not acknowledged. But it may also have lost the end of its
         // log.
-        long next = Math.min(leading.nextIndex().get(p), m.matchIndex() + 1);
+        long next = Math.min(leading.nextIndex().get(p), s.log().agreesAtMost(m.matchIndex(), m.matchTerm()) + 1);
         Leading known = heard.leading()
                 .withNextIndex(with(leading.nextIndex(), p, next))
                 .withMatchIndex(with(leading.matchIndex(), p, Math.min(match, next - 1)));

@@ -9,20 +9,24 @@ import dev.quorate.raft.complete.Message.InstallSnapshot;
 import dev.quorate.raft.complete.Message.RequestVote;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
-/** The timers of Raft. A server's election timeouts are longer than in the paper (§9.3), because shared machines may pause. */
+/**
+ * The timers of Raft, and when a leader sends. Servers and simulations both use them. A server's election timeouts are
+ * longer than in the paper (§9.3), because shared machines may pause.
+ */
 public final class RaftTiming implements Timing<Node, Event> {
     private static final int ELECTION = 0;
     private static final int HEARTBEAT = 1;
 
     /** Expires when there are new entries to send. */
-    public static final int SEND = 2;
+    private static final int SEND = 2;
 
     private static final int CHECK_QUORUM = 3;
     private static final int TRANSFER = 4;
 
-    private final int window;
+    private final RaftFlowControl flow;
     private final long electionMin;
     private final long electionMax;
     private final long heartbeatInterval;
@@ -38,7 +42,7 @@ public final class RaftTiming implements Timing<Node, Event> {
      * @param electionTimeout the shortest election timeout, in microseconds; the longest is twice as long
      */
     public RaftTiming(int window, long electionTimeout) {
-        this.window = window;
+        flow = new RaftFlowControl(window);
         electionMin = electionTimeout;
         electionMax = 2 * electionTimeout;
         heartbeatInterval = electionTimeout / 5;
@@ -59,10 +63,12 @@ public final class RaftTiming implements Timing<Node, Event> {
         boolean led = before.role() == LEADER;
         if (after.role() == LEADER) {
             if (!led) {
+                flow.elected(event.node());
                 timers.stop(ELECTION);
                 timers.start(HEARTBEAT, 0, 0);
                 timers.start(CHECK_QUORUM, electionMax, electionMax);
             }
+            flow.stepped(event, after);
             leads(event, after, timers);
         } else if (led) {
             for (int timer = HEARTBEAT; timer <= TRANSFER; timer++) {
@@ -84,7 +90,9 @@ public final class RaftTiming implements Timing<Node, Event> {
         } else if (event instanceof Event.ClientRequest || event instanceof Event.ChangeMembership) {
             timers.start(SEND, 0, 0);
         } else if (event instanceof Event.Receive
-                && after.leading().nextIndex().keySet().stream().anyMatch(p -> isToBeSent(after, p))) {
+                && after.leading().nextIndex().keySet().stream().anyMatch(p -> flow.hasMore(event.node(), after, p))) {
+            timers.start(SEND, 0, 0);
+        } else if (event instanceof Event.SendAppendEntries send && flow.hasMore(event.node(), after, send.peer())) {
             timers.start(SEND, 0, 0);
         } else if (event instanceof Event.CheckQuorum) {
             timers.start(CHECK_QUORUM, electionMax, electionMax);
@@ -121,7 +129,7 @@ public final class RaftTiming implements Timing<Node, Event> {
         return switch (timer) {
             case ELECTION -> List.of(new Event.Timeout(node));
             case HEARTBEAT -> send(node, state, p -> true);
-            case SEND -> send(node, state, p -> isToBeSent(state, p));
+            case SEND -> send(node, state, p -> flow.maySend(node, state, p));
             case CHECK_QUORUM -> List.of(new Event.CheckQuorum(node));
             case TRANSFER -> List.of(new Event.AbortTransfer(node));
             default -> throw new IllegalArgumentException("no timer " + timer);
@@ -136,11 +144,8 @@ public final class RaftTiming implements Timing<Node, Event> {
                 .toList();
     }
 
-    /** Whether p may be missing entries that flow control allows to send. */
-    public boolean isToBeSent(Node leader, NodeId p) {
-        long next = leader.leading().nextIndex().get(p);
-        return next
-                <= Math.min(
-                        leader.log().lastIndex(), leader.leading().matchIndex().get(p) + window);
+    @Override
+    public void fetching(NodeId node, Node state, Set<NodeId> others, Timers timers) {
+        flow.fetching(node, others);
     }
 }

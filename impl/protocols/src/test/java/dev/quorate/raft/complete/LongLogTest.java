@@ -84,14 +84,14 @@ class LongLogTest {
             s = RAFT.step(s, new Event.ReadIndex(N1)).state();
         }
         assertEquals(0, s.leading().confirmed());
-        Message answer = new AppendEntriesReply(N2, N1, 1, true, LONG, STEPS - 1);
+        Message answer = new AppendEntriesReply(N2, N1, 1, true, LONG, 0, STEPS - 1);
         assertEquals(
                 STEPS - 1,
                 RAFT.step(s, new Event.Receive(N1, answer)).state().leading().confirmed());
     }
 
     private static Node receive(Node s, NodeId from, int matched) {
-        return RAFT.step(s, new Event.Receive(N1, new AppendEntriesReply(from, N1, 1, true, matched, 0)))
+        return RAFT.step(s, new Event.Receive(N1, new AppendEntriesReply(from, N1, 1, true, matched, 0, 0)))
                 .state();
     }
 }

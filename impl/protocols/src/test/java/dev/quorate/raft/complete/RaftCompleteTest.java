@@ -50,7 +50,8 @@ class RaftCompleteTest {
 
     /** The same leader after n2 has acknowledged the no-op. */
     private static Node established() {
-        return receive(elected(), new AppendEntriesReply(N2, N1, 1, true, 1, 0)).state();
+        return receive(elected(), new AppendEntriesReply(N2, N1, 1, true, 1, 0, 0))
+                .state();
     }
 
     private static Set<NodeId> receivers(Step<Node, Message> step) {
@@ -66,7 +67,7 @@ class RaftCompleteTest {
         assertEquals(Set.of(), transfer.messages(), "n2 lacks the last entry");
         assertEquals(
                 Set.of(new TimeoutNow(N1, N2, 1)),
-                receive(transfer.state(), new AppendEntriesReply(N2, N1, 1, true, 2, 0))
+                receive(transfer.state(), new AppendEntriesReply(N2, N1, 1, true, 2, 0, 0))
                         .messages());
         assertEquals(
                 Set.of(new TimeoutNow(N1, N2, 1)),
@@ -101,11 +102,11 @@ class RaftCompleteTest {
         Node s = happens(established(), new Event.ChangeMembership(N1, N4, Membership.VOTER));
         assertEquals(Set.of(N2, N3, N4), s.leading().nextIndex().keySet());
         assertEquals(1, s.commitIndex(), "two of four are no quorum");
-        Node two = receive(s, new AppendEntriesReply(N2, N1, 1, true, 2, 0)).state();
+        Node two = receive(s, new AppendEntriesReply(N2, N1, 1, true, 2, 0, 0)).state();
         assertEquals(1, two.commitIndex(), "n1 and n2 of four");
         assertEquals(
                 2,
-                receive(two, new AppendEntriesReply(N4, N1, 1, true, 2, 0))
+                receive(two, new AppendEntriesReply(N4, N1, 1, true, 2, 0, 0))
                         .state()
                         .commitIndex());
     }
@@ -129,12 +130,12 @@ class RaftCompleteTest {
         assertEquals(Set.of(N2, N3, N4), s.leading().nextIndex().keySet());
         assertEquals(
                 1,
-                receive(s, new AppendEntriesReply(N4, N1, 1, true, 2, 0))
+                receive(s, new AppendEntriesReply(N4, N1, 1, true, 2, 0, 0))
                         .state()
                         .commitIndex());
         assertEquals(
                 2,
-                receive(s, new AppendEntriesReply(N3, N1, 1, true, 2, 0))
+                receive(s, new AppendEntriesReply(N3, N1, 1, true, 2, 0, 0))
                         .state()
                         .commitIndex());
     }
@@ -154,9 +155,10 @@ class RaftCompleteTest {
     void aRemovedLeaderDoesNotCountItselfAndStepsDownOnceTheChangeIsCommitted() {
         Node s = happens(established(), new Event.ChangeMembership(N1, N1, Membership.REMOVED));
         assertEquals(Role.LEADER, s.role(), "it manages the cluster still");
-        Node one = receive(s, new AppendEntriesReply(N2, N1, 1, true, 2, 0)).state();
+        Node one = receive(s, new AppendEntriesReply(N2, N1, 1, true, 2, 0, 0)).state();
         assertEquals(1, one.commitIndex(), "n2 alone is no quorum of n2 and n3");
-        Node both = receive(one, new AppendEntriesReply(N3, N1, 1, true, 2, 0)).state();
+        Node both =
+                receive(one, new AppendEntriesReply(N3, N1, 1, true, 2, 0, 0)).state();
         assertEquals(2, both.commitIndex());
         assertEquals(Role.FOLLOWER, both.role());
     }
@@ -187,7 +189,7 @@ class RaftCompleteTest {
         Node s = happens(happens(established(), new Event.ClientRequest(N1, C)), new Event.ClientRequest(N1, D));
         assertEquals(Step.to(s), RAFT.step(s, new Event.Compact(N1, 2)), "not committed");
         Node committed =
-                receive(s, new AppendEntriesReply(N2, N1, 1, true, 2, 0)).state();
+                receive(s, new AppendEntriesReply(N2, N1, 1, true, 2, 0, 0)).state();
         Log log = happens(committed, new Event.Compact(N1, 2)).log();
         assertEquals(new Snapshot(2, 1, List.of(C), new Configuration(Set.of(N1, N2, N3), Set.of())), log.snapshot());
         assertEquals(List.of(new Entry.Client(1, D)), log.entries());
@@ -198,7 +200,7 @@ class RaftCompleteTest {
     void aFollowerThatNeedsCompactedEntriesReceivesTheSnapshot() {
         Node s = happens(established(), new Event.Compact(N1, 1));
         Node refused =
-                receive(s, new AppendEntriesReply(N3, N1, 1, false, 0, 0)).state();
+                receive(s, new AppendEntriesReply(N3, N1, 1, false, 0, 0, 0)).state();
         Step<Node, Message> sent = RAFT.step(refused, new Event.SendAppendEntries(N1, N3));
         assertEquals(Set.of(new InstallSnapshot(N1, N3, 1, s.log().snapshot(), 0)), sent.messages());
         assertEquals(2, sent.state().leading().nextIndex().get(N3), "and then what follows it");
@@ -225,7 +227,7 @@ class RaftCompleteTest {
         Node s = receive(RAFT.initial(N2), later).state();
         assertEquals(2, s.commitIndex());
         Step<Node, Message> step = receive(s, early);
-        assertEquals(new Step<>(s, Set.of(new AppendEntriesReply(N2, N1, 1, true, 1, 7))), step);
+        assertEquals(new Step<>(s, Set.of(new AppendEntriesReply(N2, N1, 1, true, 1, 0, 7))), step);
         assertEquals(2, happens(s, new Event.Restart(N2)).commitIndex(), "a restart keeps what the snapshot covers");
     }
 
@@ -252,7 +254,7 @@ class RaftCompleteTest {
                 N1, N2, 1, 0, 0, List.of(new Entry.NoOp(1), new Entry.Client(1, C), new Entry.Client(1, D)), 0, 0);
         Step<Node, Message> step = receive(s, late);
         assertEquals(List.of(new Entry.Client(1, D)), step.state().log().entries());
-        assertEquals(Set.of(new AppendEntriesReply(N2, N1, 1, true, 3, 0)), step.messages());
+        assertEquals(Set.of(new AppendEntriesReply(N2, N1, 1, true, 3, 0, 0)), step.messages());
     }
 
     // Section 6.2: a leader without a quorum
@@ -275,18 +277,19 @@ class RaftCompleteTest {
         assertEquals(Step.to(elected()), RAFT.step(elected(), new Event.ReadIndex(N1)), "nothing is committed yet");
         Node reading = happens(established(), new Event.ReadIndex(N1));
         assertEquals(1, reading.leading().round());
-        Node late =
-                receive(reading, new AppendEntriesReply(N2, N1, 1, true, 1, 0)).state();
+        Node late = receive(reading, new AppendEntriesReply(N2, N1, 1, true, 1, 0, 0))
+                .state();
         assertEquals(0, late.leading().confirmed(), "that was sent before");
-        Node asked =
-                receive(reading, new AppendEntriesReply(N3, N1, 1, false, 0, 1)).state();
+        Node asked = receive(reading, new AppendEntriesReply(N3, N1, 1, false, 0, 0, 1))
+                .state();
         assertEquals(1, asked.leading().confirmed(), "who refuses entries follows still");
     }
 
     @Test
     void aLeaseEndsAfterATimeOrATransferOrAMembershipChange() {
         Node confirmed = receive(
-                        happens(established(), new Event.ReadIndex(N1)), new AppendEntriesReply(N2, N1, 1, true, 1, 1))
+                        happens(established(), new Event.ReadIndex(N1)),
+                        new AppendEntriesReply(N2, N1, 1, true, 1, 0, 1))
                 .state();
         assertTrue(confirmed.holdsLease());
         assertFalse(happens(confirmed, new Event.LeaseExpires(N1)).holdsLease(), "in time");
@@ -359,9 +362,9 @@ class RaftCompleteTest {
         }
         assertEquals(List.of(2, 1, 0), List.of(sizes[0], sizes[1], sizes[2]), "a batch of two, a window of three");
         Node answered =
-                receive(s, new AppendEntriesReply(N2, N1, 1, true, 3, 0)).state();
+                receive(s, new AppendEntriesReply(N2, N1, 1, true, 3, 0, 0)).state();
         assertEquals(5, answered.leading().nextIndex().get(N2), "an answer does not call back what is on its way");
-        Node refused = receive(answered, new AppendEntriesReply(N2, N1, 1, false, 3, 0))
+        Node refused = receive(answered, new AppendEntriesReply(N2, N1, 1, false, 3, 1, 0))
                 .state();
         assertEquals(4, refused.leading().nextIndex().get(N2), "a refusal does");
     }

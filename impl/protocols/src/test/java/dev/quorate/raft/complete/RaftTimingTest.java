@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Timing;
 import dev.quorate.raft.complete.Message.AppendEntriesReply;
@@ -41,13 +42,40 @@ class RaftTimingTest implements Timing.Timers {
         step(new Event.Timeout(N1));
         receive(new PreVoteReply(N2, N1, 0, true));
         receive(new RequestVoteReply(N2, N1, 1, true));
-        receive(new AppendEntriesReply(N2, N1, 1, true, 1, 0));
+        receive(new AppendEntriesReply(N2, N1, 1, true, 1, 0, 0));
         for (Role role : new Role[] {Role.LEADER, Role.FOLLOWER}) {
             assertTrue(isPlanned(new Event.CheckQuorum(N1)));
             running.clear();
             step(new Event.CheckQuorum(N1));
             assertEquals(role, state.role());
         }
+    }
+
+    /** Otherwise the refusals of a whole window would each cause another window. */
+    @Test
+    void aMemberThatRefusesGetsOneProbeForEachTermThatItNames() {
+        step(new Event.Timeout(N1));
+        receive(new PreVoteReply(N2, N1, 0, true));
+        receive(new RequestVoteReply(N2, N1, 1, true));
+        step(new Event.ClientRequest(N1, new Command("x")));
+        step(new Event.ClientRequest(N1, new Command("y")));
+        Event send = new Event.SendAppendEntries(N1, N2);
+        step(send);
+        for (int term : new int[] {1, 0}) {
+            for (boolean isNews : new boolean[] {true, false}) {
+                running.clear();
+                receive(new AppendEntriesReply(N2, N1, 1, false, term, term, 0));
+                assertEquals(isNews, isPlanned(send));
+                if (isNews) {
+                    step(send);
+                }
+                assertFalse(isPlanned(send));
+            }
+        }
+        // The probe is lost. The refusal of a heartbeat repeats it.
+        step(send);
+        receive(new AppendEntriesReply(N2, N1, 1, false, 0, 0, 0));
+        assertTrue(isPlanned(send));
     }
 
     private void receive(Message message) {

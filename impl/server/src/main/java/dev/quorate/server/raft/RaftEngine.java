@@ -35,7 +35,7 @@ public final class RaftEngine implements Engine<Node, Event, Message> {
     private final int maxBatch;
     private final int window;
     private final RaftComplete raft;
-    private final RaftFlowControl timing;
+    private final RaftTiming timing;
     private final RaftCodec codec;
 
     /**
@@ -58,7 +58,7 @@ public final class RaftEngine implements Engine<Node, Event, Message> {
         this.maxBatch = maxBatch;
         this.window = window;
         raft = new RaftComplete(initialVoters, maxBatch, window, condense);
-        timing = new RaftFlowControl(new RaftTiming(window));
+        timing = new RaftTiming(window);
         codec = new RaftCodec();
     }
 
