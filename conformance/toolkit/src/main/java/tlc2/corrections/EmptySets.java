@@ -3,11 +3,14 @@ package tlc2.corrections;
 import java.util.Arrays;
 import tlc2.value.impl.SetCupValue;
 import tlc2.value.impl.SetDiffValue;
+import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.SetOfFcnsValue;
 import tlc2.value.impl.SetOfRcdsValue;
 import tlc2.value.impl.SetOfTuplesValue;
+import tlc2.value.impl.SubsetValue;
 import tlc2.value.impl.UserValue;
 import tlc2.value.impl.Value;
+import tlc2.value.impl.ValueEnumeration;
 
 /**
  * Issue 1407. TLC judges a set of functions, records, tuples or sequences by its parts, and forgets that an empty part
@@ -39,6 +42,11 @@ public final class EmptySets {
     /** {@code Seq({})} holds just the empty sequence. */
     public static boolean areSequencesFinite(boolean answer, Value elements) {
         return answer || isEmpty(elements);
+    }
+
+    /** TLC shares one enumerator of {@code SUBSET {}}. So a quantifier with two variables over it finds no element. */
+    public static ValueEnumeration subsets(ValueEnumeration answer, SubsetValue all) {
+        return all.set.size() == 0 ? new SetEnumValue(new Value[] {SetEnumValue.EmptySet}, true).elements() : answer;
     }
 
     /** Also works for the usual infinite sets, which TLC's own method rejects. It fails if it cannot tell. */

@@ -65,6 +65,8 @@ final class TlcPatches {
             result(VALUE + "SetOfRcdsValue.isFinite(", SETS + "isProductFinite", "this"),
             result(VALUE + "SetOfTuplesValue.isFinite(", SETS + "isProductFinite", "this"),
             result("tlc2/module/Sequences.isFinite(", SETS + "areSequencesFinite", "this.range"),
+            // SUBSET {} has one enumerator for everybody.
+            result(VALUE + "SubsetValue.elementsNormalized(", SETS + "subsets", "this"),
             // 1433
             result(INTERVAL + "elements()", INTERVALS + "elements", "this"),
             body(INTERVAL + "diff(", INTERVALS + "difference", "this", "val"),

@@ -209,6 +209,14 @@ class BundledTlcTest {
         }
 
         @Test
+        void theSubsetsOfAnEmptySetCanBeEnumeratedTwiceAtOnce() throws IOException {
+            assertFacts("""
+                    TRUE = \\E a, b \\in SUBSET {} : a = b
+                    FALSE = \\A a, b \\in SUBSET {} : FALSE
+                    Cardinality({<<a, b>> : a, b \\in SUBSET {}}) = 1""");
+        }
+
+        @Test
         void printingAFunctionLeavesItAlone726() throws IOException {
             assertFacts("TRUE = LET f == (2 :> x) @@ (1 :> 7) IN PrintT(f) /\\ f[1] = 7");
         }
