@@ -186,10 +186,10 @@ Courses == [
         \o Reboot(B) \o Forget(C) \o Cut({A}, Stand(B)) \o Send(B, A) \o Send(B, A)
         \o Expect(A, [snapshot |-> 2, last |-> 2, voters |-> {A, B, C}]),
 
-    \* A longer log of an earlier term wins no vote.
+    \* A longer log of an earlier term wins no vote. Its node learns of the later term when it no longer leads.
     LongerLog |->
-        Write(A) \o Write(A) \o Write(A) \o Usurp \o StepDown(A) \o Forget(C) \o Stand(A) \o Stand(A)
-        \o Expect(A, [role |-> "PreCandidate", term |-> 2]),
+        Write(A) \o Write(A) \o Write(A) \o Usurp \o Slow({"AppendEntriesReply"}, Send(A, C) \o StepDown(A))
+        \o Arrive \o Expect(A, [term |-> 2]) \o Forget(C) \o Stand(A) \o Expect(A, [role |-> "PreCandidate", term |-> 2]),
 
     \* After one refusal, the leader has skipped all its entries of term 2.
     LeaderSkips |->
