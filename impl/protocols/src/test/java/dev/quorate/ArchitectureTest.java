@@ -125,6 +125,9 @@ class ArchitectureTest {
             .and()
             .areDeclaredInClassesThat()
             .doNotHaveSimpleName("Hash") // Exists only while a hash is computed.
+            .and()
+            .areDeclaredInClassesThat()
+            .doNotHaveSimpleName("MultiPaxosTiming") // No core: it remembers what to send again, and when.
             .should()
             .beFinal();
 }

@@ -32,6 +32,16 @@ public interface Timing<S, E> {
      */
     default void fetching(NodeId node, S state, Set<NodeId> others, Timers timers) {}
 
+    /**
+     * Whether a node handles the event of a message that has arrived. If not, the message is lost. This protects against
+     * requests that are repeated often and take long to answer.
+     *
+     * @param now a monotonic time, in microseconds
+     */
+    default boolean takes(E receipt, long now) {
+        return true;
+    }
+
     /** The timers of one node. */
     interface Timers {
         /**

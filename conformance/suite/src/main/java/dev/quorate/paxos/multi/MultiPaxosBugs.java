@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
             "3 reads partitions delay=20 stragglers=0.3 partition-every=300 partition-for=1000 clients=20 think=5"
         })
 public final class MultiPaxosBugs {
-    private static final String WITH_LOST_DISKS = "3 chaos loss=0.5 clients=20 think=5 crash-every=300 lost-disks=0.1";
+    private static final String WITH_LOST_DISKS = "3 chaos clients=20 think=5 crash-every=100 lost-disks=0.5";
 
     private MultiPaxosBugs() {}
 
@@ -212,6 +212,7 @@ public final class MultiPaxosBugs {
             value = "A leader does not send its snapshot to a follower that needs it.",
             method = "handleCatchUp",
             model = "multi-paxos/no-snapshot",
+            simulate = "3 chaos clients=20 think=5 crash-every=100 lost-disks=0",
             seen = "neo4j/neo4j#4091 a member asks forever for values that all others have dropped")
     static Step<Node, Message> withheldSnapshot(Original<Step<Node, Message>> handle, NodeId n, Node s, CatchUp m) {
         Step<Node, Message> step = handle.call(n, s, m);

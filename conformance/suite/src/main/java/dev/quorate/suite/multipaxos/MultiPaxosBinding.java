@@ -58,7 +58,7 @@ public final class MultiPaxosBinding extends Binding<Node, Event, Message> {
     @Override
     public Simulation<Node, Event, ?> simulation(Constants constants) {
         LogView<Node, Command> log = log(constants.headStart());
-        return simulated(() -> new MultiPaxosTiming(constants.nodes()))
+        return simulated(() -> new ClusterTiming(constants.nodes()))
                 .serving(new ClientService.Log<>(
                         s -> s.commands(s.commitIndex()), Optional.of(MultiPaxosReads.INSTANCE), Optional.empty()))
                 .ghost(LogView.Ghost.initial(constants.headStart()), log.next(MultiPaxosReads.INSTANCE))

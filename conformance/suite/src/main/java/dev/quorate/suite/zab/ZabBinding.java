@@ -63,7 +63,7 @@ public final class ZabBinding extends Binding<Node, Event, Message> {
                 .filter(node -> !observers(constants).contains(node))
                 .toList();
         ZabGhost initial = ZabGhost.initial(constants.headStart());
-        return simulated(() -> new ZabTiming(candidates))
+        return simulated(() -> new OracleTiming(candidates))
                 .serving(new ClientService.Log<>(
                         s -> ClientService.view(
                                 s.history().snapshot().state(),

@@ -210,8 +210,11 @@ final class SimulationRun<S, E, M, G> {
     private void arrive(int node, M message, long[] clock) {
         if (down[node]) {
             statistics.count("messages to a node that is down");
-        } else {
-            step(node, world.binding().receive(world.nodes().get(node), message), Optional.of(message), clock);
+            return;
+        }
+        E receipt = world.binding().receive(world.nodes().get(node), message);
+        if (timing.takes(receipt, agenda.now())) {
+            step(node, receipt, Optional.of(message), clock);
         }
     }
 

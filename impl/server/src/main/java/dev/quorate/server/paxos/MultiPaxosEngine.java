@@ -12,11 +12,11 @@ import dev.quorate.paxos.multi.Message;
 import dev.quorate.paxos.multi.MultiPaxos;
 import dev.quorate.paxos.multi.MultiPaxosHeadStart;
 import dev.quorate.paxos.multi.MultiPaxosReads;
+import dev.quorate.paxos.multi.MultiPaxosTiming;
 import dev.quorate.paxos.multi.Node;
 import dev.quorate.paxos.multi.Role;
 import dev.quorate.server.replica.Engine;
 import dev.quorate.server.replica.ProtocolCodec;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,19 +28,12 @@ import java.util.function.UnaryOperator;
  * proposed.
  */
 public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
-    private static final long CATCH_UP_INTERVAL = 200_000;
-
     private final int window;
     private final MultiPaxos paxos;
     private final Ballots ballots;
     private final MultiPaxosHeadStart headStart;
     private final MultiPaxosTiming timing;
     private final MultiPaxosCodec codec;
-
-    /** The last request for missing slots that was accepted from each node. */
-    private final Map<NodeId, CaughtUp> caughtUp = new HashMap<>();
-
-    private record CaughtUp(long from, long micros) {}
 
     /**
      * Creates an engine for a cluster of these nodes.
@@ -138,26 +131,6 @@ public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
     @Override
     public Set<NodeId> to(Message message) {
         return Set.of(message.to());
-    }
-
-    /**
-     * Ignores repeated requests for missing slots for a while. A node that lags behind sends one at each heartbeat and
-     * each round of reads, but the answer is long and takes time.
-     */
-    @Override
-    public boolean takes(Message message, long now) {
-        if (!(message instanceof Message.CatchUp lagging)) {
-            return true;
-        }
-        if (timing.isFetching(lagging.from())) {
-            return false;
-        }
-        CaughtUp last = caughtUp.get(lagging.from());
-        if (last != null && lagging.firstOpenSlot() == last.from() && now - last.micros() < CATCH_UP_INTERVAL) {
-            return false;
-        }
-        caughtUp.put(lagging.from(), new CaughtUp(lagging.firstOpenSlot(), now));
-        return true;
     }
 
     /** The owner of the promised ballot leads, or is trying to. */

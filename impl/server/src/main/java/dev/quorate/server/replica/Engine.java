@@ -124,16 +124,6 @@ public interface Engine<S, E, M> {
 
     Set<NodeId> to(M message);
 
-    /**
-     * Whether a message is processed. If not, it is treated as lost. This protects against requests that are repeated
-     * often and take long to answer.
-     *
-     * @param now a monotonic time, in microseconds
-     */
-    default boolean takes(M message, long now) {
-        return true;
-    }
-
     /** The leader, as far as a node knows. The node itself, if it leads and accepts requests. */
     Optional<NodeId> leader(NodeId node, S state);
 

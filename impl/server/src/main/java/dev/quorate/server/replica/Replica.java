@@ -329,13 +329,13 @@ public final class Replica<S, E, M> implements Turns {
             return;
         }
         M message = envelope.message();
-        if (!engine.to(message).contains(self)
-                || !engine.takes(message, driver.alarms().now())) {
-            return;
-        } else if (held.holdBehind(message, input)) {
+        if (!engine.to(message).contains(self)) {
             return;
         }
         E event = engine.receive(self, message);
+        if (!engine.timing().takes(event, driver.alarms().now()) || held.holdBehind(message, input)) {
+            return;
+        }
         Step<S, M> step = engine.protocol().step(driver.state(), event);
         Optional<List<Command>> missing = held.missing(step.state());
         if (missing.isPresent()) {

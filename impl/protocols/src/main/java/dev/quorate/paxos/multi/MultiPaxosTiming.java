@@ -1,4 +1,4 @@
-package dev.quorate.server.paxos;
+package dev.quorate.paxos.multi;
 
 import static dev.quorate.paxos.multi.Role.CANDIDATE;
 import static dev.quorate.paxos.multi.Role.FOLLOWER;
@@ -6,21 +6,20 @@ import static dev.quorate.paxos.multi.Role.LEADER;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Timing;
-import dev.quorate.paxos.multi.Event;
-import dev.quorate.paxos.multi.Message;
 import dev.quorate.paxos.multi.Message.Accept;
 import dev.quorate.paxos.multi.Message.CatchUp;
 import dev.quorate.paxos.multi.Message.Commit;
 import dev.quorate.paxos.multi.Message.InstallSnapshot;
 import dev.quorate.paxos.multi.Message.Prepare;
-import dev.quorate.paxos.multi.Node;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The timers of Multi-Paxos, with the same times as Raft's. A leader proposes new commands after it has received all
+ * The timers and the flow control of Multi-Paxos. A leader proposes new commands after it has received all
  * that arrived together. Before that, it says how far the log is chosen, because a follower accepts only a limited
  * number of slots after that. With each heartbeat, it repeats the proposals that are older than the last heartbeat and
  * not chosen yet. It remembers how far it has proposed, so each node needs its own object.
@@ -30,11 +29,9 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     private static final int PROPOSAL = 1;
     private static final int HEARTBEAT = 2;
 
-    private static final long ELECTION_MIN = 500_000;
-    private static final long ELECTION_MAX = 1_000_000;
-    private static final long HEARTBEAT_INTERVAL = 100_000;
-
     private final Set<NodeId> nodes;
+    private final long electionTimeout;
+    private final long heartbeatInterval;
 
     /** The last slot that the leader has proposed to all nodes. */
     private long proposed;
@@ -45,8 +42,25 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     /** The nodes that are fetching this node's snapshot. */
     private Set<NodeId> fetching = Set.of();
 
+    /** The last request for missing slots that was taken from each node. */
+    private final Map<NodeId, CaughtUp> caughtUp = new HashMap<>();
+
+    private record CaughtUp(long from, long micros) {}
+
+    /** The timers of a server, with the same times as Raft's. */
     public MultiPaxosTiming(Set<NodeId> nodes) {
+        this(nodes, 500_000);
+    }
+
+    /**
+     * Timers with other times.
+     *
+     * @param electionTimeout the shortest election timeout, in microseconds; the longest is twice as long
+     */
+    public MultiPaxosTiming(Set<NodeId> nodes, long electionTimeout) {
         this.nodes = new TreeSet<>(nodes);
+        this.electionTimeout = electionTimeout;
+        heartbeatInterval = electionTimeout / 5;
     }
 
     @Override
@@ -56,7 +70,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
 
     @Override
     public void started(Timers timers) {
-        timers.start(ELECTION, ELECTION_MIN, ELECTION_MAX);
+        timers.start(ELECTION, electionTimeout, 2 * electionTimeout);
     }
 
     @Override
@@ -83,7 +97,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
         return event instanceof Event.Receive receive && receive.message() instanceof CatchUp;
     }
 
-    private static void follows(Node before, Event event, Node after, Timers timers) {
+    private void follows(Node before, Event event, Node after, Timers timers) {
         if (before.role() == LEADER) {
             timers.stop(HEARTBEAT);
             timers.stop(PROPOSAL);
@@ -91,7 +105,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
         if (before.role() == CANDIDATE && event instanceof Event.Receive receive && isAhead(receive.message(), after)) {
             timers.start(ELECTION, 0, 0);
         } else if (before.role() == LEADER || hasHope(event, after)) {
-            timers.start(ELECTION, ELECTION_MIN, ELECTION_MAX);
+            timers.start(ELECTION, electionTimeout, 2 * electionTimeout);
         }
     }
 
@@ -116,7 +130,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
                             || m instanceof Prepare
                             || m instanceof InstallSnapshot);
         }
-        return event instanceof Event.Timeout || event instanceof Event.Restart;
+        return event instanceof Event.Timeout || event instanceof Event.Restart || event instanceof Event.Replace;
     }
 
     @Override
@@ -124,15 +138,30 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
         fetching = others;
     }
 
-    /** Whether a node is fetching this node's snapshot. It cannot use the slots after it yet. */
-    boolean isFetching(NodeId p) {
-        return fetching.contains(p);
+    /**
+     * Ignores repeated requests for missing slots for a while. A node that lags behind sends one at each heartbeat and
+     * each round of reads, but the answer is long and takes time. A node that is fetching the snapshot cannot use the
+     * slots after it yet.
+     */
+    @Override
+    public boolean takes(Event receipt, long now) {
+        if (!(receipt instanceof Event.Receive receive && receive.message() instanceof CatchUp lagging)) {
+            return true;
+        }
+        CaughtUp last = caughtUp.get(lagging.from());
+        boolean repeats =
+                last != null && lagging.firstOpenSlot() == last.from() && now - last.micros() < 2 * heartbeatInterval;
+        if (repeats || fetching.contains(lagging.from())) {
+            return false;
+        }
+        caughtUp.put(lagging.from(), new CaughtUp(lagging.firstOpenSlot(), now));
+        return true;
     }
 
     @Override
     public void ended(int timer, Timers timers) {
         if (timer == HEARTBEAT) {
-            timers.start(HEARTBEAT, HEARTBEAT_INTERVAL, HEARTBEAT_INTERVAL);
+            timers.start(HEARTBEAT, heartbeatInterval, heartbeatInterval);
         }
     }
 
@@ -166,7 +195,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
 
     /** Proposes these slots to the peers that have not accepted them. */
     private void propose(NodeId node, Node state, long from, long to, List<Event> events) {
-        for (long slot = from; slot <= to; slot++) {
+        for (long slot = from; slot <= Math.min(to, state.lastSlot()); slot++) {
             for (NodeId p : nodes) {
                 if (!state.acksOf(slot).contains(p)) {
                     events.add(new Event.SendAccept(node, p, slot));

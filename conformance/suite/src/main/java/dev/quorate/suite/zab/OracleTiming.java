@@ -17,12 +17,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The timers of Zab. The election is random: a server that looks for a leader has a timer for each server, and the
+ * The timers of Zab without Fast Leader Election and without heartbeats. No server runs Zab like this; servers and
+ * {@code simulate --replicas} use {@link dev.quorate.zab.zookeeper.ZabTiming}.
+ *
+ * <p>The election is random: a server that looks for a leader has a timer for each server, and the
  * first one that ends names the leader. A follower gives up if it hears nothing for 300 to 600 ms. A leader gives up if
  * no quorum accepts its epoch, or if it delivers none of its open transactions, for the same time. Leaders only send
  * pings for reads, so the servers of an idle cluster give up as well.
  */
-final class ZabTiming implements Timing<Node, Event> {
+final class OracleTiming implements Timing<Node, Event> {
     private static final int PATIENCE = 0;
     private static final int COMPACTION = 1;
     private static final int ORACLE = 2;
@@ -40,7 +43,7 @@ final class ZabTiming implements Timing<Node, Event> {
     private final Map<NodeId, End> histories = new HashMap<>();
 
     /** Timers for a cluster in which these servers may lead. */
-    ZabTiming(List<NodeId> candidates) {
+    OracleTiming(List<NodeId> candidates) {
         this.candidates = candidates;
     }
 
