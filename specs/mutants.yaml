@@ -38,17 +38,11 @@ dns-cache:
 fast-leader-election:
   code:
     "FastLeaderElection.betterOf: changed conditional boundary": Equivalent. The two votes are the same.
-    "Vote.<init>: changed conditional boundary":
-      The elections of the models begin in epoch 1. FastLeaderElectionTest notices the mutant.
   spec:
     "FastLeaderElection.Decide: without s.state = \"Looking\"":
       Equivalent. A server that leads or follows has forgotten its supporters.
     "FastLeaderElection.Decide: without s.vote # None":
       Equivalent. A server without a vote has no supporters.
-    "FastLeaderElection.LeaderSays: without r.server = m.vote.leader":
-      In no small model does a server hear from two leaders. FastLeaderElectionTest has this situation.
-    "FastLeaderElection.LeaderSays: without r.vote.leader = r.server":
-      In no small model does a server follow one that follows another. FastLeaderElectionTest has this situation.
     "FastLeaderElection.Receive: without nodes[n].state = \"Looking\"": &cases
       Equivalent. The cases before this one have the other states.
     "FastLeaderElection.Receive: without nodes[n].vote # None": *cases
@@ -112,16 +106,10 @@ majority-register:
 
 multi-paxos:
   code:
-    "MultiPaxos.answers: replaced boolean return with true":
-      In no small model is the disk of a candidate replaced while a promise is on its way. MultiPaxosTest notices the
-      mutant.
     "MultiPaxos.compact: changed conditional boundary":
       Equivalent. To compact the same slots again changes nothing.
     "MultiPaxos.higher: changed conditional boundary":
       Equivalent. A ballot has one proposal for each slot.
-    "MultiPaxos.isNews: changed conditional boundary": &news
-      In no small model does a snapshot come too late. MultiPaxosTest notices the mutant.
-    "MultiPaxos.isNews: replaced boolean return with true": *news
     "Node.<init>: negated conditional":
       Equivalent. It only decides whether a list is copied.
     "Node.proposalAt: changed conditional boundary":
@@ -129,16 +117,12 @@ multi-paxos:
   spec:
     "MultiPaxos.HandleAccepted: m.slot >= s.commitIndex": &noCount
       Equivalent. Only a leader counts, and only in open slots. TLC ignores all other indexes.
-    "MultiPaxos.HandleAccepted: without m.ballot = s.ballot": &twice
-      In no small model does a node lead twice. MultiPaxosTest has this situation.
     "MultiPaxos.HandleAccepted: without m.slot > s.commitIndex": *noCount
     "MultiPaxos.HandleAccepted: without s.role = \"Leader\"": *noCount
-    "MultiPaxos.HandleCatchUp: without m.ballot = s.ballot": *twice
-    "MultiPaxos.HandleCommitReply: without m.ballot = s.ballot": *twice
-    "MultiPaxos.HandleInstallSnapshot: without IsNews(s, m.snapshot)": *news
     "MultiPaxos.Higher: q.ballot >= p.ballot":
       Equivalent. A ballot has one proposal for each slot.
-    "MultiPaxos.IsNews: snapshot.lastIndex >= s.commitIndex": *news
+    "MultiPaxos.KnowsBallots: without m.from = n":
+      Equivalent. Any other node has at least the ballot of its promises.
     "MultiPaxos.Max: a >= b": Equivalent.
     "MultiPaxos.Min: a <= b": Equivalent.
 
@@ -246,8 +230,6 @@ zab:
       Equivalent. Without a connection, the step changes nothing.
     "Zab.Establish: without s.phase = \"Synchronization\"":
       Equivalent. Before this phase, no follower has the initial history.
-    "Zab.IsLater: without epoch = otherEpoch":
-      Differs only if nothing has happened in the later epoch. No small model has that, but ZabTest does.
     "Zab.Max: a >= b": Equivalent.
     "Zab.Min: a <= b": Equivalent.
     "Zab.Record: without e.leader = n":
@@ -259,9 +241,7 @@ zab-paper:
   code:
     "ZabPaper.followers: removed call to Optional::ifPresent":
       Equivalent. The leader also sends its messages to itself, but a node has no channel to itself.
-  spec:
-    "ZabPaper.InitialHistory: without a.currentEpoch = b.currentEpoch":
-      Differs only if nothing has happened in the later epoch. No small model has that, but ZabPaperTest does.
+  spec: {}
 
 histories:
   code:

@@ -404,7 +404,8 @@ Restart(n) ==
 
 \* Node n has lost its disk, and starts again with an empty one. The operator who replaces the
 \* disk must first ask all other nodes for their ballots (KnowsBallots); n cannot know them by
-\* itself. Messages that n has sent before may still arrive.
+\* itself. Messages that n has sent before may still arrive, except for promises of a ballot that
+\* no other node has. Such a promise exists only if the candidate has lost its disk, too.
 \*
 \* n accepts proposals at once. But it makes no promises and does not become a candidate before it
 \* has learned all slots that a leader of this ballot or a higher one took over (HandleCommit).
@@ -418,7 +419,10 @@ Restart(n) ==
 Replace(n, ballot) ==
     Step(n, Blank(ballot), {})
 
-KnowsBallots(n, ballot) == \A p \in Peers(n) : nodes[p].ballot < ballot
+\* Replaceable.
+KnowsBallots(n, ballot) ==
+    /\ \A p \in Peers(n) : nodes[p].ballot < ballot
+    /\ \A m \in network : m.type = "Promise" /\ m.from = n => m.ballot < ballot
 
 -----------------------------------------------------------------------------
 \* Message handlers.  A node handles every message, if only by a refusal that tells the sender that
@@ -674,6 +678,31 @@ CompactedStays ==
 \* commands (the consistency of ledgers: PTP, section 1.2).
 Consistency ==
     \A n \in Node : Commands(nodes[n], nodes[n].commitIndex) = SubSeq(committed, 1, nodes[n].commitIndex)
+
+\* The next three invariants say that answers are true. If a number of one ballot or one disk is used
+\* for the next, they fail at once, and not only when a command is lost or a read is stale.
+
+\* Nobody has answered a round of reads that has not begun.
+RoundsHaveBegun ==
+    /\ \A n \in Node : \A p \in DOMAIN nodes[n].reading.acked : nodes[n].reading.acked[p] <= nodes[n].reading.round
+    /\ \A m \in network :
+          m.type = "CommitReply" /\ m.ballot = nodes[m.to].ballot /\ nodes[m.to].role = "Leader"
+              => m.round <= nodes[m.to].reading.round
+
+\* A promise that may still arrive reports every proposal of a lower ballot that its sender has.
+PromisesAreTrue ==
+    \A m \in network : m.type = "Promise" =>
+        \A slot \in m.firstOpenSlot..LastSlot(nodes[m.from]) :
+            LET p == ProposalAt(nodes[m.from], slot)
+            IN  p # Hole /\ p.ballot < m.ballot => p = ElementAt(m.accepted, slot - m.firstOpenSlot + 1)
+
+\* A leader commits a proposal of its ballot only if a quorum has accepted it. Since then, these
+\* nodes may have compacted it, moved to a higher ballot, or lost their disks.
+CommitsAreAccepted ==
+    \A n \in Leaders : \A slot \in 1..nodes[n].commitIndex :
+        LET p == ProposalAt(nodes[n], slot)
+            MayHave(s) == ProposalAt(s, slot) = p \/ slot <= s.snapshot.lastIndex \/ s.ballot > p.ballot \/ s.recovering
+        IN  p.ballot = nodes[n].ballot => IsQuorum({q \in Node : MayHave(nodes[q])})
 
 \* Is a command in a log or a snapshot, known to a candidate, or on its way?
 IsKnown(c) ==

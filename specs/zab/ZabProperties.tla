@@ -142,6 +142,13 @@ DeliveredSurvives ==
     \A e \in primaries : \A i \in DOMAIN committed :
         committed[i].zxid.epoch < e.epoch => i <= Len(e.history) /\ e.history[i] = committed[i]
 
+\* A follower has on disk what its leader counts on, unless it has since adopted a later epoch or lost its
+\* disk.  This fails as soon as an acknowledgement of one epoch counts in the next.
+AcknowledgedIsHeld ==
+    \A n \in Node : \A p \in At(nodes[n], "Active") :
+        \/ nodes[p].replaced \/ nodes[p].currentEpoch > nodes[n].newEpoch
+        \/ nodes[p].currentEpoch = nodes[n].newEpoch /\ ~Precedes(LastZxid(nodes[p].history), nodes[n].learners[p].zxid)
+
 \* Has server n just got a new disk, with an epoch at least as late as that of any other server?
 IsReplaced(n) == KnowsEpochs(n, nodes'[n].acceptedEpoch) /\ Replace(n, nodes'[n].acceptedEpoch)
 
@@ -176,6 +183,12 @@ SnapshotsKept ==
 
 -----------------------------------------------------------------------------
 \* Reads.
+
+\* Nobody has answered a round that has not begun.  Rounds begin at 1 in each epoch, and answers do not name
+\* their epoch.  So this fails as soon as an answer outlives its leader's epoch, long before a read is stale.
+RoundsHaveBegun ==
+    /\ \A n \in Node : \A p \in DOMAIN nodes[n].acked : nodes[n].acked[p] <= nodes[n].round
+    /\ \A m \in Arriving : m.type = "PingReply" => m.round <= nodes[m.to].round
 
 \* When a quorum has answered a round of reads, the leader has delivered everything that any server had
 \* delivered when the round began.
