@@ -7,7 +7,8 @@
 (*                                                                         *)
 (* Each step is a step of Zab, of the election, or of both at one server.  *)
 (* So this spec refines Zab, and has all safety properties of Zab.  The    *)
-(* two protocols have separate networks.                                   *)
+(* two protocols have separate networks.  ZooKeeperServer.tla adds the     *)
+(* connections, and is compared with the Java code.                        *)
 (***************************************************************************)
 EXTENDS Zab
 

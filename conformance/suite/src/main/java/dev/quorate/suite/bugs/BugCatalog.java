@@ -18,6 +18,7 @@ public final class BugCatalog {
             "dev.quorate.paxos.fast.FastPaxosBugs",
             "dev.quorate.zab.broadcast.ZabBugs",
             "dev.quorate.zab.election.ElectionBugs",
+            "dev.quorate.zab.zookeeper.ZooKeeperBugs",
             "dev.quorate.replication.abd.AbdBugs",
             "dev.quorate.replication.majority.MajorityRegisterBugs",
             "dev.quorate.replication.primarybackup.PrimaryBackupBugs",

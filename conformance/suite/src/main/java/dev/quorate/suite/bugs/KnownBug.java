@@ -24,7 +24,7 @@ public record KnownBug(String name, Bug about, Planted family, Method code) {
     private static final List<String> PROTOCOLS = List.of("paxos.", "raft.", "replication.", "zab.", "suite.");
 
     /** The same for the state machines. */
-    private static final List<String> MACHINES = List.of("etcd.", "forwarding.", "kv.", "zookeeper.", "suite.");
+    private static final List<String> MACHINES = List.of("etcd.", "forwarding.", "kv.", "zab.", "zookeeper.", "suite.");
 
     static KnownBug of(Method code) {
         Planted family = code.getDeclaringClass().getAnnotation(Planted.class);

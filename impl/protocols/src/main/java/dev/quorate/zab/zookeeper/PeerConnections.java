@@ -2,6 +2,7 @@ package dev.quorate.zab.zookeeper;
 
 import dev.quorate.core.NodeId;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,11 +12,12 @@ import java.util.TreeMap;
  *
  * @param boot the number of the server's current run
  * @param calls the number of connections that the server has opened in this run
- * @param open the open connections, by the server at the other end
+ * @param open the open connections, in the order of the servers at the other end
  */
-public record PeerConnections(long boot, long calls, SortedMap<NodeId, PeerConnection> open) {
+public record PeerConnections(long boot, long calls, Map<NodeId, PeerConnection> open) {
     public PeerConnections {
-        open = Collections.unmodifiableSortedMap(open);
+        open = Collections.unmodifiableSortedMap(
+                open instanceof SortedMap<NodeId, PeerConnection> sorted ? sorted : new TreeMap<>(open));
     }
 
     /** No connections, for a server that has just started. */

@@ -5,7 +5,7 @@ import dev.quorate.core.NodeId;
 
 /**
  * The events at a ZooKeeper server: the actions of {@code specs/zab/ZooKeeper.tla} under the same names, and events
- * that only concern connections.
+ * that only concern connections, which {@code ZooKeeperServer.tla} adds.
  */
 public sealed interface ServerEvent {
     /** The server at which the event happens. */

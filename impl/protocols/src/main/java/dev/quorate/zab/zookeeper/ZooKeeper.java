@@ -12,13 +12,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * A ZooKeeper server's replication protocol: Fast Leader Election chooses a leader, which then broadcasts with Zab. The
- * events have the names of the actions in {@code specs/zab/ZooKeeper.tla}.
+ * A ZooKeeper server's replication protocol: Fast Leader Election chooses a leader, which then broadcasts with Zab. Read
+ * it beside {@code specs/zab/ZooKeeperServer.tla}.
  *
- * <p>Zab needs connections, which the spec takes for granted. Here, {@link PeerConnection} builds them on a network
- * that may lose messages. In the spec, both ends of a connection end at the same time. Here, each end closes when it
- * misses a message or is told to close, and accepts nothing after that. The other end may still accept messages that
- * are on their way, as if they had arrived earlier.
+ * <p>Zab needs connections. {@link PeerConnection} builds them on a network that may lose messages, but must not repeat
+ * the first message of a connection. Each end closes when it misses a message or is told to close, and accepts nothing
+ * after that. The other end may still accept messages that are on their way.
  */
 public final class ZooKeeper implements Protocol<ServerState, ServerEvent, ServerMessage> {
     private final Set<NodeId> servers;

@@ -1,0 +1,31 @@
+package dev.quorate.zab.zookeeper;
+
+import dev.quorate.conformance.mutation.Original;
+import dev.quorate.core.NodeId;
+import dev.quorate.suite.bugs.Bug;
+import dev.quorate.suite.bugs.Planted;
+
+/** Bugs of the code that joins Zab and its election, and builds their connections. */
+@Planted(
+        in = ServerTransition.class,
+        spec = "zookeeper",
+        simulate = {})
+final class ZooKeeperBugs {
+    private ZooKeeperBugs() {}
+
+    @Bug(
+            value = "A server takes a message of an earlier connection for one of the open connection.",
+            method = "isOpen",
+            model = "zookeeper/old-connection")
+    static boolean oldConnection(Original<Boolean> isOpen, ServerTransition server, NodeId p, ConnectionId connection) {
+        return server.server().links().to(p).isPresent();
+    }
+
+    @Bug(
+            value = "A leader counts a follower in every check of its quorum if it has heard from it once.",
+            in = PeerConnections.class,
+            method = "unheard")
+    static PeerConnections heardOnce(Original<PeerConnections> unheard, PeerConnections links) {
+        return links;
+    }
+}
