@@ -61,7 +61,7 @@ Mistaken == Starts(B) \o Starts(C) \o Starts(A) \o Chooses(A, B, 1, B)
 Course(name) ==
     CASE name = "two epochs" ->
             Begins \o Chooses(C, B, 1, C) \o Accepted(B, C) \o Adopts(B, C)
-                \o Does("SubmitCommand", C) \o Gets(B, C, "Propose") \o Gets(C, B, "Ack")
+                \o Does("SubmitCommand", C) \o Gets(B, C, "Propose") \o Gets(C, B, "Ack") \o Does("CompactHistory", C)
                 \o Does("CheckQuorum", C) \o Does("BeginRead", C) \o Does("KeepAlive", C) \o Notices(B, C, "Heartbeat")
                 \o Does("CheckQuorum", C) \o Chooses(B, C, 2, C) \o Chooses(C, B, 2, C) \o Called(C, B, 2)
                 \o Accepted(B, C) \o Does("KeepAlive", C)
@@ -70,7 +70,8 @@ Course(name) ==
                 \o Does("CheckQuorum", C) \o Does("KeepAlive", A) \o Notices(C, A, "Heartbeat")
       [] name = "late call" ->
             Starts(B) \o Starts(C) \o Chooses(B, C, 1, C) \o Does("GiveUp", B) \o Hears(C, B, "Looking", 2, B)
-                \o Chooses(B, C, 2, C) \o Called(C, B, 2) \o Called(C, B, 1)
+                \o Chooses(B, C, 2, C) \o Called(C, B, 2) \o Called(C, B, 1) \o Does("SendNotifications", C)
+                \o Does("ReplaceServer", B)
       [] name = "refused call" -> Mistaken \o Chooses(B, C, 1, C) \o Called(B, A, 1) \o Notices(A, B, "HangUp")
       [] name = "dropped call" -> Mistaken \o Called(B, A, 1) \o Chooses(B, C, 1, C) \o Notices(A, B, "HangUp")
 
