@@ -22,8 +22,7 @@
 (*    (etcd #15247).                                                       *)
 (*                                                                         *)
 (* Left out: values (the revision stands for them), most conditions of     *)
-(* transactions, limits and sorting.  The tests of the Java code cover     *)
-(* them.                                                                   *)
+(* transactions, and sorting.  The tests of the Java code cover them.      *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets
 
@@ -129,10 +128,14 @@ DeleteRange(before, s, o) ==
         t     == DeleteAll(s, Revision(before) + 1, found)
     IN  Applied(t, [type |-> "Deleted", revision |-> Revision(t), count |-> Cardinality(found)])
 
-\* Reads all keys.  0 is the present revision.
+\* Reads the first keys.  Clients may send any number: a revision of 0 or less is the present one, and a limit
+\* of 0 or less is no limit.
 Range(s, o) ==
-    Applied(s, [type |-> "Found", revision |-> Revision(s),
-                keys |-> IF o.revision = 0 THEN s.keys ELSE KeysAt(s, o.revision)])
+    LET keys  == IF o.revision <= 0 THEN s.keys ELSE KeysAt(s, o.revision)
+        found == {k \in Key : keys[k].version > 0}
+        shown == {k \in found : o.limit <= 0 \/ Cardinality(found \cap 1..k) <= o.limit}
+    IN  Applied(s, [type |-> "Found", revision |-> Revision(s), count |-> Cardinality(found), more |-> shown # found,
+                    keys |-> [k \in Key |-> IF k \in shown THEN keys[k] ELSE Absent]])
 
 RECURSIVE Run(_, _, _), RunAll(_, _, _)
 Run(before, s, o) ==

@@ -22,7 +22,8 @@ MCInit ==
 
 PutOf(key, lease) == [type |-> "Put", key |-> key, lease |-> lease]
 DeleteOf(from, to) == [type |-> "DeleteRange", from |-> from, to |-> to]
-RangeAt(revision) == [type |-> "Range", revision |-> revision]
+FirstAt(revision, limit) == [type |-> "Range", revision |-> revision, limit |-> limit]
+RangeAt(revision) == FirstAt(revision, 0)
 If(key, mod, success, failure) == [type |-> "Txn", key |-> key, mod |-> mod, success |-> success, failure |-> failure]
 
 Alone(requests) == {[connection |-> 0, number |-> 0, request |-> r] : r \in requests}
@@ -30,11 +31,11 @@ Alone(requests) == {[connection |-> 0, number |-> 0, request |-> r] : r \in requ
 \* For Requests: one key, read at every revision, and compacted.
 History ==
     Alone({PutOf(1, 0), DeleteOf(1, Keys)}
-          \cup {RangeAt(r) : r \in 0..MaxRevision + 1} \cup {[type |-> "Compact", revision |-> r] : r \in 1..MaxRevision + 1})
+          \cup {RangeAt(r) : r \in -1..MaxRevision + 1} \cup {[type |-> "Compact", revision |-> r] : r \in 1..MaxRevision + 1})
 
-\* For Requests: transactions, some inside of others, and some that are impossible.
+\* For Requests: reads with a limit, and transactions.  Some are inside of others, and some are impossible.
 Transactions ==
-    Alone({DeleteOf(1, 1)}
+    Alone({DeleteOf(1, 1)} \cup {FirstAt(0, limit) : limit \in -1..2}
           \cup {If(1, mod, <<PutOf(1, 0)>>, <<RangeAt(0)>>) : mod \in 0..2}
           \cup {If(1, 0, <<PutOf(1, 0), If(1, 0, <<PutOf(2, 0)>>, <<RangeAt(0)>>)>>, <<DeleteOf(1, Keys), RangeAt(1)>>),
                 If(2, 0, <<PutOf(2, 0), PutOf(1, 7)>>, <<RangeAt(4), PutOf(1, 7)>>)})

@@ -109,7 +109,15 @@ final class SpecStore {
             case "DeleteRange" ->
                 new DeleteRange(new KeyRange(name(operation.number("from")), name(operation.number("to") + 1)), false);
             case "Range" ->
-                new Range(ALL, operation.number("revision"), 0, Sorting.NONE, false, false, Bounds.NONE, Bounds.NONE);
+                new Range(
+                        ALL,
+                        operation.number("revision"),
+                        operation.number("limit"),
+                        Sorting.NONE,
+                        false,
+                        false,
+                        Bounds.NONE,
+                        Bounds.NONE);
             default ->
                 new Txn(
                         List.of(new Compare.Metadata(
@@ -129,10 +137,8 @@ final class SpecStore {
     static Answer answer(SpecValue answer) {
         long revision = answer.number("revision");
         return switch (answer.text("type")) {
-            case "Found" -> {
-                List<KeyValue> keys = keys(answer.elements("keys"));
-                yield new Found(revision, keys, keys.size(), false);
-            }
+            case "Found" ->
+                new Found(revision, keys(answer.elements("keys")), answer.number("count"), answer.isTrue("more"));
             case "Written" -> new Written(revision, Optional.empty());
             case "Deleted" -> new Deleted(revision, answer.number("count"), List.of());
             case "Executed" ->

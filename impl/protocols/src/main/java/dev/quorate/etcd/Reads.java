@@ -24,7 +24,7 @@ public final class Reads {
         if (range.countOnly()) {
             return new Found(s.revision(), List.of(), keys.size(), false);
         }
-        long limit = range.limit() == 0 ? Long.MAX_VALUE : range.limit();
+        long limit = range.limit() <= 0 ? Long.MAX_VALUE : range.limit();
         List<KeyValue> some = some(range, keys, limit);
         boolean more = some.size() > limit;
         Stream<KeyValue> found = some.stream().limit(limit);

@@ -10,8 +10,8 @@ public sealed interface Request {
     /**
      * Reads keys. Servers answer it from their own state, without the log: {@link Reads#range}.
      *
-     * @param revision 0 for the present state
-     * @param limit maximum number of keys to return; 0 for all
+     * @param revision 0 or less for the present state
+     * @param limit maximum number of keys to return; 0 or less for all
      * @param keysOnly leaves out the values
      * @param countOnly leaves out the keys
      */

@@ -9,16 +9,26 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Finds requests that make no sense, whatever the state is. */
 public final class RequestValidation {
+    /** The longest time to live of a lease, in seconds. */
+    static final long MAX_TTL = 9_000_000_000L;
+
     private RequestValidation() {}
 
-    /** The first error in an operation. */
-    public static Optional<ErrorCode> error(Operation operation) {
+    /** The first error in a request. */
+    public static Optional<ErrorCode> error(Request request) {
+        if (!(request instanceof Operation operation)) {
+            return request instanceof Request.Grant grant && grant.ttl() > MAX_TTL
+                    ? Optional.of(ErrorCode.LEASE_TTL_TOO_LARGE)
+                    : Optional.empty();
+        }
         return malformed(operation)
                 .or(() -> changesOnce(List.of(operation), new HashSet<>(), new ArrayList<>())
                         ? Optional.empty()
@@ -95,7 +105,12 @@ public final class RequestValidation {
     }
 
     private static boolean add(Collection<String> keys, Set<String> written, List<KeyRange> deleted) {
-        return keys.stream()
-                .allMatch(key -> written.add(key) && deleted.stream().noneMatch(range -> range.contains(key)));
+        // A request may have 100,000 operations, too many to compare each key with each range.
+        NavigableSet<String> sorted = new TreeSet<>(keys);
+        return keys.stream().allMatch(written::add)
+                && deleted.stream()
+                        .noneMatch(range -> Optional.ofNullable(sorted.ceiling(range.key()))
+                                .filter(range::contains)
+                                .isPresent());
     }
 }

@@ -21,9 +21,6 @@ import java.util.Optional;
  * order, here or in {@link Transaction}, which contains the operations on keys.
  */
 public final class StateMachine {
-    /** The longest time to live of a lease, in seconds. */
-    private static final long MAX_TTL = 9_000_000_000L;
-
     private StateMachine() {}
 
     /** The state after a request, and the answer. */
@@ -52,7 +49,7 @@ public final class StateMachine {
     }
 
     private static Applied grant(State s, Grant grant) {
-        if (grant.ttl() > MAX_TTL) {
+        if (grant.ttl() > RequestValidation.MAX_TTL) {
             return failed(s, ErrorCode.LEASE_TTL_TOO_LARGE);
         } else if (grant.lease() == 0 || s.leases().get(grant.lease()).isPresent()) {
             return failed(s, ErrorCode.LEASE_EXISTS);

@@ -22,6 +22,9 @@ public record Acl(int permissions, Identity identity) {
     /** Everybody may do everything. */
     public static final List<Acl> OPEN = List.of(new Acl(READ | WRITE | CREATE | DELETE | ADMIN, Identity.ANYONE));
 
+    /** No request has a longer list. But each {@code auth} in it stands for many identities. */
+    private static final int MAX_CHARACTERS = 1 << 20;
+
     /** Everybody may read. */
     public static final List<Acl> READ_ONLY = List.of(new Acl(READ, Identity.ANYONE));
 
@@ -42,6 +45,13 @@ public record Acl(int permissions, Identity identity) {
      * in place of the scheme {@code auth}. Empty if the list is invalid.
      */
     static Optional<List<Acl>> resolve(List<Acl> list, List<Identity> client) {
+        long own = client.stream().mapToLong(Identity::length).sum();
+        if (list.stream()
+                        .mapToLong(entry -> entry.identity.scheme().equals("auth") ? own : entry.identity.length())
+                        .sum()
+                > MAX_CHARACTERS) {
+            return Optional.empty();
+        }
         List<Acl> resolved = list.stream()
                 .distinct()
                 .flatMap(entry -> entry.identity.scheme().equals("auth")

@@ -38,4 +38,9 @@ public record Identity(String scheme, String id) {
                                         .anyMatch(identity ->
                                                 identity.scheme.equals("ip") && range.contains(identity.id))));
     }
+
+    /** The number of characters. */
+    public int length() {
+        return scheme.length() + id.length();
+    }
 }

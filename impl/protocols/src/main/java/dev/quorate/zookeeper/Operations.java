@@ -29,28 +29,14 @@ import java.util.Optional;
  * @param write the write, which says who asks, and when
  */
 record Operations(Write write) {
-    /** The longest time to live that ZooKeeper can store: 40 bits. */
-    private static final long MAX_TIME_TO_LIVE = (1L << 40) - 1;
-
     private Applied create(State s, Create create) {
-        CreateMode mode = create.mode();
-        boolean validTime = mode.hasTimeToLive()
-                ? create.timeToLive() > 0 && create.timeToLive() <= MAX_TIME_TO_LIVE
-                : create.timeToLive() < 0;
-        if (!validTime || !hasParent(create.path())) {
-            return StateMachine.failed(s, ErrorCode.BAD_ARGUMENTS);
-        }
-        Optional<List<Acl>> acl = Acl.resolve(create.acl(), write.identities());
-        if (acl.isEmpty()) {
-            return StateMachine.failed(s, ErrorCode.INVALID_ACL);
-        }
         Optional<Node> parent = s.tree().get(Path.parent(create.path()));
         if (parent.isEmpty()) {
             return StateMachine.failed(s, ErrorCode.NO_NODE);
         } else if (!allows(parent.get(), Acl.CREATE)) {
             return StateMachine.failed(s, ErrorCode.NO_AUTH);
         }
-        String path = mode.isSequential()
+        String path = create.mode().isSequential()
                 ? create.path()
                         + String.format(Locale.ROOT, "%010d", parent.get().created())
                 : create.path();
@@ -61,7 +47,8 @@ record Operations(Write write) {
         } else if (parent.get().content().lifetime() instanceof Ephemeral) {
             return StateMachine.failed(s, ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
         }
-        Content content = Content.created(create.data(), acl.get(), lifetime(create), s.zxid(), write.time());
+        Content content =
+                Content.created(create.data(), resolved(create.acl()), lifetime(create), s.zxid(), write.time());
         State t = s.create(path, content.sharing(parent.get().content()));
         return new Applied(
                 t,
@@ -82,9 +69,6 @@ record Operations(Write write) {
 
     private Applied delete(State s, Delete delete) {
         String path = delete.path();
-        if (!hasParent(path) || State.SPECIAL.contains(path)) {
-            return StateMachine.failed(s, ErrorCode.BAD_ARGUMENTS);
-        }
         Optional<Node> parent = s.tree().get(Path.parent(path));
         if (parent.isEmpty()) {
             return StateMachine.failed(s, ErrorCode.NO_NODE);
@@ -104,7 +88,7 @@ record Operations(Write write) {
 
     private Applied setData(State s, SetData set) {
         Optional<Node> node = s.tree().get(set.path());
-        Optional<ErrorCode> error = refusal(set.path(), node, Acl.WRITE)
+        Optional<ErrorCode> error = refusal(node, Acl.WRITE)
                 .or(() -> conflict(set.version(), node.get().content().version()));
         if (error.isPresent()) {
             return StateMachine.failed(s, error.get());
@@ -113,38 +97,34 @@ record Operations(Write write) {
         return changed(
                 s,
                 set.path(),
-                node.get().withContent(old.withData(set.data(), old.version() + 1, s.zxid(), write.time())),
+                node.get().withContent(old.withData(set.data(), next(old.version()), s.zxid(), write.time())),
                 new Change(Kind.DATA_CHANGED, set.path(), old.acl()));
     }
 
     private Applied setAcl(State s, SetAcl set) {
-        if (!Path.isValid(set.path())) {
-            return StateMachine.failed(s, ErrorCode.BAD_ARGUMENTS);
-        }
-        Optional<List<Acl>> acl = Acl.resolve(set.acl(), write.identities());
-        if (acl.isEmpty()) {
-            return StateMachine.failed(s, ErrorCode.INVALID_ACL);
-        }
         Optional<Node> node = s.tree().get(set.path());
-        Optional<ErrorCode> error = refusal(set.path(), node, Acl.ADMIN)
+        Optional<ErrorCode> error = refusal(node, Acl.ADMIN)
                 .or(() -> conflict(set.version(), node.get().content().aversion()));
         if (error.isPresent()) {
             return StateMachine.failed(s, error.get());
         }
         Content old = node.get().content();
-        return changed(s, set.path(), node.get().withContent(old.withAcl(acl.get(), old.aversion() + 1)));
+        return changed(s, set.path(), node.get().withContent(old.withAcl(resolved(set.acl()), next(old.aversion()))));
     }
 
     private Applied check(State s, Check check) {
         Optional<Node> node = s.tree().get(check.path());
-        Optional<ErrorCode> error = refusal(check.path(), node, Acl.READ)
+        Optional<ErrorCode> error = refusal(node, Acl.READ)
                 .or(() -> conflict(check.version(), node.get().content().version()));
         return error.map(code -> StateMachine.failed(s, code))
                 .orElseGet(() -> new Applied(s, Outcome.of(new Checked())));
     }
 
     Applied execute(State s, Operation operation) {
-        if (operation instanceof Create create) {
+        Optional<ErrorCode> invalid = RequestValidation.error(operation, write.identities());
+        if (invalid.isPresent()) {
+            return StateMachine.failed(s, invalid.get());
+        } else if (operation instanceof Create create) {
             return create(s, create);
         } else if (operation instanceof Delete delete) {
             return delete(s, delete);
@@ -187,8 +167,13 @@ record Operations(Write write) {
 
     // ---------------------------------------------------------------------------------------------------------------
 
-    private static boolean hasParent(String path) {
-        return path.indexOf('/') >= 0 && path.indexOf('\0') < 0;
+    private List<Acl> resolved(List<Acl> acl) {
+        return Acl.resolve(acl, write.identities()).orElseThrow();
+    }
+
+    /** Versions have 32 bits on the wire, so they wrap around. Like ZooKeeper, skips the number that means "any". */
+    private static int next(int version) {
+        return version + 1 == Operation.ANY_VERSION ? 0 : version + 1;
     }
 
     private boolean allows(Node node, int permission) {
@@ -196,10 +181,7 @@ record Operations(Write write) {
     }
 
     /** Why the client may not do something with a znode. */
-    private Optional<ErrorCode> refusal(String path, Optional<Node> node, int permission) {
-        if (!Path.isValid(path)) {
-            return Optional.of(ErrorCode.BAD_ARGUMENTS);
-        }
+    private Optional<ErrorCode> refusal(Optional<Node> node, int permission) {
         if (node.isEmpty()) {
             return Optional.of(ErrorCode.NO_NODE);
         }

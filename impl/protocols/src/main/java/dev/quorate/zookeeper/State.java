@@ -76,7 +76,7 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
                 .filter(node -> node.children().isEmpty())
                 .filter(node -> node.content().lifetime() instanceof TimeToLive limit
                         ? time - node.content().mtime() > limit.milliseconds()
-                        : node.content().lifetime() instanceof Lifetime.Container && node.created() > 0)
+                        : node.content().lifetime() instanceof Lifetime.Container && node.created() != 0)
                 .isPresent();
     }
 

@@ -58,7 +58,8 @@ record Tree(Node root) {
     /** The names on a path. A path that no znode can have contains an empty name. */
     private static List<String> names(String path) {
         List<String> names = new ArrayList<>();
-        if (path.equals(Path.ROOT)) {
+        // ZooKeeper finds the root under the empty path, too.
+        if (path.equals(Path.ROOT) || path.isEmpty()) {
             return names;
         }
         if (!path.startsWith("/")) {

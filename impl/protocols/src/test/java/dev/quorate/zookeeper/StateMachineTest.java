@@ -22,6 +22,7 @@ import dev.quorate.zookeeper.Transaction.OpenSession;
 import dev.quorate.zookeeper.Transaction.Write;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class StateMachineTest {
@@ -142,5 +143,46 @@ class StateMachineTest {
                         failed(ErrorCode.OK), failed(ErrorCode.NO_NODE), failed(ErrorCode.RUNTIME_INCONSISTENCY))),
                 answer);
         assertEquals(before.tree(), state.tree());
+    }
+
+    /** Gives the root these counters. */
+    private void count(int version, int created) {
+        Node root = state.tree().root();
+        Content content =
+                root.content().withData(Optional.empty(), version, 0, 0).withAcl(Acl.OPEN, version);
+        state = state.with(new Tree(Node.of(content, created, 0, root.children())));
+    }
+
+    @Test
+    void versionsWrapAroundAndSkipTheNumberForAnyVersion() {
+        for (int[] step : new int[][] {{Integer.MAX_VALUE, Integer.MIN_VALUE}, {-2, 0}}) {
+            count(step[0], 0);
+            write(new SetData("/", Optional.empty(), step[0]));
+            write(new Operation.SetAcl("/", Acl.OPEN, step[0]));
+            assertEquals(
+                    List.of(step[1], step[1]),
+                    List.of(stat("/").version(), stat("/").aversion()));
+        }
+    }
+
+    @Test
+    void sequenceNumbersWrapAroundAsInZooKeeper() {
+        count(0, Integer.MAX_VALUE);
+        write(create("/n", CreateMode.PERSISTENT_SEQUENTIAL));
+        write(create("/n", CreateMode.PERSISTENT_SEQUENTIAL));
+        assertEquals(
+                List.of("n-2147483648", "n2147483647", "zookeeper"),
+                ((Answer.Children) Reads.getChildren(state, "/", NOBODY)).names());
+    }
+
+    @Test
+    void aShortListOfPermissionsCannotStandForAHugeOne() {
+        List<Identity> client = List.of(new Identity("digest", "u".repeat(4000) + ":x"));
+        List<Acl> list = IntStream.range(0, 1000)
+                .mapToObj(i -> new Acl(i, new Identity("auth", "")))
+                .toList();
+        assertEquals(
+                Optional.of(ErrorCode.INVALID_ACL),
+                RequestValidation.error(new Operation.SetAcl("/", list, -1), client));
     }
 }

@@ -111,4 +111,18 @@ class LongHistoryTest {
             }
         }
     }
+
+    @Test
+    void theCounterOfAZxidGoesOnWhere32BitsEnd() {
+        Zab alone = new Zab(Set.of(N1), Set.of(), 1);
+        Node leader = alone.step(alone.initial(N1), new Event.Elect(N1, N1)).state();
+        for (long end : List.of(1L << 31, 1L << 32)) {
+            Snapshot snapshot = new Snapshot(end - 1, new Zxid(1, end - 1), List.of());
+            Node s = leader.withHistory(new History(snapshot, List.of())).withLastCommitted(end - 1);
+            Node t =
+                    alone.step(s, new Event.ClientRequest(N1, new Command("x"))).state();
+            assertEquals(new Zxid(1, end), t.history().zxidAt(t.lastCommitted()));
+            assertEquals(end, t.history().countUpTo(new Zxid(1, end)));
+        }
+    }
 }

@@ -193,6 +193,7 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
      * @param answered receives the answer when this server has applied the request
      */
     void submit(Request request, Call call, Consumer<Answer> answered) {
+        RequestChecks.checkWrite(request, isFull());
         whenServing(call, () -> {
             submitted++;
             Submission submission = new Submission(connection.orElseThrow(), submitted, request);

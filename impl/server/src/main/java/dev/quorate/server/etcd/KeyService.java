@@ -2,16 +2,13 @@ package dev.quorate.server.etcd;
 
 import com.google.protobuf.MessageLite;
 import dev.quorate.etcd.Answer;
-import dev.quorate.etcd.ErrorCode;
 import dev.quorate.etcd.Reads;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Request.Operation;
-import dev.quorate.etcd.RequestValidation;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.grpc.Call;
-import dev.quorate.server.grpc.GrpcStatus;
 import dev.quorate.server.grpc.Methods;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.CompactionResponse;
@@ -48,7 +45,7 @@ final class KeyService {
 
     private void range(RangeRequest request, Call call) {
         Request.Range range = Messages.request(request);
-        check(range);
+        RequestChecks.checkValid(range);
         read(
                 request.getSerializable(),
                 !range.keys().isSingleKey(),
@@ -85,7 +82,7 @@ final class KeyService {
                 .setHeader(headers.at(answer.revision()))
                 .build();
         if (isRead(txn)) {
-            check(txn);
+            RequestChecks.checkValid(txn);
             read(isSerializable(request), false, call, state -> execute(state, txn), reply);
         } else {
             write(request, txn, call, reply);
@@ -134,30 +131,16 @@ final class KeyService {
     }
 
     private void write(MessageLite message, Operation operation, Call call, Function<Answer, MessageLite> reply) {
-        check(operation);
         if (message.getSerializedSize() > MAX_BYTES) {
-            throw Errors.of(GrpcStatus.INVALID_ARGUMENT, "request is too large");
-        } else if (frontEnd.isFull() && needsSpace(operation)) {
-            throw Errors.noSpace();
+            // As in etcd, any other error comes first.
+            RequestChecks.checkValid(operation);
+            throw RequestChecks.tooLarge();
         }
         frontEnd.submit(operation, call, answer -> call.reply(reply.apply(answer)));
     }
 
-    private static void check(Operation operation) {
-        RequestValidation.error(operation)
-                .map((ErrorCode error) -> Errors.of(error))
-                .ifPresent(error -> {
-                    throw error;
-                });
-    }
-
     private static Stream<Operation> parts(Request.Txn txn) {
         return Stream.concat(txn.success().stream(), txn.failure().stream());
-    }
-
-    private static boolean needsSpace(Operation operation) {
-        return operation instanceof Request.Put
-                || (operation instanceof Request.Txn txn && parts(txn).anyMatch(KeyService::needsSpace));
     }
 
     private static boolean isRead(Operation operation) {

@@ -51,9 +51,6 @@ final class LeaseService {
     }
 
     private void grant(LeaseGrantRequest request, Call call) {
-        if (frontEnd.isFull()) {
-            throw Errors.noSpace();
-        }
         long id = request.getID() == 0 ? random.nextLong(1, Long.MAX_VALUE) : request.getID();
         Request.Grant grant = new Request.Grant(id, Math.max(request.getTTL(), MIN_TTL));
         frontEnd.submit(grant, call, answer -> {

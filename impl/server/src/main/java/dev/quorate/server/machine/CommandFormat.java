@@ -32,6 +32,9 @@ public record CommandFormat<C>(char mark, ByteFormat<C> format) {
         this((char) 2, format);
     }
 
+    /** The longest command. A message between replicas may have 32 of them, and the network takes 64 MiB. */
+    public static final int MAX_BYTES = 7 << 18;
+
     public Command write(C command) {
         // A small number takes one byte, with twice its value.
         Encoder out = new Encoder().number(mark / 2);
@@ -50,5 +53,10 @@ public record CommandFormat<C>(char mark, ByteFormat<C> format) {
         } catch (MalformedException e) {
             return Optional.empty();
         }
+    }
+
+    /** Whether the log can take a command. A longer one could keep a follower from ever catching up. */
+    public boolean fits(C command) {
+        return write(command).name().length() <= MAX_BYTES;
     }
 }

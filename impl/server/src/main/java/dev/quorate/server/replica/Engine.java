@@ -25,7 +25,7 @@ import java.util.Set;
 public interface Engine<S, E, M> {
     /**
      * Maximum number of commands in a message to a replica that lags behind or wants to lead. The longest command of a
-     * client has 1.5 MB. So the longest message has 48 MB, and the network takes it.
+     * client has 1.75 MiB. So the longest message has 56 MiB, and the network takes it.
      */
     int MAX_BATCH = 32;
 

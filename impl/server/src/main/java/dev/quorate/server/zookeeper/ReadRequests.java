@@ -10,6 +10,7 @@ import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.jute.Record;
@@ -49,6 +50,11 @@ final class ReadRequests {
      * @throws IOException if the packet does not contain such a request
      */
     Supplier<ReplyBody> read(OpCode code, ByteBuf packet) throws IOException {
+        return read(code, packet, true);
+    }
+
+    /** @param mayWatch false for the parts of a multi-read, whose watches ZooKeeper ignores */
+    private Supplier<ReplyBody> read(OpCode code, ByteBuf packet, boolean mayWatch) throws IOException {
         switch (code) {
             case EXISTS -> {
                 ExistsRequest exists = Packets.read(packet, new ExistsRequest());
@@ -59,7 +65,11 @@ final class ReadRequests {
                 GetDataRequest get = Packets.read(packet, new GetDataRequest());
                 String path = Packets.path(get.getPath());
                 return () -> reply(
-                        watched(Reads.getData(state(), path, identities()), path, get.getWatch(), Watches.Type.DATA),
+                        watched(
+                                Reads.getData(state(), path, identities()),
+                                path,
+                                mayWatch && get.getWatch(),
+                                Watches.Type.DATA),
                         Answer.Data.class,
                         data -> new GetDataResponse(Records.data(data.data()), Records.record(data.stat())));
             }
@@ -67,7 +77,7 @@ final class ReadRequests {
                 GetChildrenRequest get = Packets.read(packet, new GetChildrenRequest());
                 String path = Packets.path(get.getPath());
                 return () -> reply(
-                        children(path, get.getWatch()),
+                        children(path, mayWatch && get.getWatch()),
                         Answer.Children.class,
                         children -> new GetChildrenResponse(children.names()));
             }
@@ -96,8 +106,8 @@ final class ReadRequests {
                         number -> new GetAllChildrenNumberResponse(number.number()));
             }
             case GET_EPHEMERALS -> {
-                String prefix = Packets.path(
-                        Packets.read(packet, new GetEphemeralsRequest()).getPrefixPath());
+                String prefix = Objects.requireNonNullElse(
+                        Packets.read(packet, new GetEphemeralsRequest()).getPrefixPath(), "");
                 return () -> reply(
                         Reads.getEphemerals(state(), client.session(), prefix),
                         Answer.Paths.class,
@@ -165,7 +175,7 @@ final class ReadRequests {
                 throw new IOException(code + " in a multi-read");
             }
             OpCode type = code;
-            Supplier<ReplyBody> read = read(code, packet);
+            Supplier<ReplyBody> read = read(code, packet, false);
             parts.add(() -> Multi.part(type, read.get()));
         }
         return () -> {

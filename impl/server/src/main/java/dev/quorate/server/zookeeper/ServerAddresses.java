@@ -79,10 +79,10 @@ final class ServerAddresses {
         return peers + peers.substring(colon) + ":participant;" + host + ":" + clients.getPort();
     }
 
-    /** The lines in the znode, by the id of the server. */
+    /** The lines in the znode, by the id of the server. The superuser may have written anything there. */
     private static Map<String, String> read(State state) {
         Map<String, String> lines = new TreeMap<>();
-        lines(state).filter(line -> line.startsWith(KEY)).forEach(line -> {
+        lines(state).filter(line -> line.startsWith(KEY) && line.contains("=")).forEach(line -> {
             int end = line.indexOf('=');
             lines.put(line.substring(KEY.length(), end), line.substring(end + 1));
         });
@@ -103,7 +103,7 @@ final class ServerAddresses {
     /** The version that the znode shows. */
     static long version(State state) {
         return lines(state)
-                .filter(line -> line.startsWith(VERSION))
+                .filter(line -> line.matches(VERSION + "[0-9a-f]{1,15}"))
                 .mapToLong(line -> Long.parseLong(line.substring(VERSION.length()), 16))
                 .findFirst()
                 .orElse(0);

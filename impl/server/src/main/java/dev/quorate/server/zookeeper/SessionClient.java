@@ -1,10 +1,12 @@
 package dev.quorate.server.zookeeper;
 
+import dev.quorate.server.machine.TreeMachine;
 import dev.quorate.server.zookeeper.ReplyQueue.Place;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Change;
 import dev.quorate.zookeeper.ErrorCode;
 import dev.quorate.zookeeper.Identity;
+import dev.quorate.zookeeper.RequestValidation;
 import dev.quorate.zookeeper.Transaction;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
@@ -29,6 +31,9 @@ import org.apache.zookeeper.proto.WatcherEvent;
  */
 final class SessionClient implements ClientConnection.Receiver {
     private static final int PASSWORD_BYTES = 16;
+
+    /** Each write takes all identities of its client into the log. This is enough for a hundred passwords. */
+    private static final int MAX_IDENTITY_CHARACTERS = 4096;
 
     /** The number in the header of an event, which answers no request. */
     private static final int EVENT = -1;
@@ -181,12 +186,13 @@ final class SessionClient implements ClientConnection.Receiver {
 
     private void authenticate(AuthPacket packet, RequestHeader header, Place place) {
         List<Identity> proved = authentication.prove(packet);
-        if (proved.isEmpty()) {
+        List<Identity> all =
+                Stream.concat(identities.stream(), proved.stream()).distinct().toList();
+        if (proved.isEmpty() || all.stream().mapToInt(Identity::length).sum() > MAX_IDENTITY_CHARACTERS) {
             replyAndEnd(place, header, ReplyBody.failed(ErrorCode.AUTH_FAILED));
             return;
         }
-        identities =
-                Stream.concat(identities.stream(), proved.stream()).distinct().toList();
+        identities = all;
         reply(place, header, ReplyBody::of);
     }
 
@@ -208,24 +214,27 @@ final class SessionClient implements ClientConnection.Receiver {
                 answer -> replyAndEnd(place, header, ReplyBody.of()));
     }
 
-    private void write(WriteRequest write, RequestHeader header, Place place) {
-        writes++;
+    private void write(WriteRequest write, RequestHeader header, Place place) throws RequestException {
         Answer.Connected open = session.orElseThrow();
-        frontEnd.submit(
-                new Transaction.Write(
-                        open.session(),
-                        open.connection(),
-                        writes,
-                        System.currentTimeMillis(),
-                        identities,
-                        write.operation()),
-                answer -> {
-                    if (answer instanceof Answer.Ignored || answer.equals(new Answer.Failed(ErrorCode.SESSION_MOVED))) {
-                        connection.close();
-                    } else {
-                        reply(place, header, () -> write.reply(answer));
-                    }
-                });
+        Transaction transaction = new Transaction.Write(
+                open.session(),
+                open.connection(),
+                writes + 1,
+                System.currentTimeMillis(),
+                identities,
+                write.operation());
+        Optional<ErrorCode> invalid = RequestValidation.error(write.operation(), identities);
+        if (invalid.isPresent() || !TreeMachine.COMMANDS.fits(transaction)) {
+            throw new RequestException(invalid.orElse(ErrorCode.BAD_ARGUMENTS));
+        }
+        writes++;
+        frontEnd.submit(transaction, answer -> {
+            if (answer instanceof Answer.Ignored || answer.equals(new Answer.Failed(ErrorCode.SESSION_MOVED))) {
+                connection.close();
+            } else {
+                reply(place, header, () -> write.reply(answer));
+            }
+        });
     }
 
     /** Sends an event, if the client may read the znode. */

@@ -39,6 +39,9 @@ record WriteRequest(OpCode code, Operation operation, List<WriteRequest> parts) 
         }
         List<WriteRequest> parts = new ArrayList<>();
         for (OpCode part = Multi.next(packet); part != OpCode.ERROR; part = Multi.next(packet)) {
+            if (part == OpCode.SET_ACL) {
+                throw new IOException(part + " in a multi");
+            }
             parts.add(new WriteRequest(part, operation(part, packet), List.of()));
         }
         List<Operation> operations = parts.stream().map(WriteRequest::operation).toList();

@@ -7,6 +7,7 @@ import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Bounds;
 import dev.quorate.etcd.Compare;
 import dev.quorate.etcd.KeyRange;
+import dev.quorate.etcd.KeyValue;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Request.Compact;
 import dev.quorate.etcd.Request.DeleteRange;
@@ -28,7 +29,9 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -133,5 +136,17 @@ class EtcdMachineTest {
     void aProtocolsOwnCommandDoesNothing() {
         State state = after(REQUESTS);
         assertEquals(state, machine.apply(state, new Command("no-op")).state());
+    }
+
+    /** These bytes once stopped every replica, at every start: a transaction "put a 1; get a --limit=-1". */
+    @Test
+    void aLogWithANegativeLimitIsReplayed() {
+        byte[] bytes = HexFormat.of()
+                .parseHex("020000" + "060004" + "020261023100000000" + "0002610000010000000000000000" + "00");
+        var applied = new EtcdMachine()
+                .apply(new EtcdMachine().initial(), new Command(new String(bytes, StandardCharsets.ISO_8859_1)));
+        var found = (Answer.Found)
+                ((Answer.Executed) applied.answer().answer()).answers().get(1);
+        assertEquals(List.of("1"), found.keys().stream().map(KeyValue::value).toList());
     }
 }

@@ -1,0 +1,49 @@
+package dev.quorate.zookeeper;
+
+import dev.quorate.zookeeper.Operation.Check;
+import dev.quorate.zookeeper.Operation.Create;
+import dev.quorate.zookeeper.Operation.Delete;
+import dev.quorate.zookeeper.Operation.SetAcl;
+import dev.quorate.zookeeper.Operation.SetData;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds operations that fail with the same error, whatever the tree is. */
+public final class RequestValidation {
+    /** The longest time to live that ZooKeeper can store: 40 bits. */
+    private static final long MAX_TIME_TO_LIVE = (1L << 40) - 1;
+
+    private RequestValidation() {}
+
+    /**
+     * The error in an operation. A multi has none: its answer names the first part that fails, and that depends on the
+     * tree.
+     */
+    public static Optional<ErrorCode> error(Operation operation, List<Identity> client) {
+        if (operation instanceof Create create) {
+            boolean validTime = create.mode().hasTimeToLive()
+                    ? create.timeToLive() > 0 && create.timeToLive() <= MAX_TIME_TO_LIVE
+                    : create.timeToLive() < 0;
+            return arguments(validTime && hasParent(create.path())).or(() -> acl(create.acl(), client));
+        } else if (operation instanceof Delete delete) {
+            return arguments(hasParent(delete.path()) && !State.SPECIAL.contains(delete.path()));
+        } else if (operation instanceof SetData set) {
+            return arguments(Path.isValid(set.path()));
+        } else if (operation instanceof SetAcl set) {
+            return arguments(Path.isValid(set.path())).or(() -> acl(set.acl(), client));
+        }
+        return arguments(!(operation instanceof Check check) || Path.isValid(check.path()));
+    }
+
+    private static Optional<ErrorCode> arguments(boolean valid) {
+        return valid ? Optional.empty() : Optional.of(ErrorCode.BAD_ARGUMENTS);
+    }
+
+    private static Optional<ErrorCode> acl(List<Acl> list, List<Identity> client) {
+        return Acl.resolve(list, client).isPresent() ? Optional.empty() : Optional.of(ErrorCode.INVALID_ACL);
+    }
+
+    private static boolean hasParent(String path) {
+        return path.indexOf('/') >= 0 && path.indexOf('\0') < 0;
+    }
+}

@@ -1,0 +1,42 @@
+package dev.quorate.server.etcd;
+
+import dev.quorate.etcd.Request;
+import dev.quorate.etcd.RequestValidation;
+import dev.quorate.etcd.Submission;
+import dev.quorate.server.grpc.GrpcStatus;
+import dev.quorate.server.grpc.StatusException;
+import dev.quorate.server.machine.EtcdMachine;
+import java.util.stream.Stream;
+
+/** Refuses requests before they reach the log. Each method throws a {@link StatusException} to refuse. */
+final class RequestChecks {
+    private RequestChecks() {}
+
+    static void checkValid(Request request) {
+        RequestValidation.error(request).ifPresent(error -> {
+            throw Errors.of(error);
+        });
+    }
+
+    /** @param isFull whether the state has reached its quota */
+    static void checkWrite(Request request, boolean isFull) {
+        checkValid(request);
+        if (!EtcdMachine.COMMANDS.fits(new Submission(Long.MAX_VALUE, Long.MAX_VALUE, request))) {
+            throw tooLarge();
+        } else if (isFull && needsSpace(request)) {
+            throw Errors.noSpace();
+        }
+    }
+
+    static StatusException tooLarge() {
+        return Errors.of(GrpcStatus.INVALID_ARGUMENT, "request is too large");
+    }
+
+    private static boolean needsSpace(Request request) {
+        return request instanceof Request.Put
+                || request instanceof Request.Grant
+                || (request instanceof Request.Txn txn
+                        && Stream.concat(txn.success().stream(), txn.failure().stream())
+                                .anyMatch(RequestChecks::needsSpace));
+    }
+}
