@@ -38,7 +38,7 @@ final class Conversion {
         return ByteString.copyFrom(text, StandardCharsets.ISO_8859_1);
     }
 
-    private static String text(ByteString bytes) {
+    static String text(ByteString bytes) {
         return bytes.toString(StandardCharsets.ISO_8859_1);
     }
 

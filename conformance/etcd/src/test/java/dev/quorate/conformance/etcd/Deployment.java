@@ -8,6 +8,7 @@ import io.etcd.jetcd.api.Event.EventType;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KVGrpc.KVBlockingStub;
 import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseGrpc.LeaseBlockingStub;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
@@ -32,6 +33,8 @@ import java.util.Set;
  * of the list.
  */
 final class Deployment {
+    private static final long FAR = 1 << 30;
+
     private final Channel channel;
     private final KVBlockingStub store;
     private final LeaseBlockingStub leases;
@@ -78,7 +81,7 @@ final class Deployment {
             // Otherwise it depends on chance whether a watch reports an event before.
             settle();
         }
-        Message request = Messages.mapRevisions(relative, offset -> Math.max(1, revision + offset));
+        Message request = Messages.mapRevisions(relative, this::absolute);
         try {
             Message reply = send(request);
             revision = Math.max(revision, Messages.revision(reply));
@@ -86,6 +89,24 @@ final class Deployment {
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode() + ": " + e.getStatus().getDescription();
         }
+    }
+
+    /** A number that is far from 0 stays as it is. */
+    private long absolute(long offset) {
+        return offset < -FAR || offset > FAR ? offset : Math.max(1, revision + offset % 10);
+    }
+
+    /** Ends a lease at once, unless it is one of the usual ones. It could expire, or have a random number. */
+    private Message grant(LeaseGrantRequest grant) {
+        LeaseGrantResponse reply = leases.leaseGrant(grant);
+        if (!RandomRequests.LEASES.contains(grant.getID()) || reply.getTTL() < RandomRequests.HOUR_SECONDS) {
+            var unused = leases.leaseRevoke(
+                    LeaseRevokeRequest.newBuilder().setID(reply.getID()).build());
+        }
+        return reply.toBuilder()
+                .setID(grant.getID())
+                .setError("lives for " + reply.getTTL())
+                .build();
     }
 
     private Message send(Message request) throws InterruptedException {
@@ -101,7 +122,7 @@ final class Deployment {
             compacted.add(compaction.getRevision());
             return store.compact(compaction);
         } else if (request instanceof LeaseGrantRequest grant) {
-            return leases.leaseGrant(grant);
+            return grant(grant);
         } else if (request instanceof LeaseRevokeRequest revoke) {
             return leases.leaseRevoke(revoke);
         } else if (request instanceof LeaseTimeToLiveRequest ask) {

@@ -60,9 +60,9 @@ final class Messages {
                 .orElse(0);
     }
 
-    /** A message on one line. */
+    /** A message on one line. Very long values are cut short. */
     static String text(Message message) {
         return message.getDescriptorForType().getName() + " "
-                + TextFormat.printer().shortDebugString(message);
+                + TextFormat.printer().shortDebugString(message).replaceAll("z{100,}", "z...");
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.conformance.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.quorate.server.etcd.ExtremeFields;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.Compare.CompareResult;
@@ -21,18 +22,22 @@ import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchCreateRequest.FilterType;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
 
-/** Chooses requests. The keys are few, so that requests often concern the same ones. */
+/** Chooses requests. The keys are few, so that requests often concern the same ones. In a quarter of them, one field has any value of its type. */
 final class RandomRequests {
     static final List<String> KEYS = List.of("a", "b", "b/1", "c");
     static final List<Long> LEASES = List.of(1L, 2L);
 
-    private static final long HOUR_SECONDS = 3_600;
+    /** The target of a condition on the lease, which jetcd does not know. */
+    private static final int LEASE_TARGET = 4;
+
+    static final long HOUR_SECONDS = 3_600;
     private static final Arbitrary<Boolean> SOMETIMES = Arbitraries.frequency(Tuple.of(4, false), Tuple.of(1, true));
     private static final Arbitrary<ByteString> KEY = text(KEYS);
     private static final Arbitrary<ByteString> VALUE = text(List.of("", "x", "y", "long value"));
@@ -71,10 +76,29 @@ final class RandomRequests {
                                         .map(id -> WatchCancelRequest.newBuilder()
                                                 .setWatchId(id)
                                                 .build())))
+                .flatMap(request -> Arbitraries.frequencyOf(
+                        Tuple.of(3, Arbitraries.just(request)), Tuple.of(1, ExtremeFields.change(request))))
+                .filter(request -> !isKnownToDiffer(request, false))
                 .list()
                 .ofMinSize(1)
                 .ofMaxSize(size)
                 .withSizeDistribution(RandomDistribution.uniform());
+    }
+
+    /** The README explains these differences. */
+    private static boolean isKnownToDiffer(Message request, boolean isInside) {
+        if (request instanceof RangeRequest range) {
+            return range.getSortOrder() == SortOrder.UNRECOGNIZED || range.getSortTarget() == SortTarget.UNRECOGNIZED;
+        } else if (request instanceof Compare compare) {
+            return compare.getResult() == CompareResult.UNRECOGNIZED
+                    || compare.getTargetValue() < 0
+                    || compare.getTargetValue() > LEASE_TARGET;
+        } else if (request instanceof DeleteRangeRequest delete) {
+            return isInside && delete.getRangeEnd().equals(WatchStream.ALL);
+        }
+        return request.getAllFields().values().stream()
+                .flatMap(value -> value instanceof List<?> several ? several.stream() : Stream.of(value))
+                .anyMatch(value -> value instanceof Message part && isKnownToDiffer(part, true));
     }
 
     private static Arbitrary<Message> upcast(Arbitrary<? extends Message> messages) {
@@ -133,7 +157,6 @@ final class RandomRequests {
                         .build());
     }
 
-    /** No range without an end: etcd does not notice if the same transaction writes a key of that range. */
     private static Arbitrary<DeleteRangeRequest> delete() {
         return Combinators.combine(KEY, text(List.of("", "", "b", "c", "d")), SOMETIMES)
                 .as((key, end, previous) -> DeleteRangeRequest.newBuilder()

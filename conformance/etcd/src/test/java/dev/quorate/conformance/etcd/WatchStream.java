@@ -1,6 +1,7 @@
 package dev.quorate.conformance.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.quorate.etcd.KeyRange;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.WatchCancelRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
@@ -92,7 +93,13 @@ final class WatchStream implements AutoCloseable {
     private static boolean hasSeen(Watch watch, long lastPut, long lastDelete) {
         long expected = watch.request().getFiltersList().contains(FilterType.NOPUT) ? lastDelete : lastPut;
         List<Event> events = watch.events();
+        List<FilterType> filters = watch.request().getFiltersList();
+        KeyRange keys = new KeyRange(
+                Conversion.text(watch.request().getKey()),
+                Conversion.text(watch.request().getRangeEnd()));
         return watch.end().isPresent()
+                || filters.containsAll(List.of(FilterType.NOPUT, FilterType.NODELETE))
+                || RandomRequests.KEYS.stream().noneMatch(keys::contains)
                 || watch.request().getStartRevision() > expected
                 || (!events.isEmpty() && events.get(events.size() - 1).getKv().getModRevision() >= expected);
     }

@@ -3,6 +3,7 @@ package dev.quorate.conformance.zookeeper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -10,9 +11,15 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.MultiResponse;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.proto.Create2Response;
+import org.apache.zookeeper.proto.GetACLResponse;
+import org.apache.zookeeper.proto.GetChildrenResponse;
+import org.apache.zookeeper.proto.GetDataResponse;
+import org.apache.zookeeper.proto.SetDataResponse;
 
 /**
  * A server with some clients. Describes what the clients see in a form that does not depend on the server: numbers of
@@ -98,6 +105,18 @@ final class Deployment implements AutoCloseable {
             return '"' + new String(data, StandardCharsets.ISO_8859_1) + '"';
         } else if (answer instanceof Collection<?> several) {
             return several.stream().map(this::describe).collect(Collectors.joining("; ", "[", "]"));
+        } else if (answer instanceof MultiResponse multi) {
+            return describe(multi.getResultList());
+        } else if (answer instanceof Create2Response created) {
+            return describe(List.of(created.getPath(), created.getStat()));
+        } else if (answer instanceof SetDataResponse set) {
+            return describe(set.getStat());
+        } else if (answer instanceof GetDataResponse get) {
+            return describe(Arrays.asList(get.getData(), get.getStat()));
+        } else if (answer instanceof GetACLResponse get) {
+            return describe(List.of(get.getAcl(), get.getStat()));
+        } else if (answer instanceof GetChildrenResponse get) {
+            return describe(new TreeSet<>(get.getChildren()));
         } else if (answer instanceof OpResult.CreateResult created) {
             return "created " + created.getPath() + " " + describe(created.getStat());
         } else if (answer instanceof OpResult.SetDataResult set) {

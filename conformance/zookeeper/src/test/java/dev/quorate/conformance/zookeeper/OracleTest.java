@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("sized")
 class OracleTest {
     private static final int RUNS = Boolean.getBoolean("quorate.full") ? 20 : 5;
-    private static final int REQUESTS = 200;
+    private static final int REQUESTS = 300;
     private static final int CLIENTS = 2;
 
     /** How many requests a report shows. */

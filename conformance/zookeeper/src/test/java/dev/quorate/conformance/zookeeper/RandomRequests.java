@@ -1,25 +1,40 @@
 package dev.quorate.conformance.zookeeper;
 
 import dev.quorate.conformance.zookeeper.Deployment.Request;
+import dev.quorate.server.zookeeper.ExtremeRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.jute.Record;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.MultiResponse;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Quotas;
 import org.apache.zookeeper.StatsTrack;
 import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.cli.MalformedPathException;
 import org.apache.zookeeper.cli.SetQuotaCommand;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.proto.Create2Response;
+import org.apache.zookeeper.proto.CreateResponse;
+import org.apache.zookeeper.proto.GetACLResponse;
+import org.apache.zookeeper.proto.GetAllChildrenNumberResponse;
+import org.apache.zookeeper.proto.GetChildrenResponse;
+import org.apache.zookeeper.proto.GetDataResponse;
+import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.proto.SetDataResponse;
+import org.apache.zookeeper.proto.SyncResponse;
 
 /** Chooses requests. The paths are few, so that requests often concern the same znodes. */
 final class RandomRequests {
@@ -71,6 +86,9 @@ final class RandomRequests {
     }
 
     Named next() {
+        if (random.nextInt(3) == 0) {
+            return extreme();
+        }
         String path = any(PATHS);
         boolean watch = random.nextInt(3) == 0;
         String suffix = " " + path + (watch ? " and watch" : "");
@@ -103,6 +121,38 @@ final class RandomRequests {
             case 21 -> addWatch(path);
             case 22 -> removeWatches(path);
             default -> other();
+        };
+    }
+
+    /** A request that goes past the checks of ZooKeeper's client. */
+    private Named extreme() {
+        ExtremeRequest request = Stream.generate(() -> ExtremeRequest.draw(random))
+                .filter(KnownDifferences::isComparable)
+                .findFirst()
+                .orElseThrow();
+        return new Named(request.toString(), client -> {
+            Record response = response(request.type());
+            int error = client.zookeeper
+                    .submitRequest(new RequestHeader(0, request.type()), request, response, null)
+                    .getErr();
+            boolean isMalformed = error == Code.MARSHALLINGERROR.intValue() || error == Code.BADARGUMENTS.intValue();
+            return error == 0 ? response : "error " + (isMalformed ? "malformed" : Code.get(error));
+        });
+    }
+
+    /** The record for a reply; null if it has none. */
+    private static Record response(int type) {
+        return switch (type) {
+            case OpCode.create -> new CreateResponse();
+            case OpCode.create2, OpCode.createTTL -> new Create2Response();
+            case OpCode.setData, OpCode.setACL, OpCode.exists -> new SetDataResponse();
+            case OpCode.getData -> new GetDataResponse();
+            case OpCode.getACL -> new GetACLResponse();
+            case OpCode.getChildren, OpCode.getChildren2, OpCode.getEphemerals -> new GetChildrenResponse();
+            case OpCode.getAllChildrenNumber -> new GetAllChildrenNumberResponse();
+            case OpCode.sync -> new SyncResponse();
+            case OpCode.multi, OpCode.multiRead -> new MultiResponse();
+            default -> null;
         };
     }
 

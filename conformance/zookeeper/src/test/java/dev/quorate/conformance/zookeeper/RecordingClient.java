@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.TestableZooKeeper;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
@@ -32,7 +33,7 @@ final class RecordingClient implements AutoCloseable {
      */
     List<WatchedEvent> events() throws InterruptedException {
         CountDownLatch answered = new CountDownLatch(1);
-        zookeeper.exists("/", false, (code, path, context, stat) -> answered.countDown(), null);
+        ask(answered);
         if (!answered.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
             throw new AssertionError("no answer from the server");
         }
@@ -41,6 +42,21 @@ final class RecordingClient implements AutoCloseable {
             events.clear();
             return received;
         }
+    }
+
+    /** A request fails while the client connects again. Its watches are not set again until one succeeds. */
+    private void ask(CountDownLatch answered) {
+        zookeeper.exists(
+                "/",
+                false,
+                (code, path, context, stat) -> {
+                    if (code == Code.CONNECTIONLOSS.intValue()) {
+                        ask(answered);
+                    } else {
+                        answered.countDown();
+                    }
+                },
+                null);
     }
 
     @Override

@@ -276,7 +276,7 @@ class ClientPortTest {
         }
     }
 
-    private record OneServer() implements ServerView {
+    record OneServer() implements ServerView {
         @Override
         public String id() {
             return "1";
