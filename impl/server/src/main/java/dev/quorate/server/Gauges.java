@@ -11,10 +11,12 @@ import java.util.function.ToDoubleFunction;
 
 /** Registers the metrics of the replica, the disk and the network. */
 final class Gauges {
-    private final ServerBuilder server;
+    private final ServerParts server;
+    private final Metrics metrics;
     private final Transport transport;
 
-    Gauges(ServerBuilder server, Transport transport) {
+    Gauges(ServerParts server, Metrics metrics, Transport transport) {
+        this.metrics = metrics;
         this.server = server;
         this.transport = transport;
     }
@@ -26,7 +28,7 @@ final class Gauges {
     }
 
     private void replica(Turns replica) {
-        Metrics metrics = server.metrics;
+
         metrics.gauge(
                 "quorate.leads",
                 "1 if this server is the leader, else 0",
@@ -79,7 +81,7 @@ final class Gauges {
     }
 
     private void disk() {
-        server.metrics.counter("quorate.fsyncs", "fsync calls", server, one -> one.storage.fsyncs());
+        metrics.counter("quorate.fsyncs", "fsync calls", server, one -> one.storage.fsyncs());
     }
 
     private void network() {
@@ -97,21 +99,21 @@ final class Gauges {
                 "payloads dropped because they were longer than a frame may be",
                 TransportStatistics::droppedTooLarge);
         counter("refused", "connections refused", TransportStatistics::refused);
-        server.metrics.gauge(
+        metrics.gauge(
                 "quorate.network.clients",
                 "operators connected",
                 transport,
                 t -> t.statistics().clients());
         for (NodeId peer : server.config.members().keySet()) {
             if (!peer.equals(server.config.id())) {
-                server.metrics.gauge(
+                metrics.gauge(
                         "quorate.peer.queue.bytes",
                         "bytes waiting to be sent to the peer",
                         transport,
                         t -> t.queuedBytes(peer),
                         "peer",
                         peer.name());
-                server.metrics.gauge(
+                metrics.gauge(
                         "quorate.peer.connected",
                         "1 if the peer is connected, else 0",
                         transport,
@@ -123,7 +125,6 @@ final class Gauges {
     }
 
     private void counter(String name, String description, ToDoubleFunction<TransportStatistics> value) {
-        server.metrics.counter(
-                "quorate.network." + name, description, transport, t -> value.applyAsDouble(t.statistics()));
+        metrics.counter("quorate.network." + name, description, transport, t -> value.applyAsDouble(t.statistics()));
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.server.api.Addresses;
 import dev.quorate.server.members.Membership;
 import dev.quorate.server.members.ServerConnections;
 import dev.quorate.server.net.Introduction;
+import dev.quorate.server.net.Peers;
 import dev.quorate.server.net.Refusal;
 import dev.quorate.server.net.Transport;
 import dev.quorate.server.replica.Input;
@@ -34,7 +35,7 @@ final class ReplicaNetwork implements Replica.Network, ServerConnections, Transp
     private final LongConsumer batch;
 
     /** Set before the replica's first turn. */
-    private volatile Optional<Transport> transport = Optional.empty();
+    private volatile Optional<Peers> transport = Optional.empty();
 
     /** Set before the transport is opened. */
     private volatile Optional<Membership> membership = Optional.empty();
@@ -64,7 +65,7 @@ final class ReplicaNetwork implements Replica.Network, ServerConnections, Transp
         operators = Optional.of(toOperators);
     }
 
-    void sendBy(Transport network) {
+    void sendBy(Peers network) {
         transport = Optional.of(network);
         membership.ifPresent(members -> members.roster().present().forEach((member, known) -> {
             if (!member.equals(members.self())) {
@@ -84,7 +85,7 @@ final class ReplicaNetwork implements Replica.Network, ServerConnections, Transp
 
     @Override
     public void flush() {
-        transport.ifPresent(Transport::flush);
+        transport.ifPresent(Peers::flush);
         // The turn has just synced, and only this thread appends. So every record counted here is durable.
         long now = records.getAsLong();
         if (now > flushed) {

@@ -1,24 +1,35 @@
 package dev.quorate.server;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.api.Addresses;
 import dev.quorate.server.disk.DiskException;
+import dev.quorate.server.disk.FileDisk;
+import dev.quorate.server.disk.Options;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.net.Transport;
+import dev.quorate.server.net.TransportLimits;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.ReplicaThread;
 import dev.quorate.server.replica.StateComparison;
 import dev.quorate.server.replica.Turns;
+import dev.quorate.server.snapshot.Pace;
 import dev.quorate.server.zookeeper.ClientPort;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +40,14 @@ import org.slf4j.LoggerFactory;
 public final class Server implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
+    /** How fast a snapshot is written, and how fast snapshots are sent to all other servers together. */
+    private static final long SNAPSHOT_BYTES_PER_SECOND = 64 << 20;
+
     private final ServerConfig config;
-    private final ServerBuilder parts;
+    private final Metrics metrics = new Metrics();
+    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final ExecutorService background = Executors.newCachedThreadPool(this::backgroundThread);
+    private final ServerParts parts;
     private final Turns replica;
     private final ReplicaThread thread;
     private final ReplicaNetwork peers;
@@ -38,24 +55,25 @@ public final class Server implements AutoCloseable {
     private final Optional<HttpPages> http;
     private final Optional<ClientPort> zookeeper;
     private final Optional<EtcdPort> etcd;
-    private final CompletableFuture<Throwable> failure;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private Server(
-            ServerBuilder of,
-            Transport transport,
-            Optional<HttpPages> http,
-            Optional<ClientPort> zookeeper,
-            Optional<EtcdPort> etcd) {
-        config = of.config;
-        parts = of;
-        replica = of.participant;
-        peers = of.peers;
-        failure = of.failure;
-        this.transport = transport;
-        this.http = http;
-        this.zookeeper = zookeeper;
-        this.etcd = etcd;
+    /** @param undo receives what closes each part, in case a later one fails */
+    private Server(ServerConfig config, Deque<Runnable> undo) throws IOException {
+        this.config = config;
+        undo.push(metrics::close);
+        undo.push(background::shutdown);
+        parts = new ServerParts(config, host());
+        undo.push(() -> parts.storage.close());
+        replica = parts.participant;
+        peers = parts.peers;
+        transport = openTransport();
+        undo.push(transport::close);
+        new Gauges(parts, metrics, transport).register();
+        http = openHttp();
+        undo.push(() -> http.ifPresent(HttpPages::close));
+        zookeeper = openZooKeeper();
+        undo.push(() -> zookeeper.ifPresent(ClientPort::close));
+        etcd = openEtcd();
         // Must come last, because the replica starts here and uses the fields above.
         thread = new ReplicaThread(replica, this::failed);
     }
@@ -66,18 +84,9 @@ public final class Server implements AutoCloseable {
      * @throws ServerException if it cannot start; nothing is left open
      */
     public static Server start(ServerConfig config) {
-        ServerBuilder building = new ServerBuilder(config);
-        // Closes the parts that are open already if a later one fails.
         Deque<Runnable> undo = new ArrayDeque<>();
-        undo.push(building::undo);
         try {
-            Transport transport = building.transport();
-            undo.push(transport::close);
-            Optional<HttpPages> http = building.http(transport);
-            undo.push(() -> http.ifPresent(HttpPages::close));
-            Optional<ClientPort> zookeeper = building.zookeeper();
-            undo.push(() -> zookeeper.ifPresent(ClientPort::close));
-            Server server = new Server(building, transport, http, zookeeper, building.etcd());
+            Server server = new Server(config, undo);
             undo.clear();
             return server;
         } catch (IOException e) {
@@ -85,6 +94,84 @@ public final class Server implements AutoCloseable {
         } finally {
             undo.forEach(Runnable::run);
         }
+    }
+
+    private Host host() {
+        return new Host(
+                new FileDisk(),
+                Options.DEFAULT,
+                background,
+                () -> Pace.of(SNAPSHOT_BYTES_PER_SECOND),
+                new SecureRandom(),
+                System::currentTimeMillis,
+                metrics::batch,
+                () -> metrics.load(diskBytes()));
+    }
+
+    private Thread backgroundThread(Runnable task) {
+        Thread worker = new Thread(task, "snapshots-" + config.id());
+        worker.setDaemon(true);
+        worker.setUncaughtExceptionHandler((where, why) -> failure.complete(why));
+        return worker;
+    }
+
+    /** The size of the data folder. Files that are deleted meanwhile do not count. */
+    private long diskBytes() {
+        try (Stream<Path> files = Files.walk(config.data())) {
+            return files.mapToLong(file -> file.toFile().length()).sum();
+        } catch (IOException | UncheckedIOException e) {
+            LOG.debug("{}: cannot tell the size of {}", config.id(), config.data(), e);
+            return 0;
+        }
+    }
+
+    private Transport openTransport() throws IOException {
+        TransportLimits limits = TransportLimits.DEFAULT.withFrames(
+                Options.DEFAULT.recordBytes(), TransportLimits.DEFAULT.clientFrameBytes());
+        Transport opened = Transport.open(
+                new Transport.Config(
+                        config.cluster(),
+                        config.kind(),
+                        config.id(),
+                        config.bind(),
+                        config.members(),
+                        config.tls(),
+                        limits),
+                parts.handler());
+        parts.sendBy(opened);
+        return opened;
+    }
+
+    private Optional<HttpPages> openHttp() throws IOException {
+        if (config.http().isEmpty()) {
+            return Optional.empty();
+        }
+        ClusterMonitor monitor = new ClusterMonitor(config, parts.membership, parts.participant, parts::standing);
+        return Optional.of(HttpPages.open(config.http().getAsInt(), parts::standing, metrics, monitor));
+    }
+
+    private Optional<ClientPort> openZooKeeper() throws IOException {
+        return parts.tree.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ClientPort.open(config.zookeeper().orElseThrow(), parts.tree.get(), parts.clusterView()));
+    }
+
+    private Optional<EtcdPort> openEtcd() throws IOException {
+        if (parts.keys.isEmpty()) {
+            return Optional.empty();
+        }
+        EtcdPort port = EtcdPort.open(config.etcd().orElseThrow(), parts.keys.get(), parts.etcdView(), metrics::ended);
+        parts.addresses.publish(advertised(port.address()));
+        return Optional.of(port);
+    }
+
+    /** Where clients on other machines reach a port of this server. */
+    private String advertised(InetSocketAddress port) {
+        return Addresses.text(
+                port.getAddress().isAnyLocalAddress()
+                        ? InetSocketAddress.createUnresolved(
+                                config.members().get(config.id()).getHostString(), port.getPort())
+                        : port);
     }
 
     private void failed(Throwable why) {
@@ -156,13 +243,13 @@ public final class Server implements AutoCloseable {
         // After the replica, which tells the port what it applies.
         zookeeper.ifPresent(ClientPort::close);
         etcd.ifPresent(EtcdPort::close);
-        end(parts.background);
+        end(background);
         try {
             parts.storage.close();
         } catch (DiskException e) {
             LOG.warn("{}: shutdown was not clean: {}", config.id(), e.getMessage());
         }
-        parts.metrics.close();
+        metrics.close();
         LOG.info("{}: server stopped; last status: {}", config.id(), replica.status());
     }
 

@@ -82,6 +82,11 @@ public record ServerConfig(
                 id, cluster, members, data, protocol, bind, tls, zookeeper, etcd, http, options, tracing);
     }
 
+    /** A copy that records what its replica does. */
+    public ServerConfig withTracing(Tracing by) {
+        return new ServerConfig(id, cluster, members, data, protocol, bind, tls, zookeeper, etcd, http, replica, by);
+    }
+
     /** A copy with mutual TLS between servers, and between clients and servers. */
     public ServerConfig withTls(Tls files) {
         return new ServerConfig(

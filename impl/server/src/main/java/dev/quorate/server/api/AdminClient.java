@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** Sends operators' requests to the servers of a cluster, each on a connection of its own. Thread-safe. */
-public final class AdminClient implements AutoCloseable {
+public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
     private static final long PAUSE_MILLIS = 20;
 
@@ -63,12 +63,12 @@ public final class AdminClient implements AutoCloseable {
         return asked.stream().flatMap(answer -> answer.join().stream()).findFirst();
     }
 
-    /** Returns the members of the cluster, and the servers that want to join it. */
+    @Override
     public Response.Members members() {
         return ask(new Request.Members(), Response.Members.class);
     }
 
-    /** Begins a step of a change of the members. {@link #members} shows when it is done; until then, repeat it. */
+    @Override
     public void change(NodeId member, Request.MemberStep step) {
         ask(new Request.ChangeMember(member, step), Response.Begun.class);
     }
@@ -111,15 +111,16 @@ public final class AdminClient implements AutoCloseable {
             } catch (CompletionException e) {
                 why = e.getCause().getMessage();
             }
-            pause();
+            pause(PAUSE_MILLIS);
         }
         String message = "no answer within " + timeout.toSeconds() + " s; the last server: " + why;
         throw new UncheckedIOException(message, new IOException(message));
     }
 
-    private static void pause() {
+    @Override
+    public void pause(long millis) {
         try {
-            Thread.sleep(PAUSE_MILLIS);
+            Thread.sleep(millis);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

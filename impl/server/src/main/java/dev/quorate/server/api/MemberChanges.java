@@ -23,7 +23,19 @@ import java.util.function.Predicate;
 public final class MemberChanges {
     private static final long LOOK_MILLIS = 100;
 
-    private final AdminClient client;
+    /** The cluster, as an operator reaches it. */
+    public interface Cluster {
+        /** Returns the members of the cluster, and the servers that want to join it. */
+        Response.Members members();
+
+        /** Begins a step of a change of the members. {@link #members} shows when it is done; until then, repeat it. */
+        void change(NodeId member, MemberStep step);
+
+        /** Waits while the cluster works. */
+        void pause(long millis);
+    }
+
+    private final Cluster client;
     private final Consumer<String> progress;
     private final Duration limit;
     private final long start = System.nanoTime();
@@ -34,7 +46,7 @@ public final class MemberChanges {
      * @param progress receives what is being done
      * @param limit how long all changes may take together
      */
-    public MemberChanges(AdminClient client, Consumer<String> progress, Duration limit) {
+    public MemberChanges(Cluster client, Consumer<String> progress, Duration limit) {
         this.client = client;
         this.progress = progress;
         this.limit = limit;
@@ -141,11 +153,7 @@ public final class MemberChanges {
                 throw new UncheckedIOException(message, new IOException(message));
             }
             step.run();
-            try {
-                Thread.sleep(LOOK_MILLIS);
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
+            client.pause(LOOK_MILLIS);
         }
     }
 

@@ -52,12 +52,12 @@ public interface Ensemble<C, A, S> {
         default void turnEnded() {}
 
         /**
-         * The leader has received these signs of life in time, so the sessions continue for another timeout. Those
-         * that came too late are missing: their sessions have ended.
-         *
-         * @param sessions see {@link #touch}
+         * The server may serve clients for this long without more news from the leader. If the replica waits for its disk, it
+         * cannot call {@link #interrupted} in time. So a front end that answers by itself must watch its own clock.
          */
-        default void heard(List<Long> sessions) {}
+        default void servesFor(long micros) {}
+
+
 
         /**
          * The leader has answered how long sessions last if it hears nothing more of them. See {@link #ask}.

@@ -1,7 +1,7 @@
 package dev.quorate.server.ensemble;
 
-import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.AbstractEventExecutor;
+import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +18,7 @@ public final class FrontEndThread {
     /** The requests of the packets that have arrived together. Only for this thread. */
     private List<Runnable> requests = new ArrayList<>();
 
-    public FrontEndThread(EventLoop thread) {
+    public FrontEndThread(EventExecutor thread) {
         this.thread = (AbstractEventExecutor) thread;
     }
 

@@ -251,16 +251,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
 
     private void askLeader() {
         askAt = now + patience / 4;
-        Set<Long> signs = take(touched);
-        if (node.serving() && !signs.isEmpty()) {
-            reads.add(new Read(
-                    node.reads().question() + 1,
-                    () -> listener.get()
-                            .heard(signs.stream()
-                                    .filter(view().sessions()::containsKey)
-                                    .toList())));
-        }
-        step(new Event.Ask(self, now, signs, take(wanted)));
+        step(new Event.Ask(self, now, take(touched), take(wanted)));
     }
 
     private static Set<Long> take(Set<Long> sessions) {
@@ -283,6 +274,9 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
             step(new Event.Interrupt(self));
         }
         step(new Event.Advance(self, now, machine.applied()));
+        if (node.serving()) {
+            listener.get().servesFor(node.reads().contact() + patience - now);
+        }
         listener.ifPresent(Listener::turnEnded);
         if (now >= resendAt) {
             resendAt = unanswered.isEmpty() ? Long.MAX_VALUE : now + RETRY;

@@ -4,6 +4,7 @@ import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.ensemble.Ensemble;
+import dev.quorate.server.ensemble.FrontEndHost;
 import dev.quorate.server.grpc.GrpcPort;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.net.Tls;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -56,18 +58,41 @@ public final class EtcdPort implements AutoCloseable {
         Methods methods = new Methods();
         GrpcPort port = new GrpcPort(methods, MAX_MESSAGE_BYTES, meter);
         ExecutorService helper = Executors.newSingleThreadExecutor(new DefaultThreadFactory("quorate-etcd", true));
+        serve(methods, ensemble, view, config.tls().isPresent(), FrontEndHost.of(port.thread()), helper);
+        try {
+            port.listen(config.bind(), config.tls());
+        } catch (IOException e) {
+            port.close();
+            throw e;
+        }
+        return new EtcdPort(port, helper);
+    }
+
+    /**
+     * Adds all of etcd's methods, and begins to serve them. This is the whole port but its sockets.
+     *
+     * @param isSecure whether clients need TLS
+     * @param helper computes long answers
+     */
+    public static void serve(
+            Methods methods,
+            Ensemble<Submission, Answer, State> ensemble,
+            ServerView view,
+            boolean isSecure,
+            FrontEndHost host,
+            Executor helper) {
         Headers headers = new Headers(
                 Headers.number(view.cluster()),
                 Headers.number(view.id()),
                 () -> view.status().term());
-        FrontEnd frontEnd = new FrontEnd(ensemble, port.thread(), helper);
+        FrontEnd frontEnd = new FrontEnd(ensemble, host, helper);
         Renewals renewals = new Renewals(frontEnd);
         WatchHub hub = new WatchHub(frontEnd);
         NameClaims claims = new NameClaims(frontEnd);
         ElectionService elections = new ElectionService(frontEnd, headers, claims);
         new KeyService(frontEnd, headers).addTo(methods);
         new LeaseService(frontEnd, headers, renewals).addTo(methods);
-        new ClusterService(frontEnd, headers, view, config.tls().isPresent()).addTo(methods);
+        new ClusterService(frontEnd, headers, view, isSecure).addTo(methods);
         new MaintenanceService(frontEnd, headers, view).addTo(methods);
         AuthService.addTo(methods, frontEnd, headers);
         new LockService(frontEnd, headers, claims).addTo(methods);
@@ -77,16 +102,9 @@ public final class EtcdPort implements AutoCloseable {
                 WatchRequest.getDefaultInstance(),
                 call -> new WatchStream(hub, headers, call));
         JsonPaths.addTo(methods);
-        try {
-            port.listen(config.bind(), config.tls());
-        } catch (IOException e) {
-            port.close();
-            throw e;
-        }
-        Future<?> unused = port.thread()
+        Future<?> unused = host.thread()
                 .scheduleWithFixedDelay(hub::notifyIdle, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
         frontEnd.start(List.of(renewals, hub, claims, elections));
-        return new EtcdPort(port, helper);
     }
 
     /** The address that this port listens on. */

@@ -7,14 +7,14 @@ import dev.quorate.etcd.Request;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.ensemble.Ensemble;
+import dev.quorate.server.ensemble.FrontEndHost;
 import dev.quorate.server.ensemble.FrontEndThread;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.GrpcStatus;
 import dev.quorate.server.grpc.StatusException;
-import io.netty.channel.EventLoop;
-import java.security.SecureRandom;
+import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,10 +56,11 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     }
 
     private final Ensemble<Submission, Answer, State> ensemble;
-    private final EventLoop thread;
+    private final FrontEndHost host;
+    private final EventExecutor thread;
     private final FrontEndThread replica;
     private final Executor helper;
-    private final SecureRandom random = new SecureRandom();
+
     private final List<Listener> listeners = new ArrayList<>();
 
     /** The state that this server has reached. Other threads write it. */
@@ -70,7 +72,7 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     private Optional<Long> connection = Optional.empty();
 
     private long submitted;
-    private final Set<Waiting> waiting = new HashSet<>();
+    private final Set<Waiting> waiting = new LinkedHashSet<>();
 
     /** Reads that do not wait for the leader yet, because others may come at the same time. */
     private List<Waiting> reads = new ArrayList<>();
@@ -95,9 +97,10 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     private record Postponed(Runnable request, Call call, long until) {}
 
     /** @param helper computes long answers */
-    FrontEnd(Ensemble<Submission, Answer, State> ensemble, EventLoop thread, Executor helper) {
+    FrontEnd(Ensemble<Submission, Answer, State> ensemble, FrontEndHost host, Executor helper) {
         this.ensemble = ensemble;
-        this.thread = thread;
+        this.host = host;
+        thread = host.thread();
         replica = new FrontEndThread(thread);
         this.helper = helper;
     }
@@ -122,7 +125,7 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
 
     private void open() {
         ensemble.submit(
-                new Submission(0, random.nextLong(), new Request.Open()),
+                new Submission(0, random().nextLong(), new Request.Open()),
                 answer -> replica.afterTurn(() -> {
                     connection = Optional.of(((Answer.Opened) answer).connection());
                     submitted = 0;
@@ -252,13 +255,13 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
         } else if (connection.isPresent()) {
             request.run();
         } else {
-            long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+            long until = host.nanos() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
             postponed.add(new Postponed(request, call, until));
         }
     }
 
     private void endPatience() {
-        while (!postponed.isEmpty() && postponed.get(0).until() - System.nanoTime() < 0) {
+        while (!postponed.isEmpty() && postponed.get(0).until() - host.nanos() < 0) {
             postponed.remove(0).call().fail(Errors.noLeader());
         }
     }
@@ -294,6 +297,10 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     /** Does something after everything that the thread does now. */
     void soon(Runnable task) {
         thread.execute(task);
+    }
+
+    RandomGenerator random() {
+        return host.random();
     }
 
     boolean isFull() {

@@ -16,7 +16,6 @@ import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.LeaseRevokeResponse;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
-import java.security.SecureRandom;
 
 /** Grants leases and keeps them alive. */
 final class LeaseService {
@@ -26,7 +25,6 @@ final class LeaseService {
     private final FrontEnd frontEnd;
     private final Headers headers;
     private final Renewals renewals;
-    private final SecureRandom random = new SecureRandom();
 
     LeaseService(FrontEnd frontEnd, Headers headers, Renewals renewals) {
         this.frontEnd = frontEnd;
@@ -51,7 +49,7 @@ final class LeaseService {
     }
 
     private void grant(LeaseGrantRequest request, Call call) {
-        long id = request.getID() == 0 ? random.nextLong(1, Long.MAX_VALUE) : request.getID();
+        long id = request.getID() == 0 ? frontEnd.random().nextLong(1, Long.MAX_VALUE) : request.getID();
         Request.Grant grant = new Request.Grant(id, Math.max(request.getTTL(), MIN_TTL));
         frontEnd.submit(grant, call, answer -> {
             Answer.Granted granted = (Answer.Granted) answer;

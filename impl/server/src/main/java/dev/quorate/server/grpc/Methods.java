@@ -62,6 +62,16 @@ public final class Methods {
         return this;
     }
 
+    /**
+     * Begins a call without a connection. The receiver takes messages of the method's type.
+     *
+     * @param path service and method, such as {@code etcdserverpb.KV/Put}
+     */
+    @SuppressWarnings("unchecked")
+    public Receiver<Message> begin(String path, Call call) {
+        return (Receiver<Message>) find("/" + path).orElseThrow().begin().apply(call);
+    }
+
     Optional<String> page(String path) {
         return Optional.ofNullable(pages.get(path));
     }

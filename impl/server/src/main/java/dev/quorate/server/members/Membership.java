@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Membership implements Service {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
-    private static final long ASK_MICROS = 1_000_000;
+    private static final long NOTICE_MICROS = 1_000_000;
     private static final int MAX_APPLICANTS = 100;
 
     private final NodeId self;
@@ -67,7 +67,7 @@ public final class Membership implements Service {
     /** Whether the others were told that this server does not fully take the place of another one yet. */
     private boolean toldRecovering;
 
-    private long nextQuestion;
+    private long nextNotice;
 
     /**
      * Whether messages of a replaced server may still wait in the mailbox. They were sent by the old server, and must
@@ -256,9 +256,14 @@ public final class Membership implements Service {
             // The replica begins after this turn. Only then is it known in which term.
             return now;
         }
-        boolean asks = !joined && now >= nextQuestion;
+        boolean isDue = now >= nextNotice;
+        if (isDue) {
+            // A notice may get lost. A server that never heard of a replacement would refuse the new server for good.
+            nextNotice = now + NOTICE_MICROS;
+            untold.addAll(connected);
+        }
+        boolean asks = isDue && !joined;
         if (asks) {
-            nextQuestion = now + ASK_MICROS;
             decide();
         }
         if (hasLeftovers && mailbox.offer(new Input.Task(() -> sweeps--))) {
@@ -268,7 +273,7 @@ public final class Membership implements Service {
         if (!hasLeftovers && sweeps == 0) {
             tell(asks);
         }
-        return joined ? Long.MAX_VALUE : nextQuestion;
+        return nextNotice;
     }
 
     private void tell(boolean asks) {

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * is lost if there is no connection, if the queue is full, or if the connection breaks. Payloads on one connection
  * arrive in order. Runs on Netty's threads. No method blocks except {@link #open} and {@link #close}.
  */
-public final class Transport implements AutoCloseable {
+public final class Transport implements Peers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Transport.class);
     private static final int THREADS = 2;
 
@@ -197,6 +197,7 @@ public final class Transport implements AutoCloseable {
      * @param addresses where the peer may be; they are tried in turn. If the peer is known already, they replace its
      *     addresses
      */
+    @Override
     public void connect(NodeId peer, List<InetSocketAddress> addresses) {
         acceptor.incoming.computeIfAbsent(peer, node -> new Incoming(node, acceptor.handler));
         PeerLink known = links.get(peer);
@@ -235,12 +236,14 @@ public final class Transport implements AutoCloseable {
      * Closes both connections with a peer. They are opened again, and then both sides introduce themselves again. When
      * this returns, nothing more arrives on the old connection.
      */
+    @Override
     public void reset(NodeId peer) {
         Optional.ofNullable(acceptor.incoming.get(peer)).ifPresent(Incoming::reset);
         link(peer).ifPresent(PeerLink::reset);
     }
 
     /** Closes both connections with a node that is no longer a peer. */
+    @Override
     public void disconnect(NodeId peer) {
         Optional.ofNullable(acceptor.incoming.remove(peer)).ifPresent(Incoming::reset);
         Optional.ofNullable(links.remove(peer)).ifPresent(PeerLink::close);
@@ -261,6 +264,7 @@ public final class Transport implements AutoCloseable {
      * @return false if the payload was dropped: the node is not a peer or not connected, its queue is full, or the
      *     payload is longer than it accepts
      */
+    @Override
     public boolean send(NodeId peer, byte[] payload) {
         return link(peer)
                 .filter(link -> link.send(payload) == Outbox.Offer.TAKEN)
@@ -268,6 +272,7 @@ public final class Transport implements AutoCloseable {
     }
 
     /** Sends all queued payloads. Call it once after a batch of {@link #send}s. */
+    @Override
     public void flush() {
         for (PeerLink link : links.values()) {
             link.flush();

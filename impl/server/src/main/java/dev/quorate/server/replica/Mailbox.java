@@ -22,6 +22,8 @@ public final class Mailbox<T> {
 
     private volatile boolean woken;
 
+    private Runnable onWake = () -> {};
+
     /**
      * Creates an empty mailbox.
      *
@@ -112,9 +114,16 @@ public final class Mailbox<T> {
         wakeIfWaiting(waiting);
     }
 
+    /** For a taker without a thread: calls back when {@link #await} would return. Only with one thread in all. */
+    public void onWake(Runnable wake) {
+        onWake = wake;
+    }
+
     private void wakeIfWaiting(Thread thread) {
         if (thread != null) {
             parking.unpark(thread);
+        } else {
+            onWake.run();
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.server.zookeeper;
 
 import dev.quorate.server.ensemble.Ensemble;
+import dev.quorate.server.ensemble.FrontEndHost;
 import dev.quorate.server.net.ConnectionErrors;
 import dev.quorate.server.net.NettyChannels;
 import dev.quorate.server.net.RateLimitedLog;
@@ -21,6 +22,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutorGroup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -75,7 +77,7 @@ public final class ClientPort implements AutoCloseable {
 
     private final Config config;
     private final ServerView view;
-    private final EventLoopGroup group;
+
     private final FrontEnd frontEnd;
     private final Reconfiguration reconfiguration;
     private final PortStatistics statistics = new PortStatistics();
@@ -84,13 +86,16 @@ public final class ClientPort implements AutoCloseable {
     private Channel server;
     private int unread;
 
-    private ClientPort(Config config, Ensemble<Transaction, Outcome, State> ensemble, ServerView view) {
+    /**
+     * Creates a port without a socket. It serves the connections given to {@link #accept}, after {@link #start}. Only a
+     * port from {@link #open} has an address, and must be closed.
+     */
+    public ClientPort(
+            Config config, Ensemble<Transaction, Outcome, State> ensemble, ServerView view, FrontEndHost host) {
         this.config = config;
         this.view = view;
-        group = new MultiThreadIoEventLoopGroup(
-                1, new DefaultThreadFactory("quorate-zookeeper", true), NioIoHandler.newFactory());
-        frontEnd = new FrontEnd(ensemble, group.next());
-        reconfiguration = new Reconfiguration(view, frontEnd, group);
+        frontEnd = new FrontEnd(ensemble, host);
+        reconfiguration = new Reconfiguration(view, frontEnd, host.thread());
     }
 
     /**
@@ -102,24 +107,36 @@ public final class ClientPort implements AutoCloseable {
             throws IOException {
         Optional<TlsContext> tls =
                 config.tls().isPresent() ? Optional.of(config.tls().get().load()) : Optional.empty();
-        ClientPort port = new ClientPort(config, ensemble, view);
+        EventLoopGroup group = new MultiThreadIoEventLoopGroup(
+                1, new DefaultThreadFactory("quorate-zookeeper", true), NioIoHandler.newFactory());
+        ClientPort port = new ClientPort(config, ensemble, view, FrontEndHost.of(group.next()));
         try {
-            port.listen(tls);
+            port.listen(group, tls);
         } catch (IOException e) {
             port.close();
             throw e;
         }
-        ensemble.listen(port.frontEnd);
-        ServerAddresses addresses = new ServerAddresses(view, port.address(), port.frontEnd);
-        Runnable publish = () -> {
-            addresses.publish();
-            port.reconfiguration.finish();
-        };
-        Future<?> unused = port.group.scheduleWithFixedDelay(publish, 0, PUBLISH_MILLIS, TimeUnit.MILLISECONDS);
+        port.start(port.address());
         return port;
     }
 
-    private void listen(Optional<TlsContext> tls) throws IOException {
+    /**
+     * Begins to follow the cluster.
+     *
+     * @param address where clients reach this port
+     */
+    public void start(InetSocketAddress address) {
+        frontEnd.listen();
+        ServerAddresses addresses = new ServerAddresses(view, address, frontEnd);
+        Runnable publish = () -> {
+            addresses.publish();
+            reconfiguration.finish();
+        };
+        Future<?> unused =
+                frontEnd.host().thread().scheduleWithFixedDelay(publish, 0, PUBLISH_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void listen(EventLoopGroup group, Optional<TlsContext> tls) throws IOException {
         ChannelFuture bound = SocketOptions.on(new ServerBootstrap())
                 .group(group)
                 .channel(NioServerSocketChannel.class)
@@ -139,7 +156,8 @@ public final class ClientPort implements AutoCloseable {
         tls.ifPresent(context -> context.renewWith(group));
     }
 
-    private void accept(Channel channel, Optional<TlsContext> tls) {
+    /** Serves a new connection. Only for the port's thread. */
+    public void accept(Channel channel, Optional<TlsContext> tls) {
         InetAddress address = ((InetSocketAddress) channel.remoteAddress()).getAddress();
         long others = connections.stream()
                 .filter(connection -> connection.address().getAddress().equals(address))
@@ -184,6 +202,11 @@ public final class ClientPort implements AutoCloseable {
         }
     }
 
+    /** How many connections were closed because of a bug in the server. */
+    public long faults() {
+        return statistics.faults();
+    }
+
     Config config() {
         return config;
     }
@@ -221,6 +244,7 @@ public final class ClientPort implements AutoCloseable {
     /** Closes the port and all connections. */
     @Override
     public void close() {
+        EventExecutorGroup group = frontEnd.host().thread().parent();
         if (server != null) {
             server.close().awaitUninterruptibly();
             group.submit(() -> List.copyOf(connections).forEach(ClientConnection::close))

@@ -1,6 +1,7 @@
 package dev.quorate.server.zookeeper;
 
 import dev.quorate.server.ensemble.Ensemble;
+import dev.quorate.server.ensemble.FrontEndHost;
 import dev.quorate.server.ensemble.FrontEndThread;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Change;
@@ -11,7 +12,6 @@ import dev.quorate.zookeeper.Watches;
 import dev.quorate.zookeeper.Watches.Event;
 import dev.quorate.zookeeper.Watches.Fired;
 import dev.quorate.zookeeper.Watches.Resumed;
-import io.netty.channel.EventLoop;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,15 +29,29 @@ final class FrontEnd implements Ensemble.Listener<Transaction, Outcome, State> {
     private static final Logger LOG = LoggerFactory.getLogger(FrontEnd.class);
 
     private final Ensemble<Transaction, Outcome, State> ensemble;
+    private final FrontEndHost host;
     private final FrontEndThread thread;
     private final Map<Long, SessionClient> clients = new HashMap<>();
     private Optional<State> state = Optional.empty();
     private boolean admitting;
+
+    /** When the contact with the leader ends, in nanoseconds. The replica's thread writes it. */
+    private volatile long servesUntil = Long.MAX_VALUE;
+
     private Watches<SessionClient> watches = Watches.none();
 
-    FrontEnd(Ensemble<Transaction, Outcome, State> ensemble, EventLoop thread) {
+    FrontEnd(Ensemble<Transaction, Outcome, State> ensemble, FrontEndHost host) {
         this.ensemble = ensemble;
-        this.thread = new FrontEndThread(thread);
+        this.host = host;
+        thread = new FrontEndThread(host.thread());
+    }
+
+    void listen() {
+        ensemble.listen(this);
+    }
+
+    FrontEndHost host() {
+        return host;
     }
 
     @Override
@@ -62,6 +76,16 @@ final class FrontEnd implements Ensemble.Listener<Transaction, Outcome, State> {
     @Override
     public void turnEnded() {
         thread.turnEnded();
+    }
+
+    @Override
+    public void servesFor(long micros) {
+        servesUntil = host.nanos() + micros * 1000;
+    }
+
+    /** Whether a client may still take an answer from this server as a sign that its session lasts. */
+    boolean hasContact() {
+        return host.nanos() <= servesUntil;
     }
 
     private void show(Transaction transaction, Outcome outcome, State applied) {

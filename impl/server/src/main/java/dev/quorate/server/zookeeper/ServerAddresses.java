@@ -32,19 +32,20 @@ final class ServerAddresses {
     private final ServerView server;
     private final InetSocketAddress clients;
     private final FrontEnd frontEnd;
-    private long nextTry = System.nanoTime();
+    private long nextTry;
 
     /** @param clients the address that this server listens on for clients */
     ServerAddresses(ServerView server, InetSocketAddress clients, FrontEnd frontEnd) {
         this.server = server;
         this.clients = clients;
         this.frontEnd = frontEnd;
+        nextTry = frontEnd.host().nanos();
     }
 
     /** Corrects the znode if necessary. Clients are admitted when it has been correct once. */
     void publish() {
         Optional<State> state = frontEnd.state();
-        if (state.isEmpty() || nextTry - System.nanoTime() > 0) {
+        if (state.isEmpty() || nextTry - frontEnd.host().nanos() > 0) {
             return;
         }
         Map<String, String> known = read(state.get());
@@ -57,11 +58,14 @@ final class ServerAddresses {
         correct.forEach((id, line) ->
                 text.append(KEY).append(id).append('=').append(line).append('\n'));
         text.append(VERSION).append(Long.toHexString(state.get().zxid()));
-        nextTry = System.nanoTime() + RETRY_NANOS;
-        frontEnd.submit(new Transaction.SetConfiguration(text.toString(), System.currentTimeMillis()), answer -> {
-            nextTry = System.nanoTime();
-            frontEnd.admitClients();
-        });
+        nextTry = frontEnd.host().nanos() + RETRY_NANOS;
+        frontEnd.submit(
+                new Transaction.SetConfiguration(
+                        text.toString(), frontEnd.host().millis().getAsLong()),
+                answer -> {
+                    nextTry = frontEnd.host().nanos();
+                    frontEnd.admitClients();
+                });
     }
 
     private Map<String, String> correct(Map<String, String> known) {

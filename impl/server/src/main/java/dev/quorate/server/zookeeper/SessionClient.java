@@ -10,7 +10,6 @@ import dev.quorate.zookeeper.RequestValidation;
 import dev.quorate.zookeeper.Transaction;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -31,6 +30,7 @@ import org.apache.zookeeper.proto.WatcherEvent;
  */
 final class SessionClient implements ClientConnection.Receiver {
     private static final int PASSWORD_BYTES = 16;
+    private static final String NO_CONTACT = "this server has no contact with the leader";
 
     /** Each write takes all identities of its client into the log. This is enough for a hundred passwords. */
     private static final int MAX_IDENTITY_CHARACTERS = 4096;
@@ -40,8 +40,6 @@ final class SessionClient implements ClientConnection.Receiver {
 
     /** The state of the connection, which each event repeats. */
     private static final int CONNECTED = 3;
-
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final FrontEnd frontEnd;
     private final ClientConnection connection;
@@ -68,7 +66,9 @@ final class SessionClient implements ClientConnection.Receiver {
 
     @Override
     public void packet(ByteBuf packet) throws IOException {
-        if (session.isEmpty()) {
+        if (!frontEnd.hasContact()) {
+            throw new IOException(NO_CONTACT);
+        } else if (session.isEmpty()) {
             connect(packet);
         } else {
             frontEnd.touch(session());
@@ -79,7 +79,7 @@ final class SessionClient implements ClientConnection.Receiver {
     private void connect(ByteBuf packet) throws IOException {
         ConnectRequest request = Packets.connectRequest(packet);
         if (!frontEnd.isAdmitting()) {
-            throw new IOException("this server has no contact with the leader");
+            throw new IOException(NO_CONTACT);
         }
         long zxid = frontEnd.state().orElseThrow().zxid();
         if (request.getLastZxidSeen() > zxid) {
@@ -96,13 +96,13 @@ final class SessionClient implements ClientConnection.Receiver {
                                 request.getSessionId(),
                                 Records.data(request.getPasswd()).orElse(""),
                                 timeout,
-                                RANDOM.nextLong()),
+                                frontEnd.host().random().nextLong()),
                 this::connected);
     }
 
-    private static String newPassword() {
+    private String newPassword() {
         byte[] password = new byte[PASSWORD_BYTES];
-        RANDOM.nextBytes(password);
+        frontEnd.host().random().nextBytes(password);
         return Records.text(password);
     }
 
@@ -220,7 +220,7 @@ final class SessionClient implements ClientConnection.Receiver {
                 open.session(),
                 open.connection(),
                 writes + 1,
-                System.currentTimeMillis(),
+                frontEnd.host().millis().getAsLong(),
                 identities,
                 write.operation());
         Optional<ErrorCode> invalid = RequestValidation.error(write.operation(), identities);

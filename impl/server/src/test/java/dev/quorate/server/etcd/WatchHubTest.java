@@ -10,6 +10,7 @@ import dev.quorate.etcd.Request.Put;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
+import dev.quorate.server.ensemble.FrontEndHost;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.StatusException;
 import io.etcd.jetcd.api.WatchCreateRequest;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** A client watches a key, and the server reaches new states. */
 class WatchHubTest {
     private final EmbeddedChannel thread = new EmbeddedChannel();
-    private final WatchHub hub = new WatchHub(new FrontEnd(null, thread.eventLoop(), Runnable::run));
+    private final WatchHub hub = new WatchHub(new FrontEnd(null, FrontEndHost.of(thread.eventLoop()), Runnable::run));
     private final SlowCall call = new SlowCall();
     private final WatchStream stream = new WatchStream(hub, new Headers(1, 1, () -> 1), call);
     private State state = StateMachine.initial();

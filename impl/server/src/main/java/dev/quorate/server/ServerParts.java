@@ -6,21 +6,21 @@ import dev.quorate.server.api.Addresses;
 import dev.quorate.server.api.Response;
 import dev.quorate.server.disk.DiskException;
 import dev.quorate.server.disk.DiskFullException;
-import dev.quorate.server.disk.FileDisk;
 import dev.quorate.server.disk.FolderIdentity;
-import dev.quorate.server.disk.Options;
 import dev.quorate.server.disk.Recovered;
 import dev.quorate.server.disk.Storage;
 import dev.quorate.server.ensemble.ClientProtocol;
+import dev.quorate.server.ensemble.FrontEndHost;
 import dev.quorate.server.ensemble.ReplicatedEnsemble;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.etcd.EtcdProtocol;
+import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.members.Member;
 import dev.quorate.server.members.Membership;
 import dev.quorate.server.members.Participant;
 import dev.quorate.server.members.Roster;
+import dev.quorate.server.net.Peers;
 import dev.quorate.server.net.Transport;
-import dev.quorate.server.net.TransportLimits;
 import dev.quorate.server.replica.AppliedState;
 import dev.quorate.server.replica.Engine;
 import dev.quorate.server.replica.Input;
@@ -29,70 +29,60 @@ import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.StateComparison;
 import dev.quorate.server.replica.Tracer;
-import dev.quorate.server.snapshot.Pace;
+import dev.quorate.server.replica.Turns;
 import dev.quorate.server.snapshot.SnapshotStore;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.server.zookeeper.ZooKeeperProtocol;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.Transaction;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the parts of a server in the right order, and closes them again if one cannot be created. */
-final class ServerBuilder {
-    private static final Logger LOG = LoggerFactory.getLogger(ServerBuilder.class);
-
-    /** How fast a snapshot is written, and how fast snapshots are sent to all other servers together. */
-    private static final long SNAPSHOT_BYTES_PER_SECOND = 64 << 20;
+/**
+ * A whole server but its sockets, its threads and its clock. {@link Server} adds those of this machine, and the simulation
+ * adds its own.
+ */
+public final class ServerParts {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerParts.class);
 
     final ServerConfig config;
-    final Metrics metrics = new Metrics();
+    private final Host host;
     final AppliedState<?, ?> machine;
 
     /** The cluster as ZooKeeper's clients use it, if the server serves them. */
-    private final Optional<ReplicatedEnsemble<Transaction, Outcome, dev.quorate.zookeeper.State>> tree;
+    final Optional<ReplicatedEnsemble<Transaction, Outcome, dev.quorate.zookeeper.State>> tree;
 
     /** The cluster as etcd's clients use it, if the server serves them. */
-    private final Optional<ReplicatedEnsemble<Submission, dev.quorate.etcd.Answer, dev.quorate.etcd.State>> keys;
-
-    final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-
-    /** Writes, reads and sends snapshots. There are only a few tasks at a time. */
-    final ExecutorService background;
+    final Optional<ReplicatedEnsemble<Submission, dev.quorate.etcd.Answer, dev.quorate.etcd.State>> keys;
 
     final Mailbox<Input> mailbox;
     final ReplicaNetwork peers;
     final Membership membership;
     final StateComparison comparison;
-    private final ClientAddresses addresses;
+    final ClientAddresses addresses;
     final Participant participant;
     final MemberRequests members;
 
     /** Opened again when this server takes the place of another one. */
     volatile Storage storage;
 
-    /** Opens the data folder and restores the replica from it. */
-    ServerBuilder(ServerConfig config) {
+    /**
+     * Opens the data folder and restores the replica from it.
+     *
+     * @throws ServerException if the folder cannot be used; nothing is left open
+     */
+    public ServerParts(ServerConfig config, Host host) {
         this.config = config;
-        storage = storage(config);
-        background = Executors.newCachedThreadPool(task -> thread(task, "snapshots"));
+        this.host = host;
+        storage = open();
+
         mailbox = config.replica().mailbox();
-        peers = new ReplicaNetwork(config.members(), mailbox, () -> storage.position(), metrics::batch);
+        peers = new ReplicaNetwork(config.members(), mailbox, () -> storage.position(), host.batch());
         tree = config.zookeeper().map(port -> ensemble(new ZooKeeperProtocol(), port.tickMillis()));
         keys = config.etcd()
                 .map(port -> ensemble(new EtcdProtocol(config.replica().quota()), EtcdPort.TICK_MILLIS));
@@ -105,7 +95,7 @@ final class ServerBuilder {
                     config.id(), () -> membership.roster().present().keySet(), peers);
             participant = new Participant(membership, mailbox, silent(), this::begin);
         } catch (DiskException | DiskFullException e) {
-            undo();
+            storage.close();
             throw new ServerException(e.getMessage(), e);
         }
         members = new MemberRequests(membership, participant, peers::connected);
@@ -119,14 +109,7 @@ final class ServerBuilder {
                 version(),
                 membership.trouble(),
                 membership.hasJoined(),
-                metrics.load(diskBytes()));
-    }
-
-    private Thread thread(Runnable task, String what) {
-        Thread thread = new Thread(task, what + "-" + config.id());
-        thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((where, why) -> failure.complete(why));
-        return thread;
+                host.load().get());
     }
 
     private <C, A, S> ReplicatedEnsemble<C, A, S> ensemble(ClientProtocol<C, A, S> protocol, int tickMillis) {
@@ -138,20 +121,21 @@ final class ServerBuilder {
                 () -> participant.status(),
                 tickMillis,
                 config.replica().quota(),
-                new SecureRandom()::nextLong,
-                System::currentTimeMillis);
+                host.random()::nextLong,
+                host.millis());
     }
 
     private ReplicatedEnsemble<?, ?, ?> ensemble() {
         return tree.isPresent() ? tree.get() : keys.orElseThrow();
     }
 
-    private static Storage storage(ServerConfig config) {
+    private Storage open() {
         try {
             Storage storage = Storage.open(
-                    new FileDisk(),
+                    host.disk(),
                     config.data(),
-                    new FolderIdentity(config.cluster(), config.id().name(), config.kind()));
+                    new FolderIdentity(config.cluster(), config.id().name(), config.kind()),
+                    host.storage());
             reportLoss(config, storage.recovered());
             return storage;
         } catch (DiskException | DiskFullException | IllegalArgumentException e) {
@@ -208,12 +192,17 @@ final class ServerBuilder {
     }
 
     private Engine<?, ?, ?> engine(Set<NodeId> founders) {
-        return SupportedProtocols.named(config.protocol(), founders, new SecureRandom()::nextLong, machine::condense)
+        return SupportedProtocols.named(config.protocol(), founders, host.random()::nextLong, machine::condense)
                 .orElseThrow();
     }
 
     private Replica<?, ?, ?> begin(Roster roster) {
-        return begin(roster, engine(roster.founders()));
+        try {
+            return begin(roster, engine(roster.founders()));
+        } catch (DiskFullException e) {
+            // There is no replica yet that could take a turn back.
+            throw new DiskException(e.getMessage(), e);
+        }
     }
 
     private <S, E, M> Replica<S, E, M> begin(Roster roster, Engine<S, E, M> engine) {
@@ -222,105 +211,72 @@ final class ServerBuilder {
         if (!self.isFounder() && storage.recovered().last() == 0) {
             Replica.replace(config.id(), engine, storage, self.term(), tracer);
             storage.close();
-            storage = storage(config);
+            storage = open();
         }
         return new Replica<>(
                 config.id(),
                 engine,
                 mailbox,
                 storage,
-                SnapshotStore.open(new FileDisk(), config.data(), Pace.of(SNAPSHOT_BYTES_PER_SECOND)),
+                SnapshotStore.open(host.disk(), config.data(), host.pace().get()),
                 machine,
                 peers,
                 List.of(membership, comparison, addresses, ensemble()),
-                background,
-                Pace.of(SNAPSHOT_BYTES_PER_SECOND),
+                host.background(),
+                host.pace().get(),
                 tracer,
-                new SplittableRandom(),
+                new SplittableRandom(host.random().nextLong()),
                 config.replica());
     }
 
-    Transport transport() throws IOException {
-        Transport transport = Transport.open(
-                new Transport.Config(
-                        config.cluster(),
-                        config.kind(),
-                        config.id(),
-                        config.bind(),
-                        config.members(),
-                        config.tls(),
-                        TransportLimits.DEFAULT.withFrames(
-                                Options.DEFAULT.recordBytes(), TransportLimits.DEFAULT.clientFrameBytes())),
-                peers);
-        peers.sendBy(transport);
-        return transport;
+    /** Receives what arrives from other servers and from operators. */
+    public Transport.Handler handler() {
+        return peers;
     }
 
-    Optional<HttpPages> http(Transport transport) throws IOException {
-        new Gauges(this, transport).register();
-        if (config.http().isEmpty()) {
-            return Optional.empty();
-        }
-        ClusterMonitor monitor = new ClusterMonitor(config, membership, participant, this::standing);
-        return Optional.of(HttpPages.open(config.http().getAsInt(), this::standing, metrics, monitor));
+    /** Connects to the other servers. Must be called before the first turn. */
+    public void sendBy(Peers network) {
+        peers.sendBy(network);
     }
 
-    /** Serves ZooKeeper's clients, if the configuration says so. */
-    Optional<ClientPort> zookeeper() throws IOException {
-        return tree.isEmpty()
-                ? Optional.empty()
-                : Optional.of(ClientPort.open(
-                        config.zookeeper().orElseThrow(),
-                        tree.get(),
-                        new ClusterView(config, membership, participant, administration())));
+    /** The work of the replica's thread. */
+    public Turns replica() {
+        return participant;
     }
 
-    /** Serves etcd's clients, if the configuration says so. */
-    Optional<EtcdPort> etcd() throws IOException {
-        if (keys.isEmpty()) {
-            return Optional.empty();
-        }
-        EtcdPort port = EtcdPort.open(
-                config.etcd().orElseThrow(),
-                keys.get(),
-                new EtcdView(config, membership, participant, addresses, administration()),
-                metrics::ended);
-        addresses.publish(advertised(port.address()));
-        return Optional.of(port);
+    /** The replicated state. Only for the replica's thread. */
+    public AppliedState<?, ?> machine() {
+        return machine;
     }
 
-    /** Where clients on other machines reach a port of this server. */
-    private String advertised(InetSocketAddress port) {
-        return Addresses.text(
-                port.getAddress().isAnyLocalAddress()
-                        ? InetSocketAddress.createUnresolved(
-                                config.members().get(config.id()).getHostString(), port.getPort())
-                        : port);
+    /** Serves etcd's clients by these methods, without a socket. */
+    public void serve(Methods methods, FrontEndHost frontEnd) {
+        EtcdPort.serve(methods, keys.orElseThrow(), etcdView(), false, frontEnd, host.background());
+        addresses.publish(Addresses.text(config.etcd().orElseThrow().bind()));
+    }
+
+    /** Serves ZooKeeper's clients, without a socket. */
+    public ClientPort serve(FrontEndHost frontEnd) {
+        ClientPort.Config own = config.zookeeper().orElseThrow();
+        ClientPort port = new ClientPort(own, tree.orElseThrow(), clusterView(), frontEnd);
+        port.start(own.bind());
+        return port;
+    }
+
+    ClusterView clusterView() {
+        return new ClusterView(config, membership, participant, administration());
+    }
+
+    EtcdView etcdView() {
+        return new EtcdView(config, membership, participant, addresses, administration());
     }
 
     private Administration administration() {
-        return new Administration(config, membership, background);
-    }
-
-    /** The size of the data folder. Files that are deleted meanwhile do not count. */
-    private long diskBytes() {
-        try (Stream<Path> files = Files.walk(config.data())) {
-            return files.mapToLong(file -> file.toFile().length()).sum();
-        } catch (IOException | UncheckedIOException e) {
-            LOG.debug("{}: cannot tell the size of {}", config.id(), config.data(), e);
-            return 0;
-        }
+        return new Administration(config, membership, host.background());
     }
 
     static String version() {
         return Optional.ofNullable(Server.class.getPackage().getImplementationVersion())
                 .orElse("development");
-    }
-
-    /** Closes everything that was opened so far. */
-    void undo() {
-        background.shutdown();
-        metrics.close();
-        storage.close();
     }
 }

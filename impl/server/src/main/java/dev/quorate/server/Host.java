@@ -1,0 +1,32 @@
+package dev.quorate.server;
+
+import dev.quorate.server.api.Response;
+import dev.quorate.server.disk.Disk;
+import dev.quorate.server.disk.Options;
+import dev.quorate.server.snapshot.Pace;
+import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * What the {@link ServerParts} take from the machine that they run on. A simulation replaces all of it.
+ *
+ * @param storage the sizes of the files in the data folder
+ * @param background writes, reads and sends snapshots; there are only a few tasks at a time
+ * @param pace creates a speed limit, for writing snapshots or for sending them
+ * @param random numbers that nobody can guess; any thread may draw them
+ * @param millis the time of day, in milliseconds since 1970
+ * @param batch receives the number of records that a turn has made durable, if there were any
+ * @param load how much the server has done so far
+ */
+public record Host(
+        Disk disk,
+        Options storage,
+        Executor background,
+        Supplier<Pace> pace,
+        RandomGenerator random,
+        LongSupplier millis,
+        LongConsumer batch,
+        Supplier<Response.Load> load) {}
