@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Simulates complete servers, for {@code quorate simulate --replicas}. Another module implements this, and
+ * Simulates whole servers, for {@code quorate simulate --replicas}. Another module implements this, and
  * {@link java.util.ServiceLoader} finds it.
  */
 public interface ReplicaSimulation {

@@ -65,8 +65,10 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider {
 
     @Option(
             names = "--profile",
-            defaultValue = "chaos",
-            description = "Fault profile: calm, lossy, partitions, crashes or chaos. Default: ${DEFAULT-VALUE}.")
+            description = {
+                "Fault profile: calm, lossy, partitions, crashes or chaos. Default: chaos.",
+                "With --replicas, the default is swarm: each run draws its own settings."
+            })
     private String profile;
 
     @Option(
@@ -104,9 +106,9 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider {
     @Option(
             names = "--replicas",
             description = {
-                "Simulate complete servers, with disks that fail, fill up and lose unsynced data.",
+                "Simulate whole servers, from the requests of etcd's and ZooKeeper's clients to the disk.",
                 "SPEC is then raft, multi-paxos or zab, and --steps counts client requests.",
-                "--log names a folder; it needs --run, or at most 2000 steps."
+                "--log names a folder; it needs --run."
             })
     private boolean replicas;
 
@@ -226,7 +228,10 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider {
     private Options options() {
         int size = nodes != null ? nodes : replicas ? 3 : 5;
         BadInputException.checkRange("--nodes", size, 1, 30);
-        Profile faults = Profile.of(profile);
+        Profile faults = profile != null ? Profile.of(profile) : replicas ? Profile.SWARM : Profile.CHAOS;
+        if (faults.equals(Profile.SWARM) && !replicas) {
+            throw new BadInputException("--profile swarm: needs --replicas");
+        }
         for (String setting : settings) {
             faults = faults.with(setting);
         }

@@ -23,8 +23,8 @@ public final class Profile {
         PARTITION_FOR(0, 1e9, "mean duration of a partition"),
         ONE_WAY(0, 1, "probability that a partition cuts only one direction; this breaks a FIFO connection, too"),
         PARTIAL(0, 1, "probability that a partition only separates two nodes, and others still reach both"),
-        STALLS(0, 1, "with complete replicas: probability that a partition only delays messages, as TCP may do"),
-        HANG_UP(0, 1e9, "with complete replicas: time after which messages to a paused replica are lost; 0 for never"),
+        STALLS(0, 1, "with --replicas: probability that a partition only delays messages, as TCP may do"),
+        HANG_UP(0, 1e9, "with --replicas: time after which messages to a paused replica are lost; 0 for never"),
         BREAK_EVERY(0, 1e9, "mean time between broken connections, with FIFO channels; 0 for none"),
         CRASH_EVERY(0, 1e9, "mean time between crashes; 0 for none"),
         CRASH_FOR(0, 1e9, "mean downtime of half of the crashed nodes; the others restart at once"),
@@ -43,8 +43,21 @@ public final class Profile {
         SNAPSHOTS(
                 0, 1, "1 if a node that lags behind receives a snapshot; 0 if it applies every command that it missed"),
         GIVE_UP(0, 1, "probability that a client gives up after a timeout instead of trying another node"),
-        READERS(0, 1000, "with complete replicas: number of clients that only read"),
-        APPLIED(0, 1e6, "with complete replicas: maximum number of entries applied in a turn; 0 for a server's limit"),
+        READERS(0, 1000, "with --replicas: number of clients that only read"),
+        APPLIED(0, 1e6, "with --replicas: maximum number of entries applied in a turn; 0 for a server's limit"),
+        COMPACT_EVERY(
+                0, 1e6, "with --replicas: maximum number of entries between two snapshots; 0 for a server's limit"),
+        HOLD_EVERY(
+                0, 1e9, "with --replicas: mean time until a link holds its messages while leaders change; 0 for never"),
+        PAUSE_EVERY(0, 1e9, "with --replicas: mean time between pauses of a process or of its disk; 0 for none"),
+        TRANSFER_EVERY(0, 1e9, "with --replicas: mean time between transfers of the leadership; 0 for none"),
+        DISK_FAULT_EVERY(
+                0, 1e9, "with --replicas: mean time until a disk fails or fills up, or a clock jumps; 0 for never"),
+        AT_LEADER(0, 1, "with --replicas: probability that a fault aims at the leader, and not at any server"),
+        AGAIN(0, 1, "with --replicas: probability that a transfer gives the leadership back to the previous leader"),
+        BACKLOG(0, 1e5, "with --replicas: number of writes that each client sends at once when a partition begins"),
+
+        ZOOKEEPER(0, 1, "with --replicas: probability that a cluster serves the clients of ZooKeeper, and not of etcd"),
         HEAD_START(0, 1e15, "first index, term and round of the production protocols; no spec explains such a log");
 
         final double min;
@@ -83,6 +96,8 @@ public final class Profile {
             .with(Setting.CLIENTS, 3)
             .with(Setting.SESSIONS, 100)
             .with(Setting.SNAPSHOTS, 1)
+            .with(Setting.COMPACT_EVERY, 40)
+            .with(Setting.ZOOKEEPER, 0.5)
             .with(Setting.THINK, 100)
             .with(Setting.PATIENCE, 500);
 
@@ -101,6 +116,7 @@ public final class Profile {
             .with(Setting.PARTIAL, 0.3)
             .with(Setting.STALLS, 0.5)
             .with(Setting.HANG_UP, 100)
+            .with(Setting.PAUSE_EVERY, 1000)
             .with(Setting.STRAGGLERS, 0.01)
             .with(Setting.GIVE_UP, 0.1);
 
@@ -112,6 +128,7 @@ public final class Profile {
             .with(Setting.LOST_DISKS, 0.1)
             .with(Setting.SLOW_NODES, 0.2)
             .with(Setting.APPLIED, 1)
+            .with(Setting.DISK_FAULT_EVERY, 3000)
             .with(Setting.SKEW, 1.5)
             .with(Setting.GIVE_UP, 0.1);
 
@@ -127,9 +144,15 @@ public final class Profile {
             .with(Setting.PARTIAL, 0.3)
             .with(Setting.STALLS, 0.5)
             .with(Setting.CRASH_EVERY, 800)
+            .with(Setting.PAUSE_EVERY, 1000)
             .with(Setting.SKEW, 2);
 
-    private static final Profile[] ALL = {CALM, LOSSY, PARTITIONS, CRASHES, CHAOS};
+    /** Leaves every setting open, so that each run can draw its own. Only the simulation of whole servers does. */
+    public static final Profile SWARM = new Profile(
+            "swarm",
+            Arrays.stream(Setting.values()).collect(Collectors.toMap(setting -> setting, setting -> Double.NaN)));
+
+    private static final Profile[] ALL = {CALM, LOSSY, PARTITIONS, CRASHES, CHAOS, SWARM};
 
     /**
      * The profile with this name.
@@ -179,7 +202,7 @@ public final class Profile {
     public List<String> changes() {
         Profile original = of(name);
         return Arrays.stream(Setting.values())
-                .filter(setting -> get(setting) != original.get(setting))
+                .filter(setting -> Double.compare(get(setting), original.get(setting)) != 0)
                 .map(setting -> setting.option() + "=" + get(setting))
                 .toList();
     }
@@ -194,6 +217,11 @@ public final class Profile {
 
     private Profile named(String other) {
         return new Profile(other, values);
+    }
+
+    /** Whether a setting has no value yet; see {@link #SWARM}. */
+    public boolean isOpen(Setting setting) {
+        return Double.isNaN(get(setting));
     }
 
     /** The value of a setting. */

@@ -31,6 +31,16 @@ final class RaftCodecBugs {
         changes.call(voted, event, after, out);
     }
 
+    @Bug(value = "A vote is written to disk only if the term changes in the same step.", method = "changes")
+    static void voteOnlyWithTerm(
+            Original<Void> changes, RaftCodec codec, Node before, Event event, Node after, Encoder out) {
+        if (before.currentTerm() == after.currentTerm()) {
+            unsavedVote(changes, codec, before, event, after, out);
+        } else {
+            changes.call(before, event, after, out);
+        }
+    }
+
     @Bug(value = "The log is not written to disk.", method = "isSame")
     static boolean unsavedLog(Log before, Log after) {
         return true;

@@ -3,9 +3,13 @@ package dev.quorate.server.replica;
 import dev.quorate.conformance.mutation.Original;
 import dev.quorate.core.LinearizableReads.Fate;
 import dev.quorate.core.LinearizableReads.Ticket;
+import dev.quorate.core.NodeId;
 import dev.quorate.etcd.State;
+import dev.quorate.raft.complete.Event;
 import dev.quorate.raft.complete.Node;
 import dev.quorate.raft.complete.RaftReads;
+import dev.quorate.raft.complete.RaftTiming;
+import dev.quorate.raft.complete.Role;
 import dev.quorate.server.machine.EtcdMachine;
 import dev.quorate.server.machine.Machine;
 import dev.quorate.server.replica.AppliedState.Mark;
@@ -15,9 +19,12 @@ import dev.quorate.suite.bugs.Bug;
 import dev.quorate.suite.bugs.Planted;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -26,6 +33,8 @@ import java.util.function.Consumer;
 public final class ReplicaBugs {
     private static final AtomicReference<Reply> STALE = new AtomicReference<>();
     private static final Map<Readers<?, ?>, List<Consumer<Reply>>> ROUNDS = new HashMap<>();
+
+    private static final Set<RaftTiming> HAVE_LED = Collections.newSetFromMap(new WeakHashMap<>());
 
     private ReplicaBugs() {}
 
@@ -49,6 +58,17 @@ public final class ReplicaBugs {
         return Fate.DONE;
     }
 
+    @Bug(value = "A former leader never stands for election again.", method = "due", in = RaftTiming.class)
+    public static List<Event> retiredLeader(
+            Original<List<Event>> due, RaftTiming timing, NodeId node, int timer, Node state) {
+        if (state.role() == Role.LEADER) {
+            HAVE_LED.add(timing);
+        }
+        return due.call(node, timer, state).stream()
+                .filter(event -> !(event instanceof Event.Timeout && HAVE_LED.contains(timing)))
+                .toList();
+    }
+
     @Bug(
             value = "A replica gives all clients the state that its first reader has seen.",
             method = "answer",
@@ -58,11 +78,7 @@ public final class ReplicaBugs {
         answer.call(state, STALE.get());
     }
 
-    @Bug(
-            value = "A read joins a round of confirmations that began before it.",
-            method = "add",
-            in = Readers.class,
-            simulate = "raft partitions readers=2 think=20 partition-every=4000 partition-for=2000 clients=5")
+    @Bug(value = "A read joins a round of confirmations that began before it.", method = "add", in = Readers.class)
     static void lateReader(Original<Void> add, Readers<?, ?> readers, Consumer<Reply> reply) {
         List<Consumer<Reply>> round = ROUNDS.computeIfAbsent(readers, any -> new ArrayList<>());
         round.add(reply);
@@ -75,8 +91,7 @@ public final class ReplicaBugs {
     @Bug(
             value = "A leader answers reads before it has applied all committed entries.",
             method = "answer",
-            in = ClientRequests.class,
-            simulate = "raft crashes readers=2 think=20")
+            in = ClientRequests.class)
     static void laggingReader(Original<Void> answer, ClientRequests<?, ?> requests, boolean current) {
         answer.call(true);
     }
@@ -101,6 +116,7 @@ public final class ReplicaBugs {
             value = "A replica installs a snapshot, and keeps an empty store.",
             method = "restore",
             in = AppliedState.class,
+            simulate = "raft zookeeper=0",
             seen = "NodeDB-Lab/nodedb#162 snapshots are sent without data")
     static void emptyStore(
             Original<Void> restore, AppliedState<State, ?> applied, long index, SnapshotFile<State> snapshot) {

@@ -24,9 +24,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Simulates clusters of complete replicas, one after another, for {@code quorate simulate --replicas}. */
+/** Simulates clusters of whole servers, one after another, for {@code quorate simulate --replicas}. */
 public final class ReplicaSimulations implements ReplicaSimulation {
-    private static final long RUN_OPERATIONS = 2000;
+
+    private static final String UNDECIDED = "histories undecided";
 
     /** The results, as they are written to a report. */
     private record Report(
@@ -42,10 +43,8 @@ public final class ReplicaSimulations implements ReplicaSimulation {
     private static void check(String protocol, Options options, Optional<Path> logs) {
         BadInputException.checkOneOf("--protocol", protocol, SupportedProtocols.names());
         BadInputException.checkRange("--nodes", options.nodes(), 2, 30);
-        if (logs.isPresent() && options.onlyRun().isEmpty() && options.steps() > RUN_OPERATIONS) {
-            throw new BadInputException(
-                    "--log: only one run can be logged; choose it with --run N, or use at most --steps "
-                            + RUN_OPERATIONS);
+        if (logs.isPresent() && options.onlyRun().isEmpty()) {
+            throw new BadInputException("--log: only one run can be logged; choose it with --run N");
         } else if (logs.isPresent() && !Files.isDirectory(logs.get())) {
             throw new BadInputException("--log " + logs.get() + ": expected a folder, for one file per replica");
         }
@@ -59,7 +58,7 @@ public final class ReplicaSimulations implements ReplicaSimulation {
         long start = System.nanoTime();
         String profile = options.profile().name();
         console.line(
-                "simulate: %s, %d complete replicas, profile %s, seed %d",
+                "simulate: %s, %d whole servers, profile %s, seed %d",
                 protocol, options.nodes(), profile, options.seed());
         List<NodeId> nodes = IntStream.rangeClosed(1, options.nodes())
                 .mapToObj(i -> new NodeId("n" + i))
@@ -68,17 +67,23 @@ public final class ReplicaSimulations implements ReplicaSimulation {
         Map<String, Long> counts = new TreeMap<>();
         Optional<Failure> failure = Optional.empty();
         long first = options.onlyRun().orElse(1L);
-        long wanted = options.onlyRun().isPresent() ? 1 : (options.steps() + RUN_OPERATIONS - 1) / RUN_OPERATIONS;
         long runs = 0;
+        long requests = 0;
+        long slowest = 0;
         Path recorded = history.orElseGet(() -> Inputs.ownOutput().resolve(protocol + "-replicas.jsonl"));
-        for (; runs < wanted && failure.isEmpty(); runs++) {
-            Result result = ClusterSimulation.run(new ClusterSimulation.Options(
-                    traced,
-                    options.seed() + first + runs - 1,
-                    Math.min(RUN_OPERATIONS, options.steps()),
-                    options.profile(),
-                    true));
+        for (; failure.isEmpty() && (options.onlyRun().isPresent() ? runs == 0 : requests < options.steps()); runs++) {
+            var run = new ClusterSimulation.Options(traced, options.seed() + first + runs - 1, options.profile());
+            Result result = ClusterSimulation.run(run);
             result.statistics().all().forEach((what, count) -> counts.merge(what, count, Long::sum));
+            requests += result.requests();
+            slowest = Math.max(slowest, result.progress());
+            if (!result.isDecided()) {
+                counts.merge(UNDECIDED, 1L, Long::sum);
+            }
+            if (result.failure().isPresent() && logs.isEmpty()) {
+                console.progress("run %,d has failed; looking for the faults that it needs".formatted(first + runs));
+                result = ClusterSimulation.shrink(run, result);
+            }
             failure = result.failure();
             if (history.isPresent() || failure.isPresent()) {
                 HistoryWriter.write(result.history(), recorded);
@@ -103,6 +108,7 @@ public final class ReplicaSimulations implements ReplicaSimulation {
                     .forEach(line -> console.text("    " + line));
         } else {
             counts.forEach((what, count) -> console.line("  %-28s %,13d", what, count));
+            console.line("  %-28s %,13d ms", "slowest bare majority", slowest / 1000);
         }
         if (logs.isPresent()) {
             traced.logs()
@@ -110,7 +116,8 @@ public final class ReplicaSimulations implements ReplicaSimulation {
                             "  check the logs with: quorate validate %s %s",
                             spec, files.stream().map(Path::toString).collect(Collectors.joining(" "))));
         }
-        Status status = failure.isPresent() ? Status.FAILED : Status.OK;
+        Status status =
+                failure.isPresent() ? Status.FAILED : counts.containsKey(UNDECIDED) ? Status.UNDECIDED : Status.OK;
         double seconds = (System.nanoTime() - start) / 1e9;
         Report result = new Report(
                 protocol,
@@ -124,7 +131,7 @@ public final class ReplicaSimulations implements ReplicaSimulation {
         report.write("simulate", status, result);
         console.line(
                 "simulate: %,d requests in %,d runs, checked for linearizability, %.1f s: %s",
-                counts.getOrDefault("operations", 0L), runs, seconds, ModelRuns.word(status));
+                requests, runs, seconds, ModelRuns.word(status));
         return status.exitStatus();
     }
 }

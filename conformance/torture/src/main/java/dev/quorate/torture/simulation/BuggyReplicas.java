@@ -11,7 +11,6 @@ import dev.quorate.suite.bugs.ServerBugs;
 import dev.quorate.torture.tracing.TracedProtocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs clusters of complete replicas with a bug. Their disks fail and lose what was not forced. Bugs that need several
+ * Runs clusters of whole servers with a bug. Their disks fail and lose what was not forced. Bugs that need several
  * threads are found by {@link MailboxRaces}.
  */
 public final class BuggyReplicas implements ServerBugs {
@@ -29,27 +28,11 @@ public final class BuggyReplicas implements ServerBugs {
     /** How many runs look for a bug of a protocol. The cheaper layers have found nearly all of these. */
     private static final int PROTOCOL_SEEDS = 40;
 
-    private static final int OPERATIONS = 1500;
-
     private static final Pattern RUN = Pattern.compile(", run (\\d+)$");
 
     /** The protocols of the server, by the names of their specs. Bugs around the protocols name a simulation themselves. */
     private static final Map<String, String> PROTOCOLS =
             Map.of("raft-complete", "raft", "multi-paxos", "multi-paxos", "zab", "zab");
-
-    /** Partitions last until others have elected a leader, and clients find that one before the old one has given up. */
-    private static final List<String> LONG_PARTITIONS = List.of(
-            "partition-every=4000",
-            "partition-for=3000",
-            "stalls=0",
-            "lost-disks=0",
-            "applied=0",
-            "patience=100",
-            "think=20",
-            "clients=6");
-
-    /** Every other run has no crashes, and clients that go on reading from a leader which was cut off. */
-    private static final List<String> READERS = List.of("crash-every=0", "readers=3");
 
     @Override
     public List<Class<?>> families() {
@@ -114,64 +97,46 @@ public final class BuggyReplicas implements ServerBugs {
         String[] found = (String[]) bug.call(BuggyReplicas.class, "find", simulation, first, seeds);
         // If the correct code fails in the same run, the bug is not the cause.
         return found.length == 0
-                        || violation(simulation.split(" ", -1), Integer.parseInt(found[0]))
+                        || ClusterSimulation.run(options(simulation, Integer.parseInt(found[0])))
+                                .failure()
                                 .isPresent()
                 ? Optional.empty()
                 : Optional.of(new BugFinding(
                         Layer.REPLICAS,
                         simulation + ", run " + found[0],
-                        property(found[1]),
-                        found[1].lines().toList()));
-    }
-
-    /** The violated property, without keys and numbers, which change with the code. */
-    private static String property(String violation) {
-        return violation
-                .lines()
-                .findFirst()
-                .orElseThrow()
-                .replaceFirst("^violated +", "")
-                .replaceFirst(" of key \\S+", "")
-                .replaceFirst(":.*", "");
+                        found[1],
+                        found[2].lines().toList()));
     }
 
     /**
      * Runs clusters until one violates a property. Called in the copy of the code that has the bug.
      *
-     * @param simulation the protocol, and a fault profile with changes if the usual faults hide the bug
+     * @param simulation the protocol, and the settings that the bug needs, such as {@code raft zookeeper=0}
      * @param first the run to begin with; the earlier ones come last
-     * @return the number of the run and the explained violation; empty if there is none
+     * @return the number of the run, the violated property and the explanation; empty if there is none
      */
     public static String[] find(String simulation, int first, int runs) {
         for (int i = 0; i < runs; i++) {
             int run = 1 + (first - 1 + i) % runs;
-            Optional<String> found = violation(simulation.split(" ", -1), run);
-            if (found.isPresent()) {
-                return new String[] {String.valueOf(run), found.get()};
+            ClusterSimulation.Result result = ClusterSimulation.run(options(simulation, run));
+            if (result.failure().isPresent()) {
+                return new String[] {
+                    String.valueOf(run),
+                    result.property().orElseThrow(),
+                    result.violation().orElseThrow()
+                };
             }
         }
         return new String[0];
     }
 
-    private static Optional<String> violation(String[] simulation, int seed) {
-        Profile profile = simulation.length > 1
-                ? with(Profile.of(simulation[1]), Arrays.asList(simulation).subList(2, simulation.length))
-                : usual(seed);
-        List<NodeId> nodes = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
-        return ClusterSimulation.run(new ClusterSimulation.Options(
-                        new TracedProtocol(simulation[0], nodes, Optional.empty()), seed, OPERATIONS, profile, true))
-                .violation();
-    }
-
-    private static Profile usual(int seed) {
-        return with(with(Profile.CHAOS, LONG_PARTITIONS), seed % 2 == 0 ? READERS : List.of());
-    }
-
-    private static Profile with(Profile original, List<String> settings) {
-        Profile profile = original;
-        for (String setting : settings) {
+    private static ClusterSimulation.Options options(String simulation, int seed) {
+        List<String> words = List.of(simulation.split(" ", -1));
+        Profile profile = Profile.SWARM;
+        for (String setting : words.subList(1, words.size())) {
             profile = profile.with(setting);
         }
-        return profile;
+        List<NodeId> nodes = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
+        return new ClusterSimulation.Options(new TracedProtocol(words.get(0), nodes, Optional.empty()), seed, profile);
     }
 }

@@ -51,6 +51,11 @@ public final class FaultyDisk implements Disk {
         planned.put(step, fault);
     }
 
+    /** Takes back the planned faults that have not struck yet. */
+    synchronized void cancelFaults() {
+        planned.clear();
+    }
+
     /** The number of planned faults that have not struck yet. */
     public synchronized int faultsAhead() {
         return planned.size();

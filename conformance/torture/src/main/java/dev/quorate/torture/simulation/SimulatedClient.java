@@ -1,239 +1,219 @@
 package dev.quorate.torture.simulation;
 
-import dev.quorate.conformance.simulation.Agenda;
-import dev.quorate.conformance.simulation.Profile;
 import dev.quorate.conformance.simulation.Profile.Setting;
-import dev.quorate.conformance.simulation.Statistics;
-import dev.quorate.core.NodeId;
-import dev.quorate.etcd.Answer;
-import dev.quorate.etcd.KeyRange;
-import dev.quorate.etcd.Reads;
-import dev.quorate.etcd.Request;
-import dev.quorate.etcd.State;
-import dev.quorate.etcd.Submission;
 import dev.quorate.kv.Operation;
 import dev.quorate.kv.Operation.Get;
-import dev.quorate.kv.Operation.Outcome;
-import dev.quorate.server.machine.EtcdMachine;
-import dev.quorate.server.machine.Executed;
-import dev.quorate.server.replica.Input;
-import dev.quorate.server.replica.Reply;
+import dev.quorate.kv.Operation.Put;
 import dev.quorate.torture.workload.ClientHistory;
-import dev.quorate.torture.workload.EtcdOperations;
 import dev.quorate.torture.workload.RandomOperations;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * A client of a {@link ClusterSimulation}. Like a server that etcd's clients use, it opens a connection, numbers its
- * requests, and repeats each one until it is answered or the client gives up.
+ * A client of a {@link ClusterSimulation}. It sends one request after the other, and keeps a lease or session alive. If a
+ * server fails it, it tries another one. It checks what it can see alone: its reads, and the end of its lease or session.
  */
 final class SimulatedClient {
     private static final List<String> KEYS = List.of("x", "y", "z");
-    private static final long MAX_CONNECTIONS = 1L << 32;
+
+    /** Opening a session is a write. A client that gave it up too soon would never get to its requests. */
+    private static final long CONNECT_PATIENCE = 2 * World.SECOND;
 
     private final int number;
-    private final List<NodeId> nodes;
-    private final Agenda agenda;
+    private final ClientSession session;
+    private final Cluster cluster;
+    private final World world;
     private final SplittableRandom random;
-    private final Statistics statistics;
     private final RandomOperations operations;
     private final ClientHistory.Recorder history;
-    private final BiConsumer<NodeId, Input> network;
-    private Profile profile;
-    private boolean draining;
-    private NodeId target;
 
-    private long connection;
-    private long sequence;
-    private long opened;
+    /** The leases or sessions that this client has had, until they end. */
+    private final Map<Long, Tenure> tenures = new LinkedHashMap<>();
 
-    /** Whether the current request is in the sequence of this connection. Reads do not need the log. */
-    private boolean isNumbered;
-
-    /** The number of the current request. Answers to earlier ones are ignored. */
-    private long request;
-    /** How often the current request was sent. */
-    private long attempt;
-
+    private Optional<ClientLink> link = Optional.empty();
     private Optional<Operation> open = Optional.empty();
+    private boolean isReady;
+    private final boolean onlyReads;
+    private boolean isDraining;
 
-    /**
-     * Creates a client.
-     *
-     * @param network delivers an input to a replica, without delay
-     */
-    SimulatedClient(
-            int number,
-            List<NodeId> nodes,
-            Agenda agenda,
-            SplittableRandom random,
-            Statistics statistics,
-            Profile profile,
-            ClientHistory.Recorder history,
-            BiConsumer<NodeId, Input> network) {
-        this.number = number;
-        this.nodes = nodes;
-        this.agenda = agenda;
-        this.random = random;
-        this.statistics = statistics;
-        this.profile = profile;
-        this.history = history;
-        this.network = network;
-        operations = new RandomOperations(number, random, () -> KEYS);
-        target = anyNode();
+    /** Counts what the client has waited for, so that a timeout knows whether it is still needed. */
+    private long waits;
+
+    private long writes;
+
+    /** A lease or session. */
+    private static final class Tenure {
+        long promisedUntil;
+        long endedAt = Long.MAX_VALUE;
     }
 
-    /** Opens a connection. The requests follow. */
-    void start() {
-        opened++;
-        submit(new Submission(0, number * MAX_CONNECTIONS + opened, new Request.Open()));
+    SimulatedClient(
+            int number, boolean onlyReads, Cluster cluster, ClientHistory.Recorder history, SplittableRandom random) {
+        this.number = number;
+        this.cluster = cluster;
+        this.history = history;
+        this.random = random;
+        world = cluster.world;
+        session = cluster.servesZooKeeper ? new ZooKeeperSession() : new EtcdSession();
+        operations = new RandomOperations(number, random, () -> KEYS);
+        this.onlyReads = onlyReads;
+        cluster.agreement.observe(this::observe);
+        connect();
     }
 
     /** Finishes the current request, and sends no more. */
-    void drain(Profile calmed) {
-        profile = calmed;
-        draining = true;
+    void drain() {
+        isDraining = true;
     }
 
-    /** Whether the last request has ended. */
+    /** Whether the last request has ended, and so has every lease or session that the client has abandoned. */
     boolean isDone() {
-        return draining && open.isEmpty();
+        return open.isEmpty() && tenures.keySet().stream().allMatch(id -> id == session.id());
     }
 
-    private void next() {
-        agenda.in(random(Setting.THINK), () -> {
-            if (draining) {
-                return;
-            }
-            // A client whose write gets no answer leaves a leader that was cut off. One that only reads may stay.
-            boolean onlyReads = number < profile.get(Setting.READERS);
-            Operation operation = operations.next();
-            while (onlyReads && !(operation instanceof Get)) {
-                operation = operations.next();
-            }
-            open = Optional.of(operation);
-            history.sends(operation);
-            isNumbered = !onlyReads && !(operation instanceof Get && random.nextBoolean());
-            if (!isNumbered) {
-                ask(Input.Read::new);
-            } else {
-                sequence++;
-                submit(new Submission(connection, sequence, EtcdOperations.request(operation)));
-            }
-        });
+    /** How many of its writes have succeeded. */
+    long writes() {
+        return writes;
     }
 
-    private void submit(Submission submission) {
-        ask(reply -> new Input.Submit(EtcdMachine.COMMANDS.write(submission), reply));
-    }
-
-    private void ask(Function<Consumer<Reply>, Input> input) {
-        request++;
-        attempt = 0;
-        attempt(input);
-    }
-
-    private void attempt(Function<Consumer<Reply>, Input> input) {
-        attempt++;
-        long thisRequest = request;
-        long thisAttempt = attempt;
-        NodeId asked = target;
-        Consumer<Reply> told = reply -> agenda.in(random(Setting.DELAY), () -> {
-            if (request == thisRequest) {
-                receive(reply, () -> retry(input, thisRequest, thisAttempt));
-            }
-        });
-        agenda.in(random(Setting.DELAY), () -> network.accept(asked, input.apply(told)));
-        agenda.in(profile.micros(Setting.PATIENCE) + random(Setting.PATIENCE), () -> {
-            if (request == thisRequest && attempt == thisAttempt) {
-                target = anyNode();
-                if (open.isPresent() && random.nextDouble() < profile.get(Setting.GIVE_UP)) {
-                    giveUp();
-                    if (isNumbered) {
-                        // It may be missing in the log, and then no later request of this connection takes effect.
-                        start();
-                    } else {
-                        next();
-                    }
-                } else {
-                    attempt(input);
-                }
-            }
-        });
-    }
-
-    private void retry(Function<Consumer<Reply>, Input> input, long thisRequest, long thisAttempt) {
-        agenda.in(random(Setting.THINK), () -> {
-            if (request == thisRequest && attempt == thisAttempt) {
-                attempt(input);
-            }
-        });
-    }
-
-    private void receive(Reply reply, Runnable retry) {
-        if (reply instanceof Reply.Applied applied) {
-            receive((Answer) ((Executed<?, ?>) applied.answer()).answer());
-        } else if (reply instanceof Reply.Current current) {
-            Request.Range get = Request.Range.of(KeyRange.of(open.orElseThrow().key()));
-            complete(EtcdOperations.outcome(Reads.range((State) current.state(), get)));
-        } else {
-            statistics.count(reply.getClass().getSimpleName());
-            target = reply instanceof Reply.NotLeader notLeader
-                    ? notLeader.leader().orElse(anyNode())
-                    : anyNode();
-            retry.run();
+    /** Sends many writes at once, and does not wait for them. They go to a key that nobody reads. */
+    void flood(int count) {
+        for (int i = 0; i < count && isReady; i++) {
+            session.request(new Put("backlog", "0"), reply -> {});
         }
     }
 
-    private void receive(Answer answer) {
-        if (answer instanceof Answer.Opened next) {
-            connection = next.connection();
-            sequence = 0;
-            request++;
-            next();
-        } else if (answer instanceof Answer.Failed) {
-            // The connection was closed. An earlier attempt may have taken effect before that.
-            statistics.count("connections closed");
-            giveUp();
-            start();
-        } else if (answer instanceof Answer.Ignored) {
-            // An earlier attempt has taken effect, but its answer was lost.
-            statistics.count("answers lost");
-            giveUp();
-            next();
-        } else {
-            complete(EtcdOperations.outcome(answer));
+    private void connect() {
+        SimulatedServer server = cluster.anyServer(random);
+        if (server.life().isEmpty()) {
+            world.agenda.in(world.about(Setting.THINK, random) + 10_000, this::connect);
+            return;
+        }
+        ClientLink opened = new ClientLink(server, world, random, this::leave);
+        link = Optional.of(opened);
+        await(CONNECT_PATIENCE);
+        session.connect(opened, () -> {
+            isReady = true;
+            keepAlive(opened, session.id(), tenures.computeIfAbsent(session.id(), id -> new Tenure()));
+            next(opened);
+        });
+    }
+
+    /** Leaves the server if nothing else happens in time. */
+    private void await(long patience) {
+        long wait = ++waits;
+        world.agenda.in(patience, () -> {
+            if (waits == wait) {
+                leave();
+            }
+        });
+    }
+
+    private void leave() {
+        waits++;
+        isReady = false;
+        link.orElseThrow().close();
+        link = Optional.empty();
+        if (open.isPresent()) {
+            end(new ClientSession.Unknown());
+        }
+        if (world.chance(Setting.GIVE_UP, random)) {
+            session.abandon();
+        }
+        world.agenda.in(world.about(Setting.THINK, random) + 10_000, this::connect);
+    }
+
+    private void next(ClientLink used) {
+        waits++;
+        world.agenda.in(world.about(Setting.THINK, random), () -> {
+            if (link.equals(Optional.of(used)) && !isDraining) {
+                send(used);
+            }
+        });
+    }
+
+    private void send(ClientLink used) {
+        Operation operation = Stream.generate(operations::next)
+                .filter(one -> session.supports(one) && (!onlyReads || one instanceof Get))
+                .findFirst()
+                .orElseThrow();
+        open = Optional.of(operation);
+        history.sends(operation);
+        long sent = world.now();
+        long revision = cluster.agreement.revision();
+        await(world.profile.micros(Setting.PATIENCE) + world.about(Setting.PATIENCE, random));
+        session.request(operation, reply -> {
+            if (operation instanceof Get && reply instanceof ClientSession.Done done) {
+                checkRead(used.server, sent, revision, done.revision());
+            }
+            end(reply);
+            next(used);
+        });
+    }
+
+    /** The first rule fires at the cause of a stale read, even if no other leader has written anything. */
+    private void checkRead(SimulatedServer server, long sent, long applied, long seen) {
+        int heard = cluster.network.heardSince(server.number, sent);
+        if (heard < cluster.smallestQuorum()) {
+            throw new Violation(
+                    "ReadsAskAQuorum: a read is answered without a quorum",
+                    "since the read began, %s has heard from %d of the other servers".formatted(server.id, heard - 1));
+        } else if (seen < applied) {
+            throw new Violation(
+                    "ReadsLinearizable: a read misses a committed change",
+                    "%s answers a read at revision %,d; revision %,d was applied before the read began"
+                            .formatted(server.id, seen, applied));
         }
     }
 
-    private void complete(Outcome outcome) {
-        statistics.count("operations");
-        history.answered(outcome);
-        end();
-        next();
-    }
-
-    private void giveUp() {
-        statistics.count("requests given up");
-        history.unknown();
-        end();
-    }
-
-    private void end() {
+    private void end(ClientSession.Reply reply) {
+        boolean isRead = open.orElseThrow() instanceof Get;
         open = Optional.empty();
-        request++;
+        if (reply instanceof ClientSession.Done done) {
+            world.statistics.count(isRead ? "reads" : "writes");
+            writes += isRead ? 0 : 1;
+            history.answered(done.outcome());
+        } else if (isRead || reply instanceof ClientSession.NotDone) {
+            history.notDone();
+        } else {
+            world.statistics.count("writes given up");
+            history.unknown();
+        }
     }
 
-    private NodeId anyNode() {
-        return nodes.get(random.nextInt(nodes.size()));
+    private void keepAlive(ClientLink used, long id, Tenure tenure) {
+        if (link.equals(Optional.of(used))) {
+            session.keepAlive(until -> {
+                tenure.promisedUntil = Math.max(tenure.promisedUntil, until);
+                check(id, tenure);
+            });
+            world.agenda.in(ClientSession.KEEP_ALIVE, () -> keepAlive(used, id, tenure));
+        }
     }
 
-    private long random(Setting setting) {
-        return 1 + random.nextLong(1 + 2 * profile.micros(setting));
+    private void observe(Object state) {
+        tenures.entrySet().removeIf(tenure -> {
+            if (session.exists(tenure.getKey(), state)) {
+                return false;
+            }
+            world.statistics.count("sessions ended");
+            tenure.getValue().endedAt = world.now();
+            check(tenure.getKey(), tenure.getValue());
+            return true;
+        });
+    }
+
+    /** No promise about time survives a clock that jumps. */
+    private void check(long id, Tenure tenure) {
+        if (tenure.endedAt < tenure.promisedUntil && world.jumpedAt < tenure.endedAt - 2 * ClientSession.TIMEOUT) {
+            throw new Violation(
+                    "SessionsLast: a lease or session ends while its client may rely on it",
+                    "number %d of client %d ends at %.3f s, and was promised until %.3f s"
+                            .formatted(id, number, tenure.endedAt / 1e6, tenure.promisedUntil / 1e6));
+        }
     }
 }

@@ -1,124 +1,251 @@
 package dev.quorate.torture.simulation;
 
-import dev.quorate.conformance.simulation.Agenda;
-import dev.quorate.conformance.simulation.Profile;
 import dev.quorate.conformance.simulation.Profile.Setting;
-import dev.quorate.conformance.simulation.Statistics;
-import java.nio.ByteBuffer;
+import dev.quorate.core.NodeId;
+import dev.quorate.server.net.Peers;
+import dev.quorate.server.net.Refusal;
+import dev.quorate.server.net.Transport;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
- * The network of a {@link ClusterSimulation}, in virtual time. Messages between two replicas arrive in the order in
- * which they were sent, or not at all. Replicas are known by their indices.
+ * The network between the servers of a {@link ClusterSimulation}, in place of {@link Transport}. As there, each server has a
+ * connection to each other one, which begins with an introduction that may be refused. Messages on a connection arrive in
+ * order or not at all, and none arrives after the next connection has begun. Servers are known by their indices.
  */
 final class SimulatedNetwork {
-    private final Agenda agenda;
-    private final SplittableRandom random;
-    private final Statistics statistics;
-    private final Delivery delivery;
+    private static final long REDIAL_MICROS = 100_000;
+    private static final int SLOW = 10;
 
-    /** {@code cut[from][to]}: no message arrives. */
-    private final boolean[][] cut;
+    private final World world;
+    private final List<NodeId> nodes;
+    private final Link[][] links;
+    private final Endpoint[] endpoints;
 
-    /** Whether messages wait until the cut links are back, because TCP sends them again. Otherwise they are lost. */
-    private boolean stalls;
+    /** {@code heard[n][m]}: the latest time at which m sent something that has reached n, directly or through others. */
+    private final long[][] heard;
 
-    private final List<Runnable> stalled = new ArrayList<>();
+    @SuppressWarnings("ArrayRecordComponent") // Packets are never compared.
+    private record Packet(byte[] payload, long arrival, long[] heard) {}
 
-    /** The arrival time of the last message, by sender and receiver. */
-    private final long[][] last;
-
-    /** How many disks each replica has had. Its connections end with the disk. */
-    private final int[] disks;
-
-    private Profile profile;
-
-    /** Receives the messages that arrive. */
-    interface Delivery {
-        void arrives(int from, int to, ByteBuffer payload);
-    }
-
-    SimulatedNetwork(
-            int nodes,
-            Agenda agenda,
-            SplittableRandom random,
-            Statistics statistics,
-            Profile profile,
-            Delivery delivery) {
-        this.agenda = agenda;
-        this.random = random;
-        this.statistics = statistics;
-        this.profile = profile;
-        this.delivery = delivery;
-        cut = new boolean[nodes][nodes];
-        last = new long[nodes][nodes];
-        disks = new int[nodes];
-    }
-
-    /** A replica has lost its disk: its messages, and those to it, do not arrive any more. */
-    void reset(int node) {
-        disks[node]++;
-    }
-
-    void send(int from, int to, byte[] payload) {
-        statistics.count("messages sent");
-        if (random.nextDouble() < profile.get(Setting.LOSS)) {
-            statistics.count("messages lost");
-            return;
-        }
-        double stretch = random.nextDouble() < profile.get(Setting.STRAGGLERS) ? 1 + random.nextDouble() * 20 : 1;
-        long delay = Math.round(profile.micros(Setting.DELAY) * stretch * (0.5 + random.nextDouble()));
-        long arrival = Math.max(last[from][to], agenda.now() + Math.max(1, delay));
-        last[from][to] = arrival;
-        int sender = disks[from];
-        int receiver = disks[to];
-        agenda.in(arrival - agenda.now(), () -> arrive(from, to, payload, sender, receiver));
-    }
-
-    private void arrive(int from, int to, byte[] payload, int sender, int receiver) {
-        if (sender != disks[from] || receiver != disks[to] || (cut[from][to] && !stalls)) {
-            statistics.count("messages cut off");
-        } else if (cut[from][to]) {
-            statistics.count("messages stalled");
-            stalled.add(() -> arrive(from, to, payload, sender, receiver));
-        } else {
-            delivery.arrives(from, to, ByteBuffer.wrap(payload));
-        }
-    }
-
-    /** Separates some replicas from the others, in one direction or in both. */
-    void part() {
-        heal();
-        int nodes = cut.length;
-        int side = 1 + random.nextInt((1 << nodes) - 2);
-        boolean oneWay = random.nextDouble() < profile.get(Setting.ONE_WAY);
-        double stalling = profile.get(Setting.STALLS);
-        stalls = stalling > 0 && random.nextDouble() < stalling;
-        statistics.count(oneWay ? "one-way partitions" : "symmetric partitions");
-        for (int one = 0; one < nodes; one++) {
-            for (int other = 0; other < nodes; other++) {
-                if ((side >> one & 1) == 1 && (side >> other & 1) == 0) {
-                    cut[one][other] = true;
-                    cut[other][one] = !oneWay;
-                }
+    SimulatedNetwork(List<NodeId> nodes, World world, SplittableRandom random) {
+        this.nodes = nodes;
+        this.world = world;
+        int size = nodes.size();
+        links = new Link[size][size];
+        endpoints = new Endpoint[size];
+        heard = new long[size][size];
+        for (int to = 0; to < size; to++) {
+            boolean isSlow = world.chance(Setting.SLOW_NODES, random);
+            for (int from = 0; from < size; from++) {
+                links[from][to] = new Link(from, to, isSlow, random.split());
             }
         }
     }
 
-    void heal() {
-        for (boolean[] row : cut) {
-            Arrays.fill(row, false);
+    /** One direction between two servers, and the connection on it. */
+    final class Link {
+        private final int from;
+        private final int to;
+        private final boolean isSlow;
+        private final SplittableRandom random;
+        private final Deque<Packet> underWay = new ArrayDeque<>();
+
+        /** The end that has opened the connection. It may have crashed since. */
+        private Optional<Endpoint> sender = Optional.empty();
+
+        private int cuts;
+        private int holds;
+
+        private Link(int from, int to, boolean isSlow, SplittableRandom random) {
+            this.from = from;
+            this.to = to;
+            this.isSlow = isSlow;
+            this.random = random;
         }
-        List<Runnable> arriving = List.copyOf(stalled);
-        stalled.clear();
-        arriving.forEach(Runnable::run);
+
+        /** Loses all messages from now on. Returns what ends this. */
+        Runnable cut() {
+            cuts++;
+            return () -> cuts--;
+        }
+
+        /** Holds all messages from now on, as TCP does while it repeats a packet. Returns what delivers them. */
+        Runnable hold() {
+            holds++;
+            return () -> {
+                holds--;
+                deliver();
+            };
+        }
+
+        /** Ends the connection. The messages on it are lost. */
+        void close() {
+            underWay.clear();
+            sender.ifPresent(end -> end.handler.disconnected(nodes.get(to)));
+            sender = Optional.empty();
+        }
+
+        private boolean isFree() {
+            return cuts == 0 && holds == 0;
+        }
+
+        private void dial(Endpoint caller) {
+            Endpoint callee = endpoints[to];
+            if (sender.equals(Optional.of(caller))
+                    || callee == null
+                    || !callee.process.isRunning()
+                    || !areConnected(from, to)) {
+                return;
+            }
+            Optional<Refusal> refusal = callee.handler
+                    .introduced(nodes.get(from), caller.handler.introduction())
+                    .or(() -> callee.isPeer[from]
+                            ? Optional.empty()
+                            : Optional.of(new Refusal(Refusal.Reason.UNKNOWN_PEER, "not a peer")));
+            if (refusal.isPresent()) {
+                caller.handler.refused(nodes.get(to), refusal.get());
+            } else {
+                close();
+                sender = Optional.of(caller);
+                caller.handler.connected(nodes.get(to));
+            }
+        }
+
+        private void send(Endpoint caller, byte[] payload, long[] knowledge) {
+            world.statistics.count("messages sent");
+            if (!sender.equals(Optional.of(caller)) || world.chance(Setting.LOSS, random)) {
+                return;
+            }
+            double stretch = world.chance(Setting.STRAGGLERS, random) ? 1 + random.nextDouble() * 20 : 1;
+            stretch *= isSlow && world.profile.get(Setting.SLOW_NODES) > 0 ? SLOW : 1;
+            long delay = 1 + Math.round(world.profile.micros(Setting.DELAY) * stretch * (0.5 + random.nextDouble()));
+            underWay.add(new Packet(payload, world.now() + delay, knowledge));
+            world.agenda.in(delay, this::deliver);
+        }
+
+        private void deliver() {
+            while (holds == 0 && !underWay.isEmpty() && underWay.peek().arrival() <= world.now()) {
+                Packet packet = underWay.poll();
+                if (cuts > 0) {
+                    world.statistics.count("messages cut off");
+                    continue;
+                }
+                if (packet.arrival() + World.SECOND < world.now()) {
+                    world.statistics.count("messages held for a second");
+                }
+                Arrays.setAll(heard[to], node -> Math.max(heard[to][node], packet.heard()[node]));
+                Endpoint receiver = endpoints[to];
+                receiver.process.run(() -> receiver.handler.received(nodes.get(from), packet.payload()));
+            }
+        }
     }
 
-    void calm(Profile calmed) {
-        heal();
-        profile = calmed;
+    /** The sockets of one process. What it sends leaves at {@link #sendAll}, so that a slow disk can delay it. */
+    final class Endpoint implements Peers {
+        private final int self;
+        private final SimulatedProcess process;
+        private final Transport.Handler handler;
+        private final boolean[] isPeer = new boolean[nodes.size()];
+        private final List<Runnable> unsent = new ArrayList<>();
+
+        private Endpoint(int self, SimulatedProcess process, Transport.Handler handler) {
+            this.self = self;
+            this.process = process;
+            this.handler = handler;
+            Arrays.fill(isPeer, true);
+            isPeer[self] = false;
+        }
+
+        private void dial() {
+            for (int peer = 0; peer < isPeer.length; peer++) {
+                if (isPeer[peer]) {
+                    links[self][peer].dial(this);
+                }
+            }
+            process.in(links[self][self].random.nextLong(1, REDIAL_MICROS), this::dial);
+        }
+
+        @Override
+        public void connect(NodeId peer, List<InetSocketAddress> addresses) {
+            isPeer[nodes.indexOf(peer)] = true;
+        }
+
+        @Override
+        public void reset(NodeId peer) {
+            hangUp(self, nodes.indexOf(peer));
+        }
+
+        @Override
+        public void disconnect(NodeId peer) {
+            isPeer[nodes.indexOf(peer)] = false;
+            reset(peer);
+        }
+
+        @Override
+        public boolean send(NodeId peer, byte[] payload) {
+            Link link = links[self][nodes.indexOf(peer)];
+            long[] knowledge = heard[self].clone();
+            knowledge[self] = world.now();
+            return unsent.add(() -> link.send(this, payload, knowledge));
+        }
+
+        @Override
+        public void flush() {}
+
+        boolean hasUnsent() {
+            return !unsent.isEmpty();
+        }
+
+        void sendAll() {
+            unsent.forEach(Runnable::run);
+            unsent.clear();
+        }
+
+        /** The process has ended. What it has sent may still arrive, and so may what it was about to send. */
+        void close() {
+            sendAll();
+            endpoints[self] = null;
+            for (Link[] row : links) {
+                row[self].close();
+            }
+        }
+    }
+
+    /** Opens the sockets of a process that has just started. */
+    Endpoint open(int node, SimulatedProcess process, Transport.Handler handler) {
+        Endpoint endpoint = new Endpoint(node, process, handler);
+        endpoints[node] = endpoint;
+        process.soon(endpoint::dial);
+        return endpoint;
+    }
+
+    Link link(int from, int to) {
+        return links[from][to];
+    }
+
+    /** Whether no fault is on the links between two servers. */
+    boolean areConnected(int one, int other) {
+        return links[one][other].isFree() && links[other][one].isFree();
+    }
+
+    /** Ends both connections between two servers. */
+    void hangUp(int one, int other) {
+        links[one][other].close();
+        links[other][one].close();
+    }
+
+    /** How many servers a server has heard from, of what they have sent since a time. It counts itself. */
+    int heardSince(int node, long time) {
+        return (int) IntStream.range(0, nodes.size())
+                .filter(other -> other == node || heard[node][other] >= time)
+                .count();
     }
 }

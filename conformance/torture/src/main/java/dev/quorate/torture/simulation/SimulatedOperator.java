@@ -1,109 +1,73 @@
 package dev.quorate.torture.simulation;
 
-import dev.quorate.conformance.simulation.Agenda;
 import dev.quorate.core.NodeId;
-import dev.quorate.server.replica.Configuration;
-import dev.quorate.server.replica.Configuration.Role;
-import dev.quorate.server.replica.Input;
-import java.util.List;
-import java.util.Map;
+import dev.quorate.server.api.MemberChanges;
+import dev.quorate.server.api.Request;
+import dev.quorate.server.api.Response;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 
-/**
- * Replaces the replicas of a {@link ClusterSimulation} that have lost their disks, one after the other. It takes the steps
- * of {@code quorate member replace}, and keeps the rules that the servers' membership enforces.
- */
-final class SimulatedOperator {
-    private static final long LOOK_MICROS = 20_000;
+/** Replaces a server that has lost its disk. It runs the code of {@code quorate member replace}, in virtual time. */
+final class SimulatedOperator implements MemberChanges.Cluster {
+    private static final long RETRY_MILLIS = 100;
 
-    private final Map<NodeId, SimulatedReplica> replicas;
-    private final Agenda agenda;
+    private final Cluster cluster;
+    private final long deadline;
 
-    /** The replica that is being replaced. */
-    private Optional<NodeId> busyWith = Optional.empty();
-
-    SimulatedOperator(Map<NodeId, SimulatedReplica> replicas, Agenda agenda) {
-        this.replicas = replicas;
-        this.agenda = agenda;
+    /** @param deadline the time by which it must be done */
+    SimulatedOperator(Cluster cluster, long deadline) {
+        this.cluster = cluster;
+        this.deadline = deadline;
     }
 
-    /** Whether a replica does not fully take part again yet. Then, the others cannot do without one more. */
-    boolean isBusy() {
-        return busyWith.isPresent();
-    }
-
-    /** Destroys the disk of a replica, and replaces it. */
-    void loseDisk(NodeId node) {
-        busyWith = Optional.of(node);
-        replicas.get(node).loseDisk();
-        // Messages that the others have received from the old replica must not count for the new one.
-        List<BooleanSupplier> handled =
-                others(node).stream().map(SimulatedReplica::handled).toList();
-        replace(node, handled);
-    }
-
-    private void replace(NodeId node, List<BooleanSupplier> handled) {
-        OptionalLong term =
-                handled.stream().allMatch(BooleanSupplier::getAsBoolean) ? term(node) : OptionalLong.empty();
-        if (term.isPresent()) {
-            replicas.get(node).replace(term.getAsLong());
-            join(node);
-        } else {
-            agenda.in(LOOK_MICROS, () -> replace(node, handled));
+    /** Lets time pass until the server fully takes part again. */
+    void replace(SimulatedServer server) {
+        // Until the leader has met the new disk, it takes the server for the old one.
+        while (members().members().stream()
+                .noneMatch(member -> member.id().equals(server.id) && member.condition() == Response.Condition.NEW)) {
+            pause(RETRY_MILLIS);
+        }
+        while (true) {
+            try {
+                new MemberChanges(this, doing -> {}, Duration.ofDays(1)).replace(server.id);
+                return;
+            } catch (IllegalArgumentException refused) {
+                pause(RETRY_MILLIS);
+            }
         }
     }
 
-    /** The term in which a new replica may begin. Empty if it may not yet. */
-    private OptionalLong term(NodeId node) {
-        List<SimulatedReplica> others = others(node);
-        if (others.stream().anyMatch(other -> other.configuration().isPresent())) {
-            return configure(node, Role.REMOVED)
-                    ? OptionalLong.of(leader().orElseThrow().status().term())
-                    : OptionalLong.empty();
-        }
-        return others.stream().allMatch(SimulatedReplica::isUp)
-                ? others.stream().mapToLong(other -> other.status().term()).max()
-                : OptionalLong.empty();
+    @Override
+    public Response.Members members() {
+        return ask(new Request.Members(), Response.Members.class);
     }
 
-    private void join(NodeId node) {
-        boolean isFixed = leader().filter(one -> one.configuration().isEmpty()).isPresent();
-        if (isFixed
-                ? replicas.get(node).hasRecovered()
-                : configure(node, Role.LEARNER) && configure(node, Role.VOTER)) {
-            busyWith = Optional.empty();
-        } else {
-            agenda.in(LOOK_MICROS, () -> join(node));
+    @Override
+    public void change(NodeId member, Request.MemberStep step) {
+        ask(new Request.ChangeMember(member, step), Response.Begun.class);
+    }
+
+    private <R extends Response> R ask(Request request, Class<R> expected) {
+        while (true) {
+            Optional<R> answer = cluster.leader()
+                    .flatMap(SimulatedServer::life)
+                    .filter(life -> life.process.isRunning())
+                    .flatMap(life -> life.ask(request))
+                    .filter(expected::isInstance)
+                    .map(expected::cast);
+            if (answer.isPresent()) {
+                return answer.get();
+            }
+            pause(RETRY_MILLIS);
         }
     }
 
-    /** Whether a replica has a role, or a higher one. If not, asks the leader for it. */
-    private boolean configure(NodeId node, Role role) {
-        Optional<SimulatedReplica> leader = leader();
-        Optional<Configuration> now = leader.flatMap(SimulatedReplica::configuration);
-        if (now.isEmpty() || !now.get().committed()) {
-            return false;
+    @Override
+    public void pause(long millis) {
+        if (cluster.world.now() > deadline) {
+            throw cluster.stuck(
+                    "Liveness: one minute after the last fault, a server with an empty disk is not replaced");
         }
-        Role has = now.get().role(node);
-        if (has == role || (role == Role.LEARNER && has == Role.VOTER)) {
-            return true;
-        }
-        leader.get().give(new Input.Configure(node, role));
-        return false;
-    }
-
-    private Optional<SimulatedReplica> leader() {
-        return replicas.values().stream()
-                .filter(replica -> replica.isUp() && replica.status().leads())
-                .findFirst();
-    }
-
-    private List<SimulatedReplica> others(NodeId node) {
-        return replicas.entrySet().stream()
-                .filter(each -> !each.getKey().equals(node))
-                .map(Map.Entry::getValue)
-                .toList();
+        cluster.world.await(() -> false, millis * 1000);
     }
 }

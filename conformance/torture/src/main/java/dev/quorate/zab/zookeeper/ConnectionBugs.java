@@ -6,7 +6,7 @@ import dev.quorate.suite.bugs.Planted;
 import dev.quorate.zab.zookeeper.ServerMessage.Heartbeat;
 
 /** Bugs in the connections between servers that run Zab. Crashes would hide them, because each opens new connections. */
-@Planted(in = ServerTransition.class, spec = "server", simulate = "zab lossy")
+@Planted(in = ServerTransition.class, spec = "server", simulate = "zab loss=0.1")
 final class ConnectionBugs {
     private ConnectionBugs() {}
 

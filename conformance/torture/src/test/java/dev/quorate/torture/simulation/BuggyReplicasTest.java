@@ -11,12 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The simulated replicas find nothing in the correct code, and explain a bug. {@link PlantedBugsTest} plants them all. */
+/** The simulation of whole servers explains a bug. {@link PlantedBugsTest} plants them all. */
 class BuggyReplicasTest {
-    @Test
-    void theCorrectCodeHasNoViolation() {
-        assertEquals(0, BuggyReplicas.find("raft", 1, 10).length, "a violation");
-    }
 
     @Test
     void aWrongReadIsExplained(@TempDir Path folder) {

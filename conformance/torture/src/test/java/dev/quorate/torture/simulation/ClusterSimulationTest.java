@@ -18,48 +18,62 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The runtime's replicas over a faulty disk and network. */
+/** Whole servers over a faulty disk and network. {@link PlantedBugsTest} shows that these checks can fail. */
 class ClusterSimulationTest {
     private static final List<NodeId> NODES = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
 
-    @Test
-    void aRaftClusterIsLinearizableInChaos() {
-        aClusterIsLinearizableWhateverItsDisksAndItsNetworkDo("raft", "chaos");
+    private static Result run(String protocol, int servers, long seed, Profile profile) {
+        List<NodeId> nodes = IntStream.rangeClosed(1, servers)
+                .mapToObj(i -> new NodeId("n" + i))
+                .toList();
+        Result result = ClusterSimulation.run(
+                new Options(new TracedProtocol(protocol, nodes, Optional.empty()), seed, profile));
+        assertEquals(Optional.empty(), result.violation(), "seed " + seed);
+        assertTrue(result.isDecided(), "seed " + seed);
+        return result;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, 0", "multi-paxos, 1", "zab, 1"})
+    void aSeedRepeatsARun(String protocol, int zookeeper) {
+        Profile profile = Profile.CHAOS.with(Setting.ZOOKEEPER, zookeeper);
+        Result first = run(protocol, 3, 1, profile);
+        assertEquals(
+                first.statistics().all(),
+                run(protocol, 3, 1, profile).statistics().all());
     }
 
     @Tag("long")
     @Tag("sized")
     @ParameterizedTest
-    @CsvSource({
-        "raft, calm",
-        "raft, lossy",
-        "raft, partitions",
-        "raft, crashes",
-        "raft, chaos",
-        "multi-paxos, lossy",
-        "multi-paxos, crashes",
-        "multi-paxos, chaos",
-        "zab, lossy",
-        "zab, crashes",
-        "zab, chaos"
-    })
-    void aClusterIsLinearizableWhateverItsDisksAndItsNetworkDo(String protocol, String profile) {
-        int seeds = Boolean.getBoolean("quorate.full") ? 5 : 1;
-        for (int seed = 1; seed <= seeds; seed++) {
-            Result result = ClusterSimulation.run(new Options(
-                    new TracedProtocol(protocol, NODES, Optional.empty()), seed, 2000, Profile.of(profile), true));
-            int current = seed;
-            assertEquals(
-                    Optional.empty(),
-                    result.violation(),
-                    () -> "seed " + current + ", " + result.statistics().all());
-            assertTrue(result.commands() > 500, () -> result.statistics().all().toString());
+    @ValueSource(strings = {"raft", "multi-paxos", "zab"})
+    void aSwarmOfClustersKeepsEveryProperty(String protocol) {
+        Map<String, Long> counts = new HashMap<>();
+        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 200 : 30); seed++) {
+            run(protocol, seed % 5 == 0 ? 5 : 3, seed, Profile.SWARM)
+                    .statistics()
+                    .all()
+                    .forEach((what, count) -> counts.merge(what, count, Long::sum));
+        }
+        for (String what : List.of(
+                "runs with clients of etcd",
+                "runs with clients of ZooKeeper",
+                "reads",
+                "writes",
+                "sessions ended",
+                "messages held for a second",
+                "pauses",
+                "slow fsyncs",
+                "power losses",
+                "disks lost")) {
+            assertTrue(counts.containsKey(what), () -> "no " + what + " in " + counts);
         }
     }
 
@@ -68,8 +82,8 @@ class ClusterSimulationTest {
     @CsvSource({"raft, chaos", "multi-paxos, chaos", "zab, chaos"})
     void whatReplicasWriteDownIsABehaviourOfTheSpec(String protocol, String profile, @TempDir Path folder) {
         TracedProtocol held = new TracedProtocol(protocol, NODES, Optional.of(folder));
-        Result result = ClusterSimulation.run(
-                new Options(held, 7, 400, Profile.of(profile).with(Setting.LOST_DISKS, 0.2), true));
+        Result result = ClusterSimulation.run(new Options(
+                held, 7, 20, Profile.of(profile).with(Setting.LOST_DISKS, 0.2).with(Setting.ZOOKEEPER, 0)));
         assertEquals(
                 Optional.empty(),
                 result.violation(),

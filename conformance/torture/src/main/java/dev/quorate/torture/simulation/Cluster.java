@@ -1,0 +1,93 @@
+package dev.quorate.torture.simulation;
+
+import dev.quorate.conformance.simulation.Profile.Setting;
+import dev.quorate.conformance.value.Failure;
+import dev.quorate.core.NodeId;
+import dev.quorate.server.api.Request;
+import dev.quorate.server.api.Response;
+import dev.quorate.server.replica.ReplicaStatus;
+import dev.quorate.torture.tracing.TracedProtocol;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/** The servers of one simulated run, and the network between them. */
+final class Cluster {
+    final World world;
+    final boolean servesZooKeeper;
+    final boolean canTransfer;
+    final Agreement agreement = new Agreement();
+    final SimulatedNetwork network;
+    final List<SimulatedServer> servers = new ArrayList<>();
+
+    /** The servers that clients connect to. */
+    List<SimulatedServer> advertised = servers;
+
+    Cluster(TracedProtocol protocol, World world, SplittableRandom random) {
+        this.world = world;
+        servesZooKeeper = world.chance(Setting.ZOOKEEPER, random);
+        canTransfer = protocol.canTransfer();
+        network = new SimulatedNetwork(protocol.nodes(), world, random.split());
+        for (int i = 0; i < protocol.nodes().size(); i++) {
+            servers.add(new SimulatedServer(i, protocol, servesZooKeeper, world, network, agreement, random.split()));
+        }
+    }
+
+    SimulatedServer anyServer(SplittableRandom random) {
+        return advertised.get(random.nextInt(advertised.size()));
+    }
+
+    /** The server that leads in the highest term. */
+    Optional<SimulatedServer> leader() {
+        return servers.stream()
+                .filter(SimulatedServer::leads)
+                .max(Comparator.comparingLong(
+                        server -> server.life().orElseThrow().status().term()));
+    }
+
+    /** The term of that server; -1 if none leads. */
+    long term() {
+        return leader().map(server -> server.life().orElseThrow().status().term())
+                .orElse(-1L);
+    }
+
+    boolean hasBegun() {
+        return servers.stream().allMatch(SimulatedServer::hasBegun);
+    }
+
+    int majority() {
+        return servers.size() / 2 + 1;
+    }
+
+    /** While Raft replaces a server, a majority of the others is enough. */
+    int smallestQuorum() {
+        return servers.size() > 2 ? (servers.size() - 1) / 2 + 1 : majority();
+    }
+
+    /** A failure that shows the status of each server. */
+    Violation stuck(String property) {
+        Failure failure = Failure.of(property);
+        servers.forEach(
+                server -> failure.node(server.life().map(Cluster::describe).orElse(server.id + " is down")));
+        return new Violation(failure);
+    }
+
+    private static String describe(SimulatedServer.Life life) {
+        ReplicaStatus status = life.status();
+        if (life.ask(new Request.Status()).orElseThrow() instanceof Response.Standing standing
+                && !standing.trouble().isEmpty()) {
+            return status.node() + ": " + standing.trouble();
+        }
+        return "%s: term %d, leader %s, snapshot %d, applied %d, committed %d, last %d"
+                .formatted(
+                        status.node(),
+                        status.term(),
+                        status.leader().map(NodeId::name).orElse("unknown"),
+                        status.snapshotIndex(),
+                        status.applied(),
+                        status.commitIndex(),
+                        status.lastIndex());
+    }
+}
