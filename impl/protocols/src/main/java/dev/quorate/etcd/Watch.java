@@ -27,7 +27,7 @@ public record Watch(KeyRange keys, long next) {
      * @param s the state of the server
      */
     public static Watch start(KeyRange keys, long revision, State s) {
-        return new Watch(keys, revision > 0 ? revision : s.revision() + 1);
+        return new Watch(keys, revision != 0 ? revision : s.revision() + 1);
     }
 
     /** Whether events are missing in this state. Then the watch must end, and the client must read the keys again. */

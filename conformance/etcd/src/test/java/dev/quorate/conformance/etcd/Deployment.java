@@ -64,6 +64,7 @@ final class Deployment {
                 seen.add(answer(request, first));
             }
             settle();
+            watches.watches().values().removeIf(watch -> !WatchStream.canBeAwaited(watch));
             watches.watches().forEach((id, watch) -> {
                 watch.events().stream()
                         .filter(event -> event.getType() != EventType.DELETE

@@ -93,13 +93,8 @@ final class WatchStream implements AutoCloseable {
     private static boolean hasSeen(Watch watch, long lastPut, long lastDelete) {
         long expected = watch.request().getFiltersList().contains(FilterType.NOPUT) ? lastDelete : lastPut;
         List<Event> events = watch.events();
-        List<FilterType> filters = watch.request().getFiltersList();
-        KeyRange keys = new KeyRange(
-                Conversion.text(watch.request().getKey()),
-                Conversion.text(watch.request().getRangeEnd()));
         return watch.end().isPresent()
-                || filters.containsAll(List.of(FilterType.NOPUT, FilterType.NODELETE))
-                || RandomRequests.KEYS.stream().noneMatch(keys::contains)
+                || !canBeAwaited(watch)
                 || watch.request().getStartRevision() > expected
                 || (!events.isEmpty() && events.get(events.size() - 1).getKv().getModRevision() >= expected);
     }
@@ -156,5 +151,13 @@ final class WatchStream implements AutoCloseable {
     @Override
     public void close() {
         stream.onCompleted();
+    }
+
+    /** Whether a watch reports changes of the usual keys. If not, nothing shows that it has reported everything. */
+    static boolean canBeAwaited(Watch watch) {
+        WatchCreateRequest request = watch.request();
+        KeyRange keys = new KeyRange(Conversion.text(request.getKey()), Conversion.text(request.getRangeEnd()));
+        return RandomRequests.KEYS.stream().anyMatch(keys::contains)
+                && !request.getFiltersList().containsAll(List.of(FilterType.NOPUT, FilterType.NODELETE));
     }
 }

@@ -118,4 +118,16 @@ class WatchHubTest {
                 List.of(4L),
                 call.sent.stream().map(WatchResponse::getCompactRevision).toList());
     }
+
+    @Test
+    void aWatchFromANegativeRevisionEndsAsCompactedAsInEtcd() {
+        WatchCreateRequest create =
+                WatchCreateRequest.newBuilder().setStartRevision(-1000).build();
+        stream.received(WatchRequest.newBuilder().setCreateRequest(create).build());
+        thread.runPendingTasks();
+
+        assertEquals(
+                List.of(false, true),
+                call.sent.stream().map(WatchResponse::getCanceled).toList());
+    }
 }
