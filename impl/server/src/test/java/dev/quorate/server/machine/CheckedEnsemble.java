@@ -64,9 +64,7 @@ public final class CheckedEnsemble<C, A, S> implements Ensemble<C, A, S> {
     }
 
     @Override
-    public synchronized void touch(long session) {
-        listener.heard(List.of(session));
-    }
+    public void touch(long session) {}
 
     @Override
     public synchronized void ask(long session) {
