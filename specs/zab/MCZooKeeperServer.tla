@@ -72,6 +72,9 @@ Course(name) ==
             Starts(B) \o Starts(C) \o Chooses(B, C, 1, C) \o Does("GiveUp", B) \o Hears(C, B, "Looking", 2, B)
                 \o Chooses(B, C, 2, C) \o Called(C, B, 2) \o Called(C, B, 1) \o Does("SendNotifications", C)
                 \o Does("ReplaceServer", B)
+      [] name = "caller ahead" ->
+            Begins \o Does("ReplaceServer", A) \o Does("Start", A) \o Chooses(A, C, 1, C) \o Chooses(C, B, 1, C)
+                \o Accepted(B, C) \o Adopts(B, C) \o Called(C, A, 1)
       [] name = "refused call" -> Mistaken \o Chooses(B, C, 1, C) \o Called(B, A, 1) \o Notices(A, B, "HangUp")
       [] name = "dropped call" -> Mistaken \o Called(B, A, 1) \o Chooses(B, C, 1, C) \o Notices(A, B, "HangUp")
 
@@ -84,6 +87,7 @@ Situation(name) ==
     CASE name = "two epochs" -> nodes[C].currentEpoch = 2 /\ Len(committed) = 1
       [] name = "two calls"  -> DOMAIN nodes[C].learners = {A, B} /\ links[C].open[A].heard /\ ~links[C].open[B].heard
       [] name = "late call"  -> links[C].open[B].connection.call = 2
+      [] name = "caller ahead" -> nodes[C].currentEpoch = 1 /\ nodes[C].leader = None
       [] name \in {"refused call", "dropped call"} -> nodes[B].leader = C /\ elections[A].round = 2
 
 -----------------------------------------------------------------------------

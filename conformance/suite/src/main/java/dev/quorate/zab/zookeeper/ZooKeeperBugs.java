@@ -22,6 +22,13 @@ final class ZooKeeperBugs {
     }
 
     @Bug(
+            value = "A leader goes on although a server has accepted a later epoch, and can never follow it.",
+            method = "isAhead")
+    static boolean leftOut() {
+        return false;
+    }
+
+    @Bug(
             value = "A leader counts a follower in every check of its quorum if it has heard from it once.",
             in = PeerConnections.class,
             method = "unheard")
