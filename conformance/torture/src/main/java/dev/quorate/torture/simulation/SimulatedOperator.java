@@ -20,19 +20,20 @@ final class SimulatedOperator implements MemberChanges.Cluster {
         this.deadline = deadline;
     }
 
-    /** Lets time pass until the server fully takes part again. */
+    /** Lets time pass until the server fully takes part again. Like a person, it repeats the command until then. */
     void replace(SimulatedServer server) {
-        // Until the leader has met the new disk, it takes the server for the old one.
-        while (members().members().stream()
-                .noneMatch(member -> member.id().equals(server.id) && member.condition() == Response.Condition.NEW)) {
+        boolean isDone = false;
+        while (!isDone) {
             pause(RETRY_MILLIS);
-        }
-        while (true) {
             try {
                 new MemberChanges(this, doing -> {}, Duration.ofDays(1)).replace(server.id);
-                return;
+                // Until a leader has met the new disk, it takes the server for the old one, and finds nothing to do.
+                isDone = server.life()
+                        .filter(life -> life.status().leader().isPresent()
+                                && !life.parts.replica().isRecovering())
+                        .isPresent();
             } catch (IllegalArgumentException refused) {
-                pause(RETRY_MILLIS);
+                cluster.world.statistics.count("replacements refused");
             }
         }
     }

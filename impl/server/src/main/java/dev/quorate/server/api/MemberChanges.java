@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
  */
 public final class MemberChanges {
     private static final long LOOK_MILLIS = 100;
+    private static final String LEAVING = "removing it from the quorum";
 
     /** The cluster, as an operator reaches it. */
     public interface Cluster {
@@ -69,7 +71,7 @@ public final class MemberChanges {
             throw new IllegalArgumentException(
                     "server " + id + " is a member that has lost its data; run `quorate member replace " + id + "`");
         }
-        join(member, role);
+        join(id, role);
     }
 
     /** Lets a member take part again that runs with an empty data folder, because it has lost its disk. */
@@ -79,22 +81,18 @@ public final class MemberChanges {
             throw new IllegalArgumentException(
                     "server " + id + " is not connected; start it with an empty data folder first");
         }
-        join(member, Role.VOTER);
+        join(id, Role.VOTER);
     }
 
     /** Removes a member. */
     public void remove(NodeId id) {
         checkChangeable();
         find(id);
-        leave(id);
-        Runnable forget = () -> client.change(id, MemberStep.FORGET);
-        forget.run();
-        until(
-                "telling all servers",
-                forget,
-                all -> status(all, id)
-                        .filter(one -> one.condition() != Condition.NEW)
-                        .isEmpty());
+        follow(all -> is(id, Role.REMOVED).test(all) ? Optional.empty() : step(LEAVING, id, MemberStep.LEAVE));
+        client.change(id, MemberStep.FORGET);
+        follow(all -> status(all, id)
+                .filter(one -> one.condition() != Condition.NEW)
+                .flatMap(one -> step("telling all servers", id, MemberStep.FORGET)));
     }
 
     private void checkChangeable() {
@@ -112,47 +110,49 @@ public final class MemberChanges {
                                 + ", an empty data folder, and the cluster's servers and itself in --cluster"));
     }
 
-    /** Takes a server into the cluster, whatever was done before. */
-    private void join(MemberStatus member, Role role) {
-        NodeId id = member.id();
-        boolean isFixed = client.members().fixed();
-        if (member.condition() == Condition.NEW) {
-            if (!isFixed) {
-                leave(id);
+    /**
+     * Takes a server into the cluster, whatever was done before. Each step follows from what the leader says now: another
+     * leader may not know of the last step, or may not have met the new server yet.
+     */
+    private void join(NodeId id, Role role) {
+        follow(all -> {
+            Role has = status(all, id).map(MemberStatus::role).orElse(Role.REMOVED);
+            if (is(id, Condition.NEW).test(all)) {
+                return all.fixed() || is(id, Role.REMOVED).test(all)
+                        ? step("accepting its new data folder", id, MemberStep.ADMIT)
+                        : step(LEAVING, id, MemberStep.LEAVE);
+            } else if (!is(id, Condition.CONNECTED).test(all)) {
+                return Optional.of(new Step("waiting until it is up to date", () -> {}));
+            } else if (has == Role.REMOVED) {
+                return step("sending it the log", id, MemberStep.LEARN);
+            } else if (role == Role.VOTER && !is(id, Role.VOTER).test(all)) {
+                return step("waiting until it has caught up, so that it can vote", id, MemberStep.VOTE);
             }
-            until(
-                    "accepting its new data folder",
-                    () -> client.change(id, MemberStep.ADMIT),
-                    is(id, Condition.NEW).negate());
-        }
-        until("waiting until it is up to date", () -> {}, is(id, Condition.CONNECTED));
-        if (!isFixed) {
-            Runnable learn = () -> client.change(id, MemberStep.LEARN);
-            until("sending it the log", learn, is(id, Role.REMOVED).negate());
-        }
-        if (!isFixed && role == Role.VOTER) {
-            Runnable vote = () -> client.change(id, MemberStep.VOTE);
-            until("waiting until it has caught up, so that it can vote", vote, is(id, Role.VOTER));
-        }
+            return all.committed() ? Optional.empty() : Optional.of(new Step("sending it the log", () -> {}));
+        });
     }
 
-    private void leave(NodeId id) {
-        until("removing it from the quorum", () -> client.change(id, MemberStep.LEAVE), is(id, Role.REMOVED));
+    private record Step(String doing, Runnable action) {}
+
+    private Optional<Step> step(String doing, NodeId id, MemberStep step) {
+        return Optional.of(new Step(doing, () -> client.change(id, step)));
     }
 
-    /** Repeats a step until the leader says that it is done. */
-    private void until(String doing, Runnable step, Predicate<Response.Members> done) {
-        boolean isFirst = true;
-        while (!done.test(client.members())) {
-            if (isFirst) {
+    /** Asks the leader for the members, and takes the next step, until none is left. */
+    private void follow(Function<Response.Members, Optional<Step>> next) {
+        String doing = "";
+        for (Optional<Step> step = next.apply(client.members());
+                step.isPresent();
+                step = next.apply(client.members())) {
+            if (!step.get().doing().equals(doing)) {
+                doing = step.get().doing();
                 progress.accept(doing);
-                isFirst = false;
             }
             if (System.nanoTime() - start > limit.toNanos()) {
                 String message = "not done within " + limit.toSeconds() + " s, while " + doing;
                 throw new UncheckedIOException(message, new IOException(message));
             }
-            step.run();
+            step.get().action().run();
             client.pause(LOOK_MILLIS);
         }
     }
