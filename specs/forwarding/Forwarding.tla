@@ -320,9 +320,11 @@ Look(n, paused, chores) ==
 HandleForward(n, m) ==
     Step(n, nodes[n], IF MayLead(n, nodes[n]) THEN {Propose(m.commands)} ELSE {})
 
-\* The leader holds the question until it can hear it. Safe because this answers nothing.
+\* The leader holds the question until it can hear it. Its signs of life count at once, so that one
+\* session that is ending cannot end the others. Safe because this answers nothing, and only delays timers.
 HandleQuestion(n, m) ==
-    Step(n, IF MayLead(n, nodes[n]) THEN [nodes[n] EXCEPT !.duties.held = @ \cup {m}] ELSE nodes[n], {})
+    Step(n, IF MayLead(n, nodes[n]) THEN [nodes[n] EXCEPT !.duties.held = @ \cup {m}, !.duties.heard = @ \cup m.signs]
+            ELSE nodes[n], {})
 
 \* An answer also stands for the earlier questions. Safe because the process has asked them before,
 \* and has repeated their signs of life.

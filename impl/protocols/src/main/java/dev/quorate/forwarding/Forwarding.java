@@ -367,7 +367,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         return mayLead(n, s.leader()) ? new Step<>(s, Set.of(new Propose(m.commands()))) : Step.to(s);
     }
 
-    /** The leader holds the question until it can hear it. */
+    /** The leader holds the question until it can hear it. Its signs of life count at once: only one may be too late. */
     private static Step<Node, Message> handleQuestion(NodeId n, Node s, Question m) {
         if (!mayLead(n, s.leader())) {
             return Step.to(s);
@@ -375,7 +375,8 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         Duties d = s.duties();
         Set<Question> held = new LinkedHashSet<>(d.held());
         held.add(m);
-        return Step.to(s.with(new Duties(Collections.unmodifiableSet(held), d.heard(), d.timers())));
+        return Step.to(s.with(new Duties(
+                Collections.unmodifiableSet(held), persistent(d.heard()).plusAll(m.signs()), d.timers())));
     }
 
     /** An answer also stands for the earlier questions. The contact counts from the question, because it may be old. */

@@ -1,0 +1,44 @@
+package dev.quorate.forwarding;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.quorate.core.NodeId;
+import dev.quorate.core.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The models have one session. This is about two. */
+class ForwardingTest {
+    private static final NodeId LEADER = new NodeId("1");
+    private static final NodeId FOLLOWER = new NodeId("2");
+
+    private final Forwarding core = new Forwarding(4);
+    private final List<Message> sent = new ArrayList<>();
+    private Node node = core.initial(LEADER);
+
+    private void take(Event event) {
+        Step<Node, Message> step = core.step(node, event);
+        node = step.state();
+        sent.addAll(step.messages());
+    }
+
+    @Test
+    void aLateSignOfLifeOfOneSessionDoesNotEndAnother() {
+        View view = new View(5, new View.Keeper(1, 1), Map.of(1L, new View.Session(1, 4), 2L, new View.Session(2, 8)));
+        take(new Event.Learn(LEADER, Optional.of(LEADER), 1));
+        // The end of session 1 is decided at time 5, and never committed.
+        for (long now = 0; now < 20; now++) {
+            take(new Event.Look(LEADER, now, view, false, List.of()));
+            Set<Long> signs = now < 5 ? Set.of(2L) : Set.of(1L, 2L);
+            take(new Event.Receive(LEADER, new Message.Question(FOLLOWER, LEADER, 7, now + 1, signs, Set.of())));
+            take(new Event.Hear(LEADER, now, view));
+        }
+        assertEquals(
+                List.of(new Message.Decide(new Decision.Expire(1, 1, 1))),
+                sent.stream().filter(Message.Decide.class::isInstance).toList());
+    }
+}
