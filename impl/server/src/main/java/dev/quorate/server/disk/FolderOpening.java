@@ -22,6 +22,10 @@ record FolderOpening(long number, Recovery recovery, Segment segment) {
         // A killed process may have left a file whose name is not durable yet. Make it durable first.
         folder.disk().forceFolder(folder.path());
         removeLeftOver(folder, folder.names());
+        if (found.format() < IdentityFile.FORMAT) {
+            // From now on, older releases must refuse the folder.
+            folder.put(FileNames.IDENTITY, new IdentityFile(identity, found.secret(), IdentityFile.FORMAT).text());
+        }
         Checkpoints.deleteOlder(folder, recovery.checkpoint());
         return new FolderOpening(found.number(), recovery, resume(folder, recovery, options));
     }
@@ -33,7 +37,7 @@ record FolderOpening(long number, Recovery recovery, Segment segment) {
         removeLeftOver(folder, names);
         long secret = options.random().getAsLong();
         Segment.create(folder, secret, 1, options).close();
-        folder.put(FileNames.IDENTITY, new IdentityFile(identity, secret).text());
+        folder.put(FileNames.IDENTITY, new IdentityFile(identity, secret, IdentityFile.FORMAT).text());
     }
 
     private static void refuseWhatIsNoNewFolder(Folder folder, List<String> names) throws IOException {

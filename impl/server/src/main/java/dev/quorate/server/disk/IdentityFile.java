@@ -16,8 +16,14 @@ import java.util.zip.CRC32C;
  * The file that names the owner of a data folder. It is readable text with a checksum.
  *
  * @param secret a random number that is part of the checksums of all other files
+ * @param format the format of the folder as a whole. It also covers what the records in the log mean
  */
-record IdentityFile(FolderIdentity identity, long secret) {
+record IdentityFile(FolderIdentity identity, long secret, long format) {
+    /** Format 4 adds the decisions of leaders to the log. A release that reads only format 3 would skip them. */
+    static final int FORMAT = 4;
+
+    private static final int OLDEST_FORMAT = 3;
+
     private static final int MAX_BYTES = 4096;
     private static final Pattern FIRST_LINE = Pattern.compile("quorate data folder, format ([0-9]{1,9})");
     private static final Pattern WHOLE = Pattern.compile("(" + FIRST_LINE.pattern()
@@ -27,7 +33,7 @@ record IdentityFile(FolderIdentity identity, long secret) {
         String text = String.format(
                 Locale.ROOT,
                 "quorate data folder, format %d%ncluster %s%nnode %s%nprotocol %s%nsecret %016x%n".replace("%n", "\n"),
-                FileHeader.VERSION,
+                format,
                 identity.cluster(),
                 identity.node(),
                 identity.protocol(),
@@ -44,8 +50,9 @@ record IdentityFile(FolderIdentity identity, long secret) {
         }
         String text = UTF_8.decode(bytes.flip()).toString();
         Matcher first = FIRST_LINE.matcher(text.lines().findFirst().orElse(""));
-        if (first.matches() && Long.parseLong(first.group(1)) != FileHeader.VERSION) {
-            throw DiskException.unknownFormat(path, Long.parseLong(first.group(1)), FileHeader.VERSION);
+        long format = first.matches() ? Long.parseLong(first.group(1)) : FORMAT;
+        if (format < OLDEST_FORMAT || format > FORMAT) {
+            throw DiskException.unknownFormat(path, format, FORMAT);
         }
         Matcher whole = WHOLE.matcher(text);
         if (!whole.matches() || !whole.group(7).equals(checksum(whole.group(1)))) {
@@ -53,7 +60,8 @@ record IdentityFile(FolderIdentity identity, long secret) {
         }
         return new IdentityFile(
                 new FolderIdentity(whole.group(3), whole.group(4), whole.group(5)),
-                Long.parseUnsignedLong(whole.group(6), 16));
+                Long.parseUnsignedLong(whole.group(6), 16),
+                format);
     }
 
     /** @throws DiskException if the data folder belongs to another node, cluster or protocol */

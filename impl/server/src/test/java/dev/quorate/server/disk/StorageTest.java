@@ -402,6 +402,20 @@ class StorageTest {
     }
 
     @Test
+    void aFolderOfFormat3IsReadAndThenKeptFromOlderReleases() throws IOException {
+        try (Storage storage = open()) {
+            sync(storage, "a");
+        }
+        Folder files = new Folder(new FileDisk(), folder());
+        IdentityFile current = IdentityFile.read(files);
+        files.put("identity", new IdentityFile(IDENTITY, current.secret(), 3).text());
+        try (Storage storage = open()) {
+            assertEquals(1, storage.position());
+        }
+        assertEquals(current, IdentityFile.read(files));
+    }
+
+    @Test
     void anUnknownFormatIsRefused() throws IOException {
         try (Storage storage = open()) {
             sync(storage, "a");
@@ -409,9 +423,9 @@ class StorageTest {
         }
         Path identity = folder().resolve("identity");
         String text = Files.readString(identity);
-        Files.writeString(identity, text.replace("format 3", "format 4"));
+        Files.writeString(identity, text.replace("format 4", "format 5"));
         assertTrue(
-                refused(IDENTITY).startsWith(identity + " has format 4, but this release reads format 3; start the"));
+                refused(IDENTITY).startsWith(identity + " has format 5, but this release reads format 4; start the"));
         Files.writeString(identity, text);
         for (String name : List.of("log-0000000000000000002", "checkpoint-0000000000000000001")) {
             Path file = folder().resolve(name);
