@@ -45,11 +45,7 @@ public record Acl(int permissions, Identity identity) {
      * in place of the scheme {@code auth}. Empty if the list is invalid.
      */
     static Optional<List<Acl>> resolve(List<Acl> list, List<Identity> client) {
-        long own = client.stream().mapToLong(Identity::length).sum();
-        if (list.stream()
-                        .mapToLong(entry -> entry.identity.scheme().equals("auth") ? own : entry.identity.length())
-                        .sum()
-                > MAX_CHARACTERS) {
+        if (isTooLong(list.stream(), client)) {
             return Optional.empty();
         }
         List<Acl> resolved = list.stream()
@@ -64,6 +60,14 @@ public record Acl(int permissions, Identity identity) {
                         || list.stream()
                                 .noneMatch(entry -> entry.identity.scheme().equals("auth")));
         return valid ? Optional.of(resolved) : Optional.empty();
+    }
+
+    /** Whether these entries take too much memory once each {@code auth} is resolved. */
+    static boolean isTooLong(Stream<Acl> entries, List<Identity> client) {
+        long own = client.stream().mapToLong(Identity::length).sum();
+        return entries.mapToLong(entry -> entry.identity.scheme().equals("auth") ? own : entry.identity.length())
+                        .sum()
+                > MAX_CHARACTERS;
     }
 
     /** This entry as it is shown to clients that must not see the hash of a password. */

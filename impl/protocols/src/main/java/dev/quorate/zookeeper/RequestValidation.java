@@ -7,6 +7,7 @@ import dev.quorate.zookeeper.Operation.SetAcl;
 import dev.quorate.zookeeper.Operation.SetData;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds operations that fail with the same error, whatever the tree is. */
 public final class RequestValidation {
@@ -33,6 +34,24 @@ public final class RequestValidation {
             return arguments(Path.isValid(set.path())).or(() -> acl(set.acl(), client));
         }
         return arguments(!(operation instanceof Check check) || Path.isValid(check.path()));
+    }
+
+    /** Whether the lists of all parts of an operation together are too long. Only a server asks this, before the log. */
+    public static boolean hasTooManyAcls(Operation operation, List<Identity> client) {
+        return operation instanceof Operation.Multi multi
+                && Acl.isTooLong(
+                        multi.operations().stream()
+                                .flatMap(part -> part instanceof Create create
+                                        ? create.acl().stream()
+                                        : part instanceof SetAcl set ? set.acl().stream() : Stream.empty()),
+                        client);
+    }
+
+    /** Whether an operation may make the tree larger. */
+    public static boolean needsSpace(Operation operation) {
+        return operation instanceof Operation.Multi multi
+                ? multi.operations().stream().anyMatch(RequestValidation::needsSpace)
+                : !(operation instanceof Delete || operation instanceof Check);
     }
 
     private static Optional<ErrorCode> arguments(boolean valid) {

@@ -1,6 +1,5 @@
 package dev.quorate.server.ensemble;
 
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -51,13 +50,14 @@ public interface Ensemble<C, A, S> {
          */
         default void turnEnded() {}
 
+        /** The replica has begun a turn, and has not waited for its disk yet. */
+        default void turnBegan() {}
+
         /**
-         * The server may serve clients for this long without more news from the leader. If the replica waits for its disk, it
+         * The server may serve clients for this long after {@link #turnBegan} without more news from the leader. If the replica waits for its disk, it
          * cannot call {@link #interrupted} in time. So a front end that answers by itself must watch its own clock.
          */
         default void servesFor(long micros) {}
-
-
 
         /**
          * The leader has answered how long sessions last if it hears nothing more of them. See {@link #ask}.

@@ -193,6 +193,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
     @Override
     public List<Input> inputs(long micros, boolean answers) {
         now = micros;
+        listener.ifPresent(Listener::turnBegan);
         submit();
         for (Runnable next = syncs.poll(); next != null; next = syncs.poll()) {
             if (node.serving()) {

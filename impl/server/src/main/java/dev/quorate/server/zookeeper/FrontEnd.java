@@ -38,6 +38,9 @@ final class FrontEnd implements Ensemble.Listener<Transaction, Outcome, State> {
     /** When the contact with the leader ends, in nanoseconds. The replica's thread writes it. */
     private volatile long servesUntil = Long.MAX_VALUE;
 
+    /** Only for the replica's thread. */
+    private long turnBegan;
+
     private Watches<SessionClient> watches = Watches.none();
 
     FrontEnd(Ensemble<Transaction, Outcome, State> ensemble, FrontEndHost host) {
@@ -79,8 +82,13 @@ final class FrontEnd implements Ensemble.Listener<Transaction, Outcome, State> {
     }
 
     @Override
+    public void turnBegan() {
+        turnBegan = host.nanos();
+    }
+
+    @Override
     public void servesFor(long micros) {
-        servesUntil = host.nanos() + micros * 1000;
+        servesUntil = turnBegan + micros * 1000;
     }
 
     /** Whether a client may still take an answer from this server as a sign that its session lasts. */
@@ -132,6 +140,10 @@ final class FrontEnd implements Ensemble.Listener<Transaction, Outcome, State> {
     /** Waits until this server has applied everything that any client knows to be applied. */
     void sync(Runnable caughtUp) {
         ensemble.sync(() -> thread.afterTurn(caughtUp));
+    }
+
+    boolean isFull() {
+        return ensemble.isFull();
     }
 
     void touch(long session) {

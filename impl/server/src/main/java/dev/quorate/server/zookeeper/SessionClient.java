@@ -224,8 +224,12 @@ final class SessionClient implements ClientConnection.Receiver {
                 identities,
                 write.operation());
         Optional<ErrorCode> invalid = RequestValidation.error(write.operation(), identities);
-        if (invalid.isPresent() || !TreeMachine.COMMANDS.fits(transaction)) {
+        if (invalid.isPresent()
+                || !TreeMachine.COMMANDS.fits(transaction)
+                || RequestValidation.hasTooManyAcls(write.operation(), identities)) {
             throw new RequestException(invalid.orElse(ErrorCode.BAD_ARGUMENTS));
+        } else if (frontEnd.isFull() && RequestValidation.needsSpace(write.operation())) {
+            throw new RequestException(ErrorCode.QUOTA_EXCEEDED);
         }
         writes++;
         frontEnd.submit(transaction, answer -> {

@@ -1,15 +1,21 @@
 package dev.quorate.server.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.zookeeper.Acl;
 import dev.quorate.zookeeper.ErrorCode;
+import dev.quorate.zookeeper.Identity;
+import dev.quorate.zookeeper.Operation;
+import dev.quorate.zookeeper.RequestValidation;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +30,7 @@ import org.apache.zookeeper.proto.ConnectResponse;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.CreateResponse;
 import org.apache.zookeeper.proto.CreateTTLRequest;
+import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.ExistsRequest;
 import org.apache.zookeeper.proto.ExistsResponse;
 import org.apache.zookeeper.proto.GetDataRequest;
@@ -97,6 +104,28 @@ class ClientPortTest {
                 zxid = read.getZxid();
             }
         }
+    }
+
+    @Test
+    void aFullTreeCanOnlyShrink() throws IOException {
+        try (RawClient client = client()) {
+            client.send(1, OpCode.CREATE, create("/a", 0));
+            assertEquals(0, client.skip().getErr());
+            ensemble.fill();
+            client.send(2, OpCode.CREATE, create("/b", 0));
+            assertEquals(ErrorCode.QUOTA_EXCEEDED.number(), client.skip().getErr());
+            client.send(3, OpCode.DELETE, new DeleteRequest("/a", -1));
+            assertEquals(0, client.skip().getErr());
+        }
+    }
+
+    @Test
+    void theListsOfAMultiAreLimitedTogether() {
+        List<Identity> client = List.of(new Identity("digest", "a:" + "b".repeat(4000)));
+        Operation part =
+                new Operation.SetAcl("/a", Collections.nCopies(200, new Acl(Acl.READ, new Identity("auth", ""))), -1);
+        assertFalse(RequestValidation.hasTooManyAcls(new Operation.Multi(List.of(part)), client));
+        assertTrue(RequestValidation.hasTooManyAcls(new Operation.Multi(List.of(part, part)), client));
     }
 
     @Test

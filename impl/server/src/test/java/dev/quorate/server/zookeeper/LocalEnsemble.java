@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 
 /** A cluster of one server, in memory. */
 final class LocalEnsemble implements Ensemble<Transaction, Outcome, State>, AutoCloseable {
+    private volatile boolean isFull;
     private static final long CHECK_MILLIS = 50;
 
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1);
@@ -81,7 +82,12 @@ final class LocalEnsemble implements Ensemble<Transaction, Outcome, State>, Auto
 
     @Override
     public boolean isFull() {
-        return false;
+        return isFull;
+    }
+
+    /** Lets the state seem to have reached its quota. */
+    void fill() {
+        isFull = true;
     }
 
     /** Cuts all clients off, as if this server had lost its leader, and serves them again. */
