@@ -4,6 +4,9 @@ import dev.quorate.conformance.mutation.Original;
 import dev.quorate.core.LinearizableReads.Fate;
 import dev.quorate.core.LinearizableReads.Ticket;
 import dev.quorate.core.NodeId;
+import dev.quorate.etcd.Answer;
+import dev.quorate.etcd.Reads;
+import dev.quorate.etcd.Request;
 import dev.quorate.etcd.State;
 import dev.quorate.raft.complete.Event;
 import dev.quorate.raft.complete.Node;
@@ -25,13 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Bugs of a replica, around the core of its protocol. */
 @Planted(in = ProtocolDriver.class, spec = "server", simulate = "raft")
 public final class ReplicaBugs {
-    private static final AtomicReference<Reply> STALE = new AtomicReference<>();
+    private static final Map<Request.Range, Answer.Found> FIRST_FOUND = new HashMap<>();
     private static final Map<Readers<?, ?>, List<Consumer<Reply>>> ROUNDS = new HashMap<>();
 
     private static final Set<RaftTiming> HAVE_LED = Collections.newSetFromMap(new WeakHashMap<>());
@@ -50,6 +52,7 @@ public final class ReplicaBugs {
     @Bug(
             value = "After a disk error, a replica goes on with what it could not write.",
             method = "takeBack",
+            simulate = "raft disk-fault-every=500",
             seen = "apache/zookeeper#2268 ZOOKEEPER-4882: the memory of a server is ahead of its disk")
     static void keptAfterDiskError(ProtocolDriver<?, ?, ?> driver) {}
 
@@ -70,12 +73,14 @@ public final class ReplicaBugs {
     }
 
     @Bug(
-            value = "A replica gives all clients the state that its first reader has seen.",
-            method = "answer",
-            in = Readers.class)
-    static void staleReader(Original<Void> answer, Readers<?, ?> readers, Object state, Reply current) {
-        STALE.compareAndSet(null, current);
-        answer.call(state, STALE.get());
+            value = "A server gives all clients the keys that its first reader has found.",
+            method = "range",
+            in = Reads.class,
+            simulate = "raft zookeeper=0")
+    public static Answer staleReader(Original<Answer> range, State state, Request.Range request) {
+        Answer.Found now = (Answer.Found) range.call(state, request);
+        Answer.Found first = FIRST_FOUND.computeIfAbsent(request, any -> now);
+        return new Answer.Found(now.revision(), first.keys(), first.count(), first.more());
     }
 
     @Bug(value = "A read joins a round of confirmations that began before it.", method = "add", in = Readers.class)
@@ -91,7 +96,8 @@ public final class ReplicaBugs {
     @Bug(
             value = "A leader answers reads before it has applied all committed entries.",
             method = "answer",
-            in = ClientRequests.class)
+            in = ClientRequests.class,
+            simulate = "raft applied=1 backlog=300 partition-every=1000 delay=0.2 clients=6 think=15")
     static void laggingReader(Original<Void> answer, ClientRequests<?, ?> requests, boolean current) {
         answer.call(true);
     }

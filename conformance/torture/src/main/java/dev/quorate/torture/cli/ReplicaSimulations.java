@@ -4,6 +4,7 @@ import dev.quorate.conformance.check.Status;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.simulation.Simulator.Options;
 import dev.quorate.conformance.value.Failure;
+import dev.quorate.conformance.value.Fingerprint;
 import dev.quorate.core.NodeId;
 import dev.quorate.history.HistoryWriter;
 import dev.quorate.server.SupportedProtocols;
@@ -72,7 +73,8 @@ public final class ReplicaSimulations implements ReplicaSimulation {
         long slowest = 0;
         Path recorded = history.orElseGet(() -> Inputs.ownOutput().resolve(protocol + "-replicas.jsonl"));
         for (; failure.isEmpty() && (options.onlyRun().isPresent() ? runs == 0 : requests < options.steps()); runs++) {
-            var run = new ClusterSimulation.Options(traced, options.seed() + first + runs - 1, options.profile());
+            var run = new ClusterSimulation.Options(
+                    traced, Fingerprint.pair(options.seed(), first + runs), options.profile());
             Result result = ClusterSimulation.run(run);
             result.statistics().all().forEach((what, count) -> counts.merge(what, count, Long::sum));
             requests += result.requests();

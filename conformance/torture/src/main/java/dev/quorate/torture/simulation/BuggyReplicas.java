@@ -22,17 +22,23 @@ import java.util.regex.Pattern;
  * threads are found by {@link MailboxRaces}.
  */
 public final class BuggyReplicas implements ServerBugs {
-    /** How many runs look for a bug of the server. No other layer runs its code. */
-    private static final int SEEDS = 200;
-
-    /** How many runs look for a bug of a protocol. The cheaper layers have found nearly all of these. */
-    private static final int PROTOCOL_SEEDS = 40;
+    /** How many runs look for a bug. */
+    private static final int RUNS = 200;
 
     private static final Pattern RUN = Pattern.compile(", run (\\d+)$");
 
     /** The protocols of the server, by the names of their specs. Bugs around the protocols name a simulation themselves. */
-    private static final Map<String, String> PROTOCOLS =
-            Map.of("raft-complete", "raft", "multi-paxos", "multi-paxos", "zab", "zab");
+    private static final Map<String, String> PROTOCOLS = Map.of(
+            "raft-complete",
+            "raft",
+            "multi-paxos",
+            "multi-paxos",
+            "zab",
+            "zab",
+            "zookeeper",
+            "zab",
+            "forwarding",
+            "multi-paxos");
 
     @Override
     public List<Class<?>> families() {
@@ -89,10 +95,11 @@ public final class BuggyReplicas implements ServerBugs {
     private static Optional<BugFinding> replicas(KnownBug bug, int first) {
         String spec = bug.family().spec();
         String own = bug.about().simulate();
-        String simulation =
-                PROTOCOLS.getOrDefault(spec, own.isEmpty() ? bug.family().simulate()[0] : own);
+        String simulation = PROTOCOLS.containsKey(spec)
+                ? PROTOCOLS.get(spec)
+                : own.isEmpty() ? bug.family().simulate()[0] : own;
         // A recorded run may lie beyond the usual number.
-        int seeds = Math.max(first, PROTOCOLS.containsKey(spec) ? PROTOCOL_SEEDS : SEEDS);
+        int seeds = Math.max(first, RUNS);
         ClusterSimulation.silence();
         String[] found = (String[]) bug.call(BuggyReplicas.class, "find", simulation, first, seeds);
         // If the correct code fails in the same run, the bug is not the cause.

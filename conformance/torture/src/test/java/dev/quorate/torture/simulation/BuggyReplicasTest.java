@@ -26,13 +26,17 @@ class BuggyReplicasTest {
                 "1",
                 "--steps",
                 "200",
+                "--profile",
+                "calm",
+                "--set",
+                "zookeeper=0",
                 "--history",
                 history);
         for (String line : List.of(
                 "violated  the history of key .* is not linearizable",
                 "event     .* get .* -> .* fits nowhere",
                 "          then .* replaced it.*",
-                "repeat    quorate simulate raft --replicas .* --run 1",
+                "repeat    quorate simulate raft --replicas .* --run 1 --set zookeeper=0.0",
                 "trace     quorate history .*history.jsonl")) {
             assertTrue(run.text().lines().anyMatch(each -> each.matches("    " + line)), line + " in\n" + run.text());
         }
