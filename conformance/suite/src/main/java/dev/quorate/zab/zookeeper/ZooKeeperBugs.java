@@ -4,6 +4,7 @@ import dev.quorate.conformance.mutation.Original;
 import dev.quorate.core.NodeId;
 import dev.quorate.suite.bugs.Bug;
 import dev.quorate.suite.bugs.Planted;
+import dev.quorate.zab.broadcast.Message;
 
 /** Bugs of the code that joins Zab and its election, and builds their connections. */
 @Planted(
@@ -24,7 +25,7 @@ final class ZooKeeperBugs {
     @Bug(
             value = "A leader goes on although a server has accepted a later epoch, and can never follow it.",
             method = "isAhead")
-    static boolean leftOut() {
+    static boolean leftOut(Original<Boolean> isAhead, ServerTransition server, Message.CEpoch call) {
         return false;
     }
 
