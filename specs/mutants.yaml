@@ -50,24 +50,13 @@ fast-leader-election:
 
 fast-paxos:
   code:
-    "Ballots.next: Replaced long subtraction with addition": &proposers
-      No small model has three coordinators. The model basic-paxos/three-proposers notices the mutant.
-    "Ballots.owner: Replaced long subtraction with addition": *proposers
     "FastPaxos.<init>: Replaced integer multiplication with division #3": &quorums
       The models have correct quorums. FastPaxosTest tries wrong ones.
     "FastPaxos.<init>: changed conditional boundary #5": *quorums
     "FastPaxos.<init>: changed conditional boundary #6": *quorums
-    "FastPaxos.handleAccepted: changed conditional boundary":
-      No small model that the code must follow has a classic quorum that is smaller than a fast one. FastPaxosTest
-      notices the mutant.
     "Learner.learn: changed conditional boundary":
       Equivalent. An acceptor votes for one value in a ballot, so its second vote there replaces an equal one.
   spec:
-    "FastPaxos.HandleAccepted: without Owner(m.ballot) = n":
-      In no small model does a coordinator hear of a collision in another's ballot. FastPaxosTest has this situation.
-    "FastPaxos.HandleAccepted: without collided":
-      No small model that the code must follow has a classic quorum that is smaller than a fast one. FastPaxosTest has
-      one.
     "Learner.Learn: v.ballot > vote.ballot":
       Equivalent. An acceptor votes for one value in a ballot, so its second vote there replaces an equal one.
 
@@ -89,20 +78,10 @@ gossip-vector:
     "Versions.Older: without v.stamp.counter = w.stamp.counter": *counters
 
 majority-register:
-  code:
-    "MajorityRegister.takes: changed conditional boundary":
-      No small model has two writers. MajorityRegisterTest notices the mutant.
+  code: {}
   spec:
-    "MajorityRegister.IsQuorum: 2 * Cardinality(S) >= Cardinality(Node)":
-      The model majority-register/half-quorum makes the same change and violates HearsSettled. The others have an odd
-      number of nodes.
     "MajorityRegister.Retry: without Asks(n, nodes[n]) # {}":
       Equivalent. If the node has nothing to ask, the step changes nothing.
-    "MajorityRegister.Step: without calls[n].open":
-      The result differs only with two writers. With two, the model majority-register/two-writers violates
-      SettledAtQuorum anyway.
-    "MajorityRegister.Takes: m.operation >= s.taken[m.from]":
-      Equivalent with one writer. MajorityRegisterTest notices the same mutant of the code.
 
 multi-paxos:
   code:

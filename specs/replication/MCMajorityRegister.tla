@@ -81,6 +81,9 @@ HasRead(n) == nodes[n].phase = "Done" /\ nodes[n].request = None
 \* For models that would otherwise be too large: nodes do not repeat requests.
 NoRetry == event'.type # "Retry"
 
+\* A write only begins once the one before it has ended.
+OneWriteAtATime == event'.type = "ClientWrite" => settled.known
+
 \* Clients read once at each node, in turn. Nodes neither restart nor repeat requests.
 InTurn ==
     /\ event'.type \notin {"Restart", "Retry"}
