@@ -157,7 +157,7 @@ final class Deployment {
         deleteAll();
         long deleted = revision;
         putAll();
-        watches.await(revision, deleted);
+        watches.await(WatchStream::canBeAwaited, revision, deleted);
     }
 
     private void putAll() {

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Watches on one stream, and what they have reported. */
 final class WatchStream implements AutoCloseable {
@@ -85,7 +86,12 @@ final class WatchStream implements AutoCloseable {
 
     /** Waits until each watch has ended, or has reported the last of these changes that it sees. */
     void await(long lastPut, long lastDelete) throws InterruptedException {
-        while (watches.values().stream().anyMatch(watch -> !hasSeen(watch, lastPut, lastDelete))) {
+        await(watch -> true, lastPut, lastDelete);
+    }
+
+    /** Waits only for some of the watches. */
+    void await(Predicate<Watch> which, long lastPut, long lastDelete) throws InterruptedException {
+        while (watches.values().stream().filter(which).anyMatch(watch -> !hasSeen(watch, lastPut, lastDelete))) {
             add(next());
         }
     }
@@ -94,7 +100,6 @@ final class WatchStream implements AutoCloseable {
         long expected = watch.request().getFiltersList().contains(FilterType.NOPUT) ? lastDelete : lastPut;
         List<Event> events = watch.events();
         return watch.end().isPresent()
-                || !canBeAwaited(watch)
                 || watch.request().getStartRevision() > expected
                 || (!events.isEmpty() && events.get(events.size() - 1).getKv().getModRevision() >= expected);
     }
