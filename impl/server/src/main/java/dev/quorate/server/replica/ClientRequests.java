@@ -71,9 +71,7 @@ final class ClientRequests<S, E> {
             submit(command.command(), command.reply());
         }
         boolean more = !commands.isEmpty() && hasRoom();
-        while (commands.size() > options.waiting()) {
-            commands.pollLast().reply().accept(new Reply.Refused("too many commands are waiting: " + commands.size()));
-        }
+        refuseTheNewest();
         if (readers.hasFresh()) {
             S before = driver.state();
             E event = engine.reads().read(self);
@@ -81,6 +79,20 @@ final class ClientRequests<S, E> {
             readers.asked(before, event, driver.state());
         }
         return more;
+    }
+
+    /**
+     * Refuses the commands beyond the limit, in the order in which they came. They are submitted again in that order. In any
+     * other, the oldest write of a session could wait for ever behind later ones, which have no effect without it.
+     */
+    private void refuseTheNewest() {
+        Deque<Input.Submit> surplus = new ArrayDeque<>();
+        while (commands.size() > options.waiting()) {
+            surplus.addFirst(commands.pollLast());
+        }
+        for (Input.Submit command : surplus) {
+            command.reply().accept(new Reply.Refused("too many commands are waiting: " + commands.size()));
+        }
     }
 
     /** Whether a command can be submitted now. If the replica does not lead, it is refused at once. */
