@@ -12,8 +12,8 @@ public record View(long applied, Keeper keeper, Map<Long, Session> sessions) {
     /**
      * The last leader that has taken over by an entry in the log.
      *
-     * @param number counts the takeovers. Terms cannot do that: they begin again when a cluster is restored from a backup
-     * @param term the term, ballot or epoch of that leader; 0 if there was none
+     * @param number counts the takeovers
+     * @param term the term, ballot or epoch of that leader; 0 before the first takeover
      */
     public record Keeper(long number, long term) {}
 

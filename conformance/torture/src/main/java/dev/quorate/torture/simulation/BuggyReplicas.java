@@ -120,7 +120,7 @@ public final class BuggyReplicas implements ServerBugs {
      *
      * @param simulation the protocol, and the settings that the bug needs, such as {@code raft zookeeper=0}
      * @param first the run to begin with; the earlier ones come last
-     * @return the number of the run, the violated property and the explanation; empty if there is none
+     * @return the number of the run, the violated property and the explanation; empty if every run passes
      */
     public static String[] find(String simulation, int first, int runs) {
         for (int i = 0; i < runs; i++) {

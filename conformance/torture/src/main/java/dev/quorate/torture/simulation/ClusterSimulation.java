@@ -214,6 +214,7 @@ public final class ClusterSimulation {
 
     private boolean isSettled() {
         return clients.stream().allMatch(SimulatedClient::isDone)
+                && cluster.servers.stream().allMatch(server -> server.life().isPresent())
                 && cluster.servers.stream()
                                 .map(server -> server.life()
                                         .map(life -> life.parts.machine().summary()))

@@ -221,7 +221,7 @@ final class Faults {
         }
     }
 
-    /** Deposes one leader after the other, until so many have come since a term. */
+    /** Deposes one leader after the other, until {@code leaders} new ones have led after {@code term}. */
     private void depose(
             int leaders, long term, long deadline, List<Setting> means, SplittableRandom random, Runnable then) {
         long now = cluster.term();

@@ -288,7 +288,7 @@ final class SimulatedServer {
         durability = new Durability();
     }
 
-    /** Leaves only so many free bytes on the disk. */
+    /** Limits the free space on the disk to {@code more} bytes. */
     void limitDisk(long more) {
         disk.limitTo(more == Long.MAX_VALUE ? more : disk.usedBytes() + more);
     }
