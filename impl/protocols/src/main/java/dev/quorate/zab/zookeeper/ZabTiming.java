@@ -7,11 +7,11 @@ import dev.quorate.zab.zookeeper.ServerMessage.Heartbeat;
 import dev.quorate.zab.zookeeper.ServerMessage.ZabMessage;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The timers of a ZooKeeper server. Followers give up their leader after the same time as in Raft, and leaders check
- * their quorum as often. Synchronization may take longer, because its messages may be large.
+ * their quorum as often. During synchronization, both bear five seconds of silence, because heartbeats wait while a large
+ * batch is sent and written. Synchronization as a whole has no limit.
  */
 public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private static final int START = 0;
@@ -91,16 +91,9 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
                 before.zab().phase() != Phase.BROADCAST && after.zab().phase() == Phase.BROADCAST;
         if (before.looks() || establishes || event instanceof ServerEvent.CheckQuorum) {
             boolean synchronizes = after.zab().phase() == Phase.SYNCHRONIZATION;
-            long limit = synchronizes ? SYNCHRONIZATION_MAX : PATIENCE_MAX;
+            // A follower that has died after its last heartbeat is missed only by the second check.
+            long limit = synchronizes ? SYNCHRONIZATION_MAX / 2 : PATIENCE_MAX;
             timers.start(QUORUM, limit, limit);
-        }
-    }
-
-    /** A leader that is not established yet waits as long as a follower makes progress with its snapshot. */
-    @Override
-    public void fetching(NodeId node, ServerState state, Set<NodeId> others, Timers timers) {
-        if (!others.isEmpty() && state.leads(node) && state.zab().phase() != Phase.BROADCAST) {
-            timers.start(QUORUM, SYNCHRONIZATION_MAX, SYNCHRONIZATION_MAX);
         }
     }
 
