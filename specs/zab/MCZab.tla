@@ -28,6 +28,10 @@ View == <<nodes, network, committed, primaries, reads>>
 
 Symmetry == Permutations(Node)
 
+\* For IsLarge.  A model may name its large commands.
+Large == {}
+IsInLarge(command) == command \in Large
+
 RECURSIVE InFlight(_)
 InFlight(channels) ==
     IF channels = {} THEN 0 ELSE LET c == CHOOSE c \in channels : TRUE IN Len(network[c]) + InFlight(channels \ {c})

@@ -14,6 +14,9 @@ EXTENDS Zab, TraceLog
 \* For MaxBatch: the value in the log's header, or else that of the Java code.
 LogMaxBatch == LogConstant("MaxBatch", 10)
 
+\* For IsLarge: the limit of the Java code.  In a log, a command is a string.
+IsLong(command) == Len(command) >= 65536
+
 VARIABLES
     line,       \* the number of lines that are explained
     sent        \* the messages that the last line sent

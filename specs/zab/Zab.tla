@@ -225,6 +225,16 @@ Accepts(s, epoch) == epoch > s.acceptedEpoch /\ ~s.replaced
 \* The history that a leader sends to its followers.  Replaceable.
 Known(s) == s.history
 
+\* Whether a command takes long to send.  Replaceable.
+IsLarge(command) == FALSE
+
+\* The transactions after the first ones, as many as one message holds.  A batch ends with its first
+\* large command.  Otherwise it could take longer to arrive than a follower waits, again and again.
+Batch(history, first) ==
+    LET most == Between(history, first, Min(first + MaxBatch, Length(history)))
+        Fits(count) == \A i \in 1..count - 1 : ~IsLarge(most[i].command)
+    IN  SubSeq(most, 1, Cardinality({count \in DOMAIN most : Fits(count)}))
+
 \* The next message to p, whose history ends with this zxid (Phase 2, step l.2.1).  It is the
 \* leader's snapshot, if p needs compacted transactions; or the point where the two histories
 \* diverge; or the transactions that p is missing.  The last one is NewLeader, which says that the
@@ -236,7 +246,7 @@ Missing(n, s, p, zxid) ==
     IN  IF ~ReachesBack(history, zxid) THEN Snap(n, p, history.snapshot)
         ELSE IF last # zxid THEN Trunc(n, p, last)
         ELSE IF common = Length(history) THEN NewLeader(n, p, s.newEpoch)
-        ELSE Diff(n, p, Between(history, common, Min(common + MaxBatch, Length(history))))
+        ELSE Diff(n, p, Batch(history, common))
 
 \* The servers that a new leader sends its history to: all that have answered, whether they count or
 \* not.  Replaceable.

@@ -10,6 +10,7 @@ import dev.quorate.conformance.binding.Constants;
 import dev.quorate.conformance.binding.LogView;
 import dev.quorate.conformance.binding.Simulation;
 import dev.quorate.conformance.binding.Simulation.Property;
+import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.zab.broadcast.Event;
 import dev.quorate.zab.broadcast.Message;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** {@link Zab} and {@code specs/zab/Zab.tla}. */
 public final class ZabBinding extends Binding<Node, Event, Message> {
@@ -40,8 +42,17 @@ public final class ZabBinding extends Binding<Node, Event, Message> {
                 Event.class,
                 Message.class,
                 constants -> ZabHeadStart.INSTANCE.of(
-                        new Zab(constants.nodes("Node"), observers(constants), constants.number("MaxBatch", 10)),
+                        new Zab(
+                                constants.nodes("Node"),
+                                observers(constants),
+                                constants.number("MaxBatch", 10),
+                                large(constants)::contains,
+                                UnaryOperator.identity()),
                         constants.headStart()));
+    }
+
+    private static List<Command> large(Constants constants) {
+        return constants.has("Large") ? constants.elements("Large", Command.class) : List.of();
     }
 
     private static Set<NodeId> observers(Constants constants) {

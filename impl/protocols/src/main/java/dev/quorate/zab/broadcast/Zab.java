@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -54,9 +55,13 @@ import java.util.function.UnaryOperator;
  * 2011). Comments refer to the steps of its algorithms. The spec's header lists the differences from the paper.
  */
 public final class Zab implements Protocol<Node, Event, Message> {
+    /** A command of this many bytes is large. So a batch of 32 has less than 2 MiB before its last command. */
+    public static final int LARGE = 1 << 16;
+
     private final Set<NodeId> voters;
     private final Set<NodeId> observers;
     private final int maxBatch;
+    private final Predicate<Command> isLarge;
     private final UnaryOperator<List<Command>> condense;
 
     /** A cluster of these servers. Snapshots keep all commands, as in the spec. */
@@ -64,16 +69,28 @@ public final class Zab implements Protocol<Node, Event, Message> {
         this(nodes, observers, maxBatch, UnaryOperator.identity());
     }
 
+    /** A cluster in which commands of {@link #LARGE} bytes are large. */
+    public Zab(Set<NodeId> nodes, Set<NodeId> observers, int maxBatch, UnaryOperator<List<Command>> condense) {
+        this(nodes, observers, maxBatch, command -> command.name().length() >= LARGE, condense);
+    }
+
     /**
      * A cluster of these servers.
      *
      * @param observers the servers among them that follow but count in no quorum
      * @param maxBatch maximum number of transactions in a message
+     * @param isLarge whether a command ends a batch
      * @param condense replaces the commands of a snapshot by fewer ones that lead to the same state
      */
-    public Zab(Set<NodeId> nodes, Set<NodeId> observers, int maxBatch, UnaryOperator<List<Command>> condense) {
+    public Zab(
+            Set<NodeId> nodes,
+            Set<NodeId> observers,
+            int maxBatch,
+            Predicate<Command> isLarge,
+            UnaryOperator<List<Command>> condense) {
         this.observers = Set.copyOf(observers);
         this.maxBatch = maxBatch;
+        this.isLarge = isLarge;
         this.condense = condense;
         voters = new TreeSet<>(nodes);
         voters.removeAll(observers);
@@ -229,6 +246,17 @@ public final class Zab implements Protocol<Node, Event, Message> {
     }
 
     /**
+     * The transactions after the first ones, as many as one message holds. A batch ends with its first large command.
+     * Suppose that n3 lacks 32 commands of 1 MB, and its link carries 6 MB a second. As one message, they would take longer
+     * than n3 waits for its leader. It would start again, and never catch up.
+     */
+    private List<Transaction> batch(History history, long first) {
+        List<Transaction> most = history.between(first, Math.min(first + maxBatch, history.length()));
+        long small = most.stream().takeWhile(t -> !isLarge.test(t.command())).count();
+        return most.subList(0, (int) Math.min(small + 1, most.size()));
+    }
+
+    /**
      * The next message on the way to make p's history equal to the leader's (step l.2.1). {@code zxid} is the last one
      * in p's history. If p is missing compacted transactions, it gets the snapshot. If p has transactions that the
      * leader does not have, it must drop them. Then it gets what it is missing, in batches.
@@ -243,8 +271,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
         if (!last.equals(zxid)) {
             return new Trunc(n, p, last);
         }
-        long end = Math.min(common + maxBatch, history.length());
-        return common == end ? new NewLeader(n, p, s.newEpoch()) : new Diff(n, p, history.between(common, end));
+        return common == history.length() ? new NewLeader(n, p, s.newEpoch()) : new Diff(n, p, batch(history, common));
     }
 
     /** The followers that get the initial history once their leader has one: also those that it did not count. */

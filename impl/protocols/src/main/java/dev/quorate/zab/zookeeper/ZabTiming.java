@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * The timers of a ZooKeeper server. Followers give up their leader after the same time as in Raft, and leaders check
- * their quorum as often. During synchronization, both bear five seconds of silence, because heartbeats wait while a large
- * batch is sent and written. Synchronization as a whole has no limit.
+ * their quorum as often. During synchronization, both wait longer, but at most five seconds: heartbeats are held up
+ * while a large batch is sent and written. Synchronization as a whole has no limit.
  */
 public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private static final int START = 0;

@@ -40,7 +40,7 @@ final class SnapshotTransfers implements Service {
     /** Maximum number of pieces that are requested and not written yet. */
     private static final int WINDOW = 8;
 
-    /** After this many microseconds without a new piece, pieces are requested again. */
+    /** After this many microseconds without a new piece, pieces are requested again for the first time. */
     private static final long RETRY = 500_000;
 
     /** After this many microseconds without a new piece, the transfer ends. */
@@ -109,6 +109,9 @@ final class SnapshotTransfers implements Service {
         /** Where a piece was found to be missing. */
         private long gap = -1;
 
+        /** The time after which pieces are requested again. It grows, or else the copies would fill a slow link. */
+        private long retry = RETRY;
+
         /** Whether the sender has not answered for too long. The transfer may continue from another one. */
         private boolean stalled;
 
@@ -142,7 +145,8 @@ final class SnapshotTransfers implements Service {
         }
 
         void request() {
-            if (now - Math.max(lastNews, lastRequest) >= RETRY) {
+            if (now - Math.max(lastNews, lastRequest) >= retry) {
+                retry = Math.min(2 * retry, GIVE_UP / 2);
                 requested = received;
             }
             while (!stalled && requested < Math.min(size, written + (long) WINDOW * pieceBytes)) {

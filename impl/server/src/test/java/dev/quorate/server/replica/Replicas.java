@@ -22,13 +22,15 @@ import dev.quorate.zookeeper.Transaction;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -49,7 +51,14 @@ final class Replicas implements AutoCloseable {
     private final SplittableRandom random;
     final Map<NodeId, MemoryDisk> disks = new TreeMap<>();
     private final Map<NodeId, Running> running = new TreeMap<>();
-    private final Deque<Packet> underWay = new ArrayDeque<>();
+    private final Queue<Packet> underWay =
+            new PriorityQueue<>(Comparator.comparingLong(Packet::arrival).thenComparingInt(Packet::number));
+
+    /** For each sender and receiver, when their link has carried all that was sent. */
+    private final Map<List<NodeId>, Long> busyUntil = new HashMap<>();
+
+    private long bytesPerSecond = Long.MAX_VALUE;
+
     private final Set<Set<NodeId>> cut = new HashSet<>();
     private final Set<NodeId> paused = new HashSet<>();
     private long now;
@@ -63,7 +72,7 @@ final class Replicas implements AutoCloseable {
     /** The tasks that wait until {@link #continueTasks}; empty if they run at once. */
     private Optional<List<Runnable>> waiting = Optional.empty();
 
-    private record Packet(long arrival, NodeId from, NodeId to, ByteBuffer payload) {}
+    private record Packet(int number, long arrival, NodeId from, NodeId to, ByteBuffer payload) {}
 
     /** A running replica, and the commands it has applied, by their index. */
     final class Running implements AppliedState.Listener<State, Executed<Submission, Answer>> {
@@ -252,6 +261,11 @@ final class Replicas implements AutoCloseable {
         running.get(id).due = now;
     }
 
+    /** Limits what each link carries from now on. */
+    void limitLinks(long bytesPerSecond) {
+        this.bytesPerSecond = bytesPerSecond;
+    }
+
     /** Cuts a replica off from all others. */
     void isolate(NodeId id) {
         TestEngines.NODES.forEach(other -> cut.add(Set.copyOf(List.of(id, other))));
@@ -273,7 +287,10 @@ final class Replicas implements AutoCloseable {
         sent++;
         longest = Math.max(longest, payload.length);
         if (running.containsKey(to) && !cut.contains(Set.copyOf(List.of(from, to)))) {
-            underWay.add(new Packet(now + DELAY, from, to, ByteBuffer.wrap(payload)));
+            long start = Math.max(now, busyUntil.getOrDefault(List.of(from, to), now));
+            long end = start + payload.length * SECOND / bytesPerSecond;
+            busyUntil.put(List.of(from, to), end);
+            underWay.add(new Packet(sent, end + DELAY, from, to, ByteBuffer.wrap(payload)));
         }
     }
 
