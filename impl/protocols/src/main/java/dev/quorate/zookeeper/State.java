@@ -53,6 +53,7 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
         Summary sum = tree.root().summary();
         return sum.names()
                 + sum.data()
+                + sum.acls()
                 + OVERHEAD * (sum.znodes() + (long) sessions.byId().size());
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.zookeeper;
 
 import dev.quorate.core.Hash;
+import java.util.List;
 
 /**
  * Sums over znodes. A change updates them without a look at the rest of the tree.
@@ -8,13 +9,17 @@ import dev.quorate.core.Hash;
  * @param znodes the number of znodes
  * @param names the length of their names
  * @param data the length of their data
+ * @param acls the memory that their ACLs take, approximately
  * @param digest a 64-bit hash of everything that clients can see. Servers compare it to detect accidents
  */
-record Summary(int znodes, long names, long data, long digest) {
+record Summary(int znodes, long names, long data, long acls, long digest) {
     // Different kinds of parts have different hashes, even if they contain the same values.
     private static final long CONTENT = 1;
     private static final long CHILDREN = 2;
     private static final long CHILD = 3;
+
+    /** The bytes that the objects of an ACL entry take beside its text. */
+    private static final long ACL_OVERHEAD = 128;
 
     /** A znode without its children. */
     static Summary of(Content content) {
@@ -26,12 +31,24 @@ record Summary(int znodes, long names, long data, long digest) {
                         .add(acl.identity().scheme())
                         .add(acl.identity().id()));
         content.data().ifPresent(hash::add);
-        return new Summary(1, 0, content.length(), hash.end());
+        return new Summary(1, 0, content.length(), bytes(content.acl()), hash.end());
+    }
+
+    /** The usual ACL counts as a part of the znode itself. */
+    private static long bytes(List<Acl> acl) {
+        return acl.equals(Acl.OPEN)
+                ? 0
+                : acl.stream()
+                        .mapToLong(entry -> ACL_OVERHEAD
+                                + entry.identity().scheme().length()
+                                + entry.identity().id().length())
+                        .sum();
     }
 
     /** The numbers that a znode keeps about its children. */
     static Summary of(int created, long pzxid) {
-        return new Summary(0, 0, 0, new Hash(CHILDREN).add(created).add(pzxid).end());
+        return new Summary(
+                0, 0, 0, 0, new Hash(CHILDREN).add(created).add(pzxid).end());
     }
 
     /** This subtree as a part of its parent's. */
@@ -40,14 +57,25 @@ record Summary(int znodes, long names, long data, long digest) {
                 znodes,
                 names + name.length(),
                 data,
+                acls,
                 new Hash(CHILD).add(name).add(digest).end());
     }
 
     Summary plus(Summary other) {
-        return new Summary(znodes + other.znodes, names + other.names, data + other.data, digest + other.digest);
+        return new Summary(
+                znodes + other.znodes,
+                names + other.names,
+                data + other.data,
+                acls + other.acls,
+                digest + other.digest);
     }
 
     Summary minus(Summary other) {
-        return new Summary(znodes - other.znodes, names - other.names, data - other.data, digest - other.digest);
+        return new Summary(
+                znodes - other.znodes,
+                names - other.names,
+                data - other.data,
+                acls - other.acls,
+                digest - other.digest);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.zookeeper.Answer.Answers;
 import dev.quorate.zookeeper.Answer.Changed;
@@ -130,6 +131,16 @@ class StateMachineTest {
         Data usage = (Data) Reads.getData(state, "/zookeeper/quota/a/zookeeper_stats", NOBODY);
         assertEquals(Optional.of("count=2,bytes=2"), usage.data());
         assertEquals(15, usage.stat().dataLength());
+    }
+
+    @Test
+    void anAclCountsTowardsTheSizeOfTheState() {
+        long empty = state.bytes();
+        List<Acl> acl = List.of(new Acl(Acl.READ, new Identity("digest", "user:" + "x".repeat(100_000))));
+        write(new Create("/a", Optional.empty(), acl, CreateMode.PERSISTENT, -1));
+        assertTrue(state.bytes() > empty + 100_000);
+        write(new Delete("/a", 0));
+        assertEquals(empty, state.bytes());
     }
 
     @Test

@@ -22,11 +22,11 @@ record FolderOpening(long number, Recovery recovery, Segment segment) {
         // A killed process may have left a file whose name is not durable yet. Make it durable first.
         folder.disk().forceFolder(folder.path());
         removeLeftOver(folder, folder.names());
+        Checkpoints.deleteOlder(folder, recovery.checkpoint());
         if (found.format() < IdentityFile.FORMAT) {
             // From now on, older releases must refuse the folder.
             folder.put(FileNames.IDENTITY, new IdentityFile(identity, found.secret(), IdentityFile.FORMAT).text());
         }
-        Checkpoints.deleteOlder(folder, recovery.checkpoint());
         return new FolderOpening(found.number(), recovery, resume(folder, recovery, options));
     }
 

@@ -66,8 +66,10 @@ public record SnapshotFile<S>(Header header, S state) {
         RecordReader records = new RecordReader(in, file, FileHeader.SNAPSHOT.bytes());
         try {
             S state = machine.read(header.applied(), records);
-            if (machine.summary(state).equals(header.summary())) {
-                return new SnapshotFile<>(header, state);
+            // The size is an estimate, which another release may make in another way.
+            StateSummary summary = machine.summary(state);
+            if (summary.digest() == header.summary().digest()) {
+                return new SnapshotFile<>(new Header(header.applied(), summary), state);
             }
         } catch (MalformedException | IllegalArgumentException e) {
             throw new DiskException(file + " is corrupt before byte " + records.offset() + ": " + e.getMessage());
