@@ -227,41 +227,26 @@ histories:
     "Cut.isWrong: changed conditional boundary": &positions
       Equivalent. It compares the positions of two different events, which are never equal.
     "Cut.isWrong: changed conditional boundary #3": *positions
-    "Explanation.unexplained: changed conditional boundary": *positions
     "Explanation.replaced: changed conditional boundary": *positions
     "Explanation.replaced: changed conditional boundary #2": *positions
     "Explanation.stillOpen: changed conditional boundary #2": *positions
     "HistoryPage.findPoints: changed conditional boundary": *positions
-    "Transactions.addRealTime: changed conditional boundary #4": *positions
     "Window.new: changed conditional boundary": *positions
     "Window.isWrongAnyway: changed conditional boundary": *positions
-    "ListModel$Grown.with: Replaced integer addition with subtraction #2": &hashes
+    "Memory$Place.<init>: Replaced integer multiplication with division": &hashes
       Equivalent. Another hash code changes only the speed of a table.
-    "ListModel$Grown.hashCode: replaced int return with 0": *hashes
-    "Memory$Place.<init>: Replaced integer multiplication with division": *hashes
     "Memory$Place.<init>: Replaced integer multiplication with division #2": *hashes
     "Memory$Place.<init>: Replaced integer addition with subtraction": *hashes
     "Memory$Place.<init>: Replaced integer addition with subtraction #2": *hashes
     "Budget.isSpent: changed conditional boundary #2": &clock
       Equivalent. The limit ends one nanosecond later.
     "Budget.allows: changed conditional boundary": *clock
-    "Transactions.addRealTime: changed conditional boundary #5": &moments
-      Equivalent. The nodes for moments come after those for transactions, so none has the number 0.
-    "Transactions.addRealTime: changed conditional boundary #6": *moments
-    "DependencyGraph$Search.findComponents: changed conditional boundary #3": &root
-      Equivalent. Node 0 is the first root, so no edge leads to it before it was visited.
-    "DependencyGraph$Search.findComponents: changed conditional boundary #8": *root
-    "Window.inChunks: changed conditional boundary #2": &again
+    "Window.removeInChunks: changed conditional boundary #2": &again
       Equivalent. It tries again to remove what is gone already.
-    "Window.inChunks: removed call to List::clear": *again
+    "Window.removeInChunks: removed call to List::clear": *again
     "Window.remove: replaced boolean return with false": *again
-    "Window.removeElements: replaced boolean return with false": *again
-    "AppendedList.read: changed conditional boundary":
-      Equivalent. Two reads of the same length are equal, or they are reported as a violation in either order.
     "Checker.search: Replaced long multiplication with division":
       Equivalent. The second round is shorter, and the later ones make up for it.
-    "DependencyGraph.cycle: Changed increment from 1 to -1":
-      It looks at all cycles and not only at 100. That takes longer, and the verdict is the same.
     "EdnEvents$Lines.close: removed call to Reader::close":
       Equivalent. The parser never closes its input. The method exists because an interface demands it.
     "HistoryWriter.write: removed call to Exception::addSuppressed":
@@ -274,8 +259,6 @@ histories:
       Equivalent. It sets a variable to the value that it has.
     "LinearizationSearch.back: changed conditional boundary #2":
       Equivalent. Event 0 is the first call, and the search never goes back beyond it.
-    "Timeline.new: changed conditional boundary":
-      Equivalent. The model may then allow states that the last read rules out, and the search reaches this read.
     "Timeline.until: changed conditional boundary":
       Equivalent. A call at the last position adds an operation that need not take effect, after all responses.
     "Window.new: replaced boolean return with true":

@@ -96,10 +96,10 @@
                   <goal>mutationCoverage</goal>
                 </goals>
                 <configuration>
-                  <targetClasses>dev.quorate.history.DependencyGraph*</targetClasses>
-                  <targetTests>dev.quorate.history.TransactionsTest</targetTests>
+                  <targetClasses>dev.quorate.history.Cut</targetClasses>
+                  <targetTests>dev.quorate.history.CutTest</targetTests>
                   <!-- The mutants of this class that specs/mutants.yaml explains. -->
-                  <maxSurviving>3</maxSurviving>
+                  <maxSurviving>2</maxSurviving>
                 </configuration>
               </execution>
             </executions>

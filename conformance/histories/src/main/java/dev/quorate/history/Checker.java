@@ -46,13 +46,6 @@ public record Checker(
         if (consistency == Consistency.SEQUENTIAL) {
             return Sequential.check(history, of, limits);
         }
-        Optional<Transactions> transactions = Transactions.of(history, of, consistency);
-        if (transactions.isPresent()) {
-            return transactions.get().check();
-        } else if (consistency != Consistency.LINEARIZABLE) {
-            throw new InvalidHistoryException(history.name() + ": only transactions that append to lists and read them"
-                    + " can be checked to be " + consistency.adjective());
-        }
         long start = System.nanoTime();
         List<ObjectReport> reports = search(history, of, Objects.split(history, of, failedCasCompared), limits);
         return new HistoryReport(history, of, reports, Duration.ofNanos(System.nanoTime() - start));
@@ -60,9 +53,7 @@ public record Checker(
 
     /** A small part of a history that is still not linearizable. */
     public static History smallest(HistoryReport report, ObjectReport object) {
-        return Transactions.of(report.history(), report.model(), Consistency.LINEARIZABLE)
-                .map(transactions -> transactions.around(object.finding().orElseThrow()))
-                .orElseGet(() -> Window.of(report.history(), report.model(), object));
+        return Window.of(report.history(), report.model(), object);
     }
 
     /**
@@ -108,9 +99,6 @@ public record Checker(
         private Verdict verdict = Verdict.UNKNOWN;
         private ObjectReport report;
 
-        /** Whether the response at which the search is stuck may be correct; see {@link FirstViolation}. */
-        private boolean isStuckEarly;
-
         ObjectSearch(
                 History history,
                 ObjectModel<S> model,
@@ -130,9 +118,7 @@ public record Checker(
                 search = new LinearizationSearch<>(timeline, slice);
             }
             slice.extend(configurations);
-            Verdict found = search.run();
-            isStuckEarly = found == Verdict.NO && search.hasLookedAhead();
-            decide(found);
+            decide(search.run());
         }
 
         /** Looks for a short proof of a violation. */
@@ -155,11 +141,7 @@ public record Checker(
             budget.giveBack(search.configurations());
             List<RecordedOperation> order = search.order();
             Optional<Finding> finding = Optional.empty();
-            if (isStuckEarly) {
-                FirstViolation<S> first = FirstViolation.of(history, timeline, budget);
-                order = first.order();
-                finding = Optional.of(Explanation.of(timeline, first.dead(), order, limit));
-            } else if (verdict != Verdict.YES) {
+            if (verdict != Verdict.YES) {
                 finding = Optional.of(Explanation.of(timeline, search.furthest().orElseThrow(), order, limit));
             }
             report = new ObjectReport(key, operations, verdict, search.configurations(), finding, order);

@@ -3,7 +3,6 @@ package dev.quorate.history;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Explains in words why an operation fits nowhere: who wrote what it read, and what replaced that value before.
@@ -97,16 +96,6 @@ final class Explanation<S> {
 
     /** Explains a result that fits no state that the object has had. */
     private List<String> unexplained(List<RecordedOperation> updates) {
-        if (timeline.model().collectsElements() && stuck.result() instanceof Datum.Items read) {
-            Set<Datum> elements = Set.copyOf(read.items());
-            for (RecordedOperation update : updates) {
-                if (update.returnedAt() < stuck.invokedAt() && !elements.contains(update.argument())) {
-                    involved.add(update);
-                    return List.of(
-                            named(update) + " had ended before this operation began, but its element is missing");
-                }
-            }
-        }
         List<String> why =
                 new ArrayList<>(List.of("no operation that could have taken effect before explains this result"));
         for (RecordedOperation update : updates) {

@@ -58,7 +58,6 @@ final class LinearizationSearch<S> {
 
     private long configurations;
     private long steps;
-    private boolean hasLookedAhead;
     private Optional<Dead<S>> furthest = Optional.empty();
 
     /** A configuration on the current path, with the continuation that was tried last. */
@@ -144,9 +143,6 @@ final class LinearizationSearch<S> {
             Optional<S> after = state == null ? fromAny(effect) : effect.apply(state);
             if (after.isEmpty() && state != null) {
                 continue;
-            } else if (after.isPresent() && !effect.observes() && !timeline.isPossible(after.get())) {
-                hasLookedAhead = true;
-                continue;
             }
             if (effect.kind() == Effect.Kind.REPLACES) {
                 hideUnread(next.get());
@@ -167,11 +163,6 @@ final class LinearizationSearch<S> {
     /** How many configurations are remembered. */
     long configurations() {
         return configurations;
-    }
-
-    /** Whether the model has ruled out a state because of what later operations return. */
-    boolean hasLookedAhead() {
-        return hasLookedAhead;
     }
 
     /** The dead end that the search reached latest in the history. */

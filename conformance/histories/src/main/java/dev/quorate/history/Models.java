@@ -13,12 +13,7 @@ public final class Models {
             new RegisterModel(false, Datum.nil()),
             new RegisterModel(true, Datum.nil()),
             new KeyValueModel(Datum.nil()),
-            new ListModel(),
-            new ConsensusModel(),
-            new SetModel(),
-            new QueueModel(),
-            new MutexModel(),
-            new MultiRegisterModel(Datum.nil()));
+            new ConsensusModel());
 
     private Models() {}
 

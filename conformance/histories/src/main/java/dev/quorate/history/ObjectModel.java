@@ -40,24 +40,11 @@ public interface ObjectModel<S> {
     Effect<S> effect(RecordedOperation operation);
 
     /**
-     * Returns a test for states that can occur in a history with these operations. It may return true for an impossible
-     * state: the test only saves time.
-     */
-    default Predicate<S> possible(List<RecordedOperation> operations) {
-        return state -> true;
-    }
-
-    /**
      * Returns a test for states that some of these operations can observe, directly or after further updates that do
      * not replace the state. It may return true for an unobservable state: the test only saves time.
      */
     default Predicate<S> seen(List<RecordedOperation> operations) {
         return state -> true;
-    }
-
-    /** Whether each update adds its argument as an element, and {@code read} returns all elements. */
-    default boolean collectsElements() {
-        return false;
     }
 
     /** Describes a state. The text follows the words "the object". */

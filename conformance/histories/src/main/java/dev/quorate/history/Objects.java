@@ -88,7 +88,6 @@ final class Objects {
      */
     private static boolean mayBeKeyed(RecordedOperation operation) {
         return operation.key().isEmpty()
-                && !operation.function().equals("txn")
                 && operation.argument().isPair()
                 && (!operation.function().equals("cas")
                         || operation.argument().item(1).isPair());

@@ -90,22 +90,6 @@ public record RecordedOperation(
                 returnedLine);
     }
 
-    /** This operation with another argument and result. */
-    RecordedOperation with(Datum newArgument, Datum newResult) {
-        return new RecordedOperation(
-                process,
-                function,
-                key,
-                newArgument,
-                outcome,
-                newResult,
-                version,
-                invokedAt,
-                returnedAt,
-                invokedLine,
-                returnedLine);
-    }
-
     /** This operation at other positions among the events. */
     RecordedOperation between(int call, int response) {
         return new RecordedOperation(

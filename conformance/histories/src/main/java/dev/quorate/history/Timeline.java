@@ -28,7 +28,6 @@ final class Timeline<S> {
     private final List<Effect<S>> effects;
     // A call is the index of its operation; a return is the bitwise complement of that index.
     private final int[] events;
-    private final Predicate<S> possible;
     private final Predicate<S> seen;
     private final int[] calledAt;
     private final int[] slotOf;
@@ -45,9 +44,6 @@ final class Timeline<S> {
         this.model = model;
         this.operations = operations;
         this.effects = effects;
-        possible = model.possible(operations.stream()
-                .filter(operation -> operation.returnedAt() <= last)
-                .toList());
         seen = model.seen(operations);
         long[] order = new long[2 * operations.size()];
         int count = 0;
@@ -188,11 +184,6 @@ final class Timeline<S> {
 
     RecordedOperation operation(int index) {
         return operations.get(index);
-    }
-
-    /** Whether this state can occur in the history. */
-    boolean isPossible(S state) {
-        return possible.test(state);
     }
 
     /** Whether any operation can observe this state. */

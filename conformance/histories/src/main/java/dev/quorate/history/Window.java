@@ -3,11 +3,9 @@ package dev.quorate.history;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,9 +16,6 @@ import java.util.stream.Stream;
  * long as the rest stays wrong, at the same response. A removed operation must not matter: the rest has to be wrong
  * <em>whether or not</em> the operation took effect. So the result never lacks a write that would make a read correct.
  * The operations that explain the violation always stay.
- *
- * <p>A read of a list or a set depends on all earlier updates. So when such an update is removed, its element is
- * removed from all reads. This cannot make a correct history wrong.
  *
  * @param <S> the states of the object
  */
@@ -59,16 +54,7 @@ final class Window<S> {
 
     private List<RecordedOperation> shrink(List<RecordedOperation> order) {
         removeBeginning(order);
-        if (model.collectsElements()) {
-            List<Datum> elements = new ArrayList<>(elements(kept.stream()));
-            elements.removeAll(elements(kept.stream().filter(this::explains)));
-            inChunks(elements, this::removeElements);
-        }
-        inChunks(
-                kept.stream()
-                        .filter(operation -> !explains(operation) && !(model.collectsElements() && isUpdate(operation)))
-                        .toList(),
-                this::remove);
+        removeInChunks(kept.stream().filter(operation -> !explains(operation)).toList());
         return kept;
     }
 
@@ -83,12 +69,12 @@ final class Window<S> {
     }
 
     /** Tries to remove all candidates, then each half, each quarter and so on (Zeller and Hildebrandt 2002). */
-    private <T> void inChunks(List<T> candidates, Predicate<List<T>> remove) {
-        List<T> left = new ArrayList<>(candidates);
+    private void removeInChunks(List<RecordedOperation> candidates) {
+        List<RecordedOperation> left = new ArrayList<>(candidates);
         for (int size = left.size(); size > 0; size /= 2) {
             for (int end = left.size(); end > 0 && !budget.isSpent(); end -= size) {
-                List<T> chunk = left.subList(Math.max(0, end - size), end);
-                if (remove.test(chunk)) {
+                List<RecordedOperation> chunk = left.subList(Math.max(0, end - size), end);
+                if (remove(chunk)) {
                     chunk.clear();
                 }
             }
@@ -110,28 +96,6 @@ final class Window<S> {
         kept = rest;
         removed = gone;
         return true;
-    }
-
-    /** Removes elements if they do not matter. Returns whether it did. */
-    private boolean removeElements(List<Datum> elements) {
-        Set<Datum> gone = new HashSet<>(elements);
-        List<RecordedOperation> rest = kept.stream()
-                .filter(operation -> !isUpdate(operation) || !gone.contains(operation.argument()))
-                .map(operation -> operation.with(operation.argument(), without(gone, operation.result())))
-                .toList();
-        if (!hasTheSameFault(rest)) {
-            return false;
-        }
-        kept = rest;
-        return true;
-    }
-
-    private static Datum without(Set<Datum> elements, Datum result) {
-        return result instanceof Datum.Items read
-                ? new Datum.Items(read.items().stream()
-                        .filter(element -> !elements.contains(element))
-                        .toList())
-                : result;
     }
 
     /** Whether operations are wrong at the response of the finding, and not before. */
@@ -169,14 +133,6 @@ final class Window<S> {
 
     private boolean isUpdate(RecordedOperation operation) {
         return !model.effect(operation).observes();
-    }
-
-    private List<Datum> elements(Stream<RecordedOperation> operations) {
-        return operations
-                .filter(this::isUpdate)
-                .map(RecordedOperation::argument)
-                .distinct()
-                .toList();
     }
 
     private static Set<Integer> calls(Stream<RecordedOperation> operations) {

@@ -40,26 +40,6 @@ class CheckerProperties {
         assertMatchesBruteForce(new KeyValueModel(Datum.nil()), history(acts, CheckerProperties::keyValue));
     }
 
-    @Property(tries = 2000)
-    void theVerdictOnAListMatchesBruteForce(@ForAll("acts") List<Act> acts) {
-        assertMatchesBruteForce(new ListModel(), history(acts, act -> collection(act, "append")));
-    }
-
-    @Property(tries = 1500)
-    void theVerdictOnASetMatchesBruteForce(@ForAll("acts") List<Act> acts) {
-        assertMatchesBruteForce(new SetModel(), history(acts, act -> collection(act, "add")));
-    }
-
-    @Property(tries = 1500)
-    void theVerdictOnAQueueMatchesBruteForce(@ForAll("acts") List<Act> acts) {
-        assertMatchesBruteForce(new QueueModel(), history(acts, CheckerProperties::queue));
-    }
-
-    @Property(tries = 1500)
-    void theVerdictOnAMutexMatchesBruteForce(@ForAll("acts") List<Act> acts) {
-        assertMatchesBruteForce(new MutexModel(), history(acts, CheckerProperties::mutex));
-    }
-
     @Property(tries = 1500)
     void theVerdictOnADecisionMatchesBruteForce(@ForAll("acts") List<Act> acts) {
         assertMatchesBruteForce(new ConsensusModel(), history(acts, CheckerProperties::proposal));
@@ -187,25 +167,6 @@ class CheckerProperties {
                 call("cas", key, new Datum.Items(List.of(text, new Datum.Text("b"))), new Datum.Bool(act.ending > 3));
             default -> call("put", key, act.ending == 2 ? small(1) : text, Datum.nil());
         };
-    }
-
-    private static RecordedOperation collection(Act act, String update) {
-        List<Integer> read = List.of(
-                        List.<Integer>of(), List.of(1), List.of(2), List.of(1, 2), List.of(2, 1), List.of(1, 1))
-                .get((act.first + 3 * act.second) % 6);
-        return act.choice % 2 == 0
-                ? call("read", Optional.empty(), Datum.nil(), Datum.of(read))
-                : call(update, Optional.empty(), new Datum.Int(1 + act.first % 2), Datum.nil());
-    }
-
-    private static RecordedOperation queue(Act act) {
-        return act.choice % 2 == 0
-                ? call("dequeue", Optional.empty(), Datum.nil(), small(act.first))
-                : call("enqueue", Optional.empty(), small(1 + act.first % 2), Datum.nil());
-    }
-
-    private static RecordedOperation mutex(Act act) {
-        return call(act.choice % 2 == 0 ? "acquire" : "release", Optional.empty(), Datum.nil(), Datum.nil());
     }
 
     private static RecordedOperation proposal(Act act) {

@@ -10,6 +10,7 @@ import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Examples of what linearizable means, and of the limits of the search. */
@@ -127,9 +128,12 @@ class CheckerTest {
     }
 
     @Test
-    void aPendingAdditionExplainsARead() {
-        history.invoke(0, "add", 1).ok(0, 1).invoke(1, "add", 2).info(1);
-        history.invoke(0, "read", nil()).ok(0, List.of(1, 2));
+    void aPendingAppendAtTheEndExplainsARead() {
+        history.invoke(0, "append", "x", "a")
+                .ok(0, nil())
+                .invoke(1, "append", "x", "b")
+                .info(1);
+        history.invoke(0, "get", "x", nil()).ok(0, "ab");
         assertEquals(Verdict.YES, verdict());
     }
 
@@ -274,11 +278,14 @@ class CheckerTest {
     }
 
     @Test
-    void aListIsReadInTheOrderOfItsAppends() {
-        history.invoke(0, "append", 1).invoke(1, "append", 2).ok(0, 1).ok(1, 2);
-        history.invoke(0, "read", nil()).ok(0, List.of(2, 1));
+    void aStringIsReadInTheOrderOfItsAppends() {
+        history.invoke(0, "append", "x", "a")
+                .invoke(1, "append", "x", "b")
+                .ok(0, nil())
+                .ok(1, nil());
+        history.invoke(0, "get", "x", nil()).ok(0, "ba");
         assertEquals(Verdict.YES, verdict());
-        history.invoke(0, "read", nil()).ok(0, List.of(1, 2));
+        history.invoke(0, "get", "x", nil()).ok(0, "ab");
         assertEquals(Verdict.NO, verdict());
     }
 
@@ -322,10 +329,9 @@ class CheckerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"write, LINEARIZABLE", "write, SEQUENTIAL", "txn, SERIALIZABLE"})
-    void aReportSaysHowLongTheCheckTook(String function, Consistency consistency) {
-        List<Object> value = List.of(List.of("append", "x", 1));
-        history.invoke(0, function, value).ok(0, value, 1);
+    @EnumSource
+    void aReportSaysHowLongTheCheckTook(Consistency consistency) {
+        history.invoke(0, "write", 1).ok(0, 1, 1);
         long start = System.nanoTime();
         Duration time = new Checker(Optional.empty(), consistency, SearchLimits.standard(), false, Optional.empty())
                 .check(history.build())
@@ -399,7 +405,7 @@ class CheckerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"register", "cas-register", "key-value", "append-list"})
+    @ValueSource(strings = {"register", "cas-register", "key-value"})
     void aCorrectObjectIsLinearizableAndAFaultyOneIsNot(String model) {
         for (int seed = 0; seed < 20; seed++) {
             History right = RandomHistory.of(model, 300, 8, RandomHistory.Fault.NONE, seed)

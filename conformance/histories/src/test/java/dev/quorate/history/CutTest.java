@@ -28,7 +28,7 @@ class CutTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"register", "cas-register", "append-list"})
+    @ValueSource(strings = {"register", "cas-register"})
     void aPartOfACorrectHistoryIsNeverWrong(String model) {
         for (int seed = 0; seed < 30; seed++) {
             assertEquals(
@@ -55,7 +55,7 @@ class CutTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"register", "cas-register", "append-list"})
+    @ValueSource(strings = {"register", "cas-register"})
     void staleReadsAreProvedByWhatHappenedJustBefore(String model) {
         int proved = 0;
         for (int seed = 0; seed < 20; seed++) {

@@ -2,7 +2,6 @@ package dev.quorate.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -144,25 +143,6 @@ class ExplanationTest {
         assertEquals(5, finding().line());
     }
 
-    /** The search for the first violation has run out of memory, and the order ends too early. */
-    @Test
-    void anIncompleteOrderIsExplainedWithCare() {
-        history.invoke(0, "append", 1).ok(0, 1).invoke(0, "append", 2).ok(0, 2);
-        History whole = read(1, List.of(1)).history.build();
-        assertEquals(
-                List.of(
-                        "process 0: append 1 (lines 1-2) made this result possible",
-                        "but then an operation that had to come first would not fit"),
-                explainedWithOneConfiguration(whole, new ListModel()).why());
-    }
-
-    private static <S> Finding explainedWithOneConfiguration(History history, ObjectModel<S> model) {
-        Timeline<S> timeline = Timeline.of(history, model, history.operations());
-        FirstViolation<S> first =
-                FirstViolation.of(history, timeline, new Budget(new SearchLimits(Duration.ofMinutes(1), 1)));
-        return Explanation.of(timeline, first.dead(), first.order(), Optional.empty());
-    }
-
     @Test
     void theLatestOperationsWithUnknownOutcomeAreListed() {
         history.invoke(7, "write", 7).info(7).invoke(8, "write", 8).info(8).invoke(0, "read", NIL);
@@ -177,35 +157,16 @@ class ExplanationTest {
                 process 7: write 7, with unknown outcome (lines 1-2)""");
     }
 
-    /** The search knows from the reads that 2 cannot follow 1, and so it gets stuck at the append. */
-    @Test
-    void theFirstReadThatLacksAnElementIsBlamed() {
-        for (int i = 1; i <= 3; i++) {
-            history.invoke(0, "append", i).ok(0, i);
-        }
-        read(1, List.of(1, 3));
-        history.invoke(0, "append", 4).ok(0, 4);
-        read(1, List.of(1, 3, 4));
-        assertStory("""
-                process 1: read -> [1 3] (lines 7-8) fits nowhere
-                process 0: append 2 (lines 3-4) had ended before this operation began, but its element is missing
-                the search placed 3 of 6 operations; then the object holds [1 2 3]""");
-        assertInvolved(3);
-    }
-
-    @Test
-    void anElementIsNotMissingWhileItIsAdded() {
-        history.invoke(1, "read", NIL).invoke(0, "add", 1).ok(0, 1).ok(1, List.of(9));
-        assertWhy("no operation that could have taken effect before explains this result");
-    }
-
     @Test
     void aValueOutOfOrderNamesItsOrigin() {
-        history.invoke(0, "enqueue", 1).ok(0, 1).invoke(0, "enqueue", 2).ok(0, 2);
-        history.invoke(1, "dequeue", NIL).ok(1, 2);
+        history.invoke(0, "append", "x", "a")
+                .ok(0, NIL)
+                .invoke(0, "append", "x", "b")
+                .ok(0, NIL);
+        history.invoke(1, "get", "x", NIL).ok(1, "b");
         assertWhy("""
                 no operation that could have taken effect before explains this result
-                the value comes from process 0: enqueue 2 (lines 3-4)""");
+                the value comes from process 0: append "x" "b" (lines 3-4)""");
         assertInvolved(3);
     }
 

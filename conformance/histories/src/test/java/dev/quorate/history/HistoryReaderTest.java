@@ -253,9 +253,6 @@ class HistoryReaderTest {
         assertRefused(put, new KeyValueModel(Datum.nil()), "h:1: expected a key");
         History append = new History.Builder("h").invoke(0, "append", "x", 1).build();
         assertRefused(append, new KeyValueModel(Datum.nil()), "h:1: append \"x\" 1: expected a string, found 1");
-        History list =
-                new History.Builder("h").invoke(0, "read", Datum.nil()).ok(0, 1).build();
-        assertRefused(list, new ListModel(), "h:1: read: expected a list, found 1");
         History key = new History.Builder("h")
                 .invoke(0, "write", List.of(1, 2))
                 .ok(0, List.of(2, 2))

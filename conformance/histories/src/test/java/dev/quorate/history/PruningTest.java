@@ -31,26 +31,6 @@ class PruningTest {
         assertConfigurations(1, -1);
     }
 
-    @Test
-    void aPendingAdditionIsPlacedOnlyIfItsElementIsRead() {
-        call("add", client -> client);
-        assertConfigurations(1, List.of(-1));
-    }
-
-    @Test
-    void aPendingAppendIsPlacedOnlyWithinTheLongestList() {
-        call("append", client -> client);
-        history.invoke(CLIENTS, "append", -1).ok(CLIENTS, -1);
-        assertConfigurations(2, List.of());
-    }
-
-    @Test
-    void appendsArePlacedOnlyInTheOrderThatIsRead() {
-        call("append", client -> client);
-        IntStream.range(0, CLIENTS).forEach(client -> history.ok(client, client));
-        assertConfigurations(2, List.of(0, -1));
-    }
-
     private void call(String function, IntFunction<Object> argument) {
         IntStream.range(0, CLIENTS).forEach(client -> history.invoke(client, function, argument.apply(client)));
     }

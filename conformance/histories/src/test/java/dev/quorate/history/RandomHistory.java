@@ -117,7 +117,6 @@ record RandomHistory(
             switch (model) {
                 case "register" -> use(client, choice < 5 ? "read" : "write");
                 case "cas-register" -> use(client, choice < 4 ? "read" : choice < 7 ? "write" : "cas");
-                case "append-list" -> use(client, choice < 5 ? "read" : "append");
                 default -> use(client, choice < 5 ? "get" : choice < 8 ? "put" : choice < 9 ? "append" : "delete");
             }
             if (keys == 0) {
@@ -133,7 +132,7 @@ record RandomHistory(
                 case "write" -> value();
                 case "cas" -> List.of(value(), value());
                 case "put" -> "v" + value();
-                case "append" -> model.equals("append-list") ? (Object) value() : "+" + value();
+                case "append" -> "+" + value();
                 default -> Datum.nil();
             };
         }
@@ -148,8 +147,7 @@ record RandomHistory(
 
         /** Applies a call to the object. */
         private void effect(Client client) {
-            List<Object> past = pasts.computeIfAbsent(
-                    client.key, key -> new ArrayList<>(List.of(model.equals("append-list") ? List.of() : Datum.nil())));
+            List<Object> past = pasts.computeIfAbsent(client.key, key -> new ArrayList<>(List.of(Datum.nil())));
             Object now = past.get(past.size() - 1);
             client.done = true;
             client.result = Datum.nil();
@@ -177,14 +175,7 @@ record RandomHistory(
                     List<?> oldAndNew = (List<?>) client.argument;
                     yield oldAndNew.get(0).equals(now) ? oldAndNew.get(1) : null;
                 }
-                case "append" -> {
-                    if (now instanceof List<?> list) {
-                        List<Object> longer = new ArrayList<>(list);
-                        longer.add(client.argument);
-                        yield longer;
-                    }
-                    yield now.equals(Datum.nil()) ? client.argument : now + (String) client.argument;
-                }
+                case "append" -> now.equals(Datum.nil()) ? client.argument : now + (String) client.argument;
                 default -> client.argument;
             };
         }

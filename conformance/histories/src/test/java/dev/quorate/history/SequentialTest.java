@@ -141,13 +141,16 @@ class SequentialTest {
     /** The second append fits without the first one. Only the read shows that the first one came before it. */
     @Test
     void anUpdateWithUnknownOutcomeMayBeSeenOnlyAfterTheNextUpdate() {
-        history.invoke(1, "append", 1).info(1).invoke(0, "append", 2).ok(0, 2, 2);
-        history.invoke(0, "read", nil()).ok(0, List.of(1, 2), 2);
+        history.invoke(1, "append", "x", "a")
+                .info(1)
+                .invoke(0, "append", "x", "b")
+                .ok(0, nil(), 2);
+        history.invoke(0, "get", "x", nil()).ok(0, "ab", 2);
         assertEquals(Verdict.YES, verdict());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"register", "cas-register", "key-value", "append-list"})
+    @ValueSource(strings = {"register", "cas-register", "key-value"})
     void aCorrectStoreIsConsistentAndOneThatLosesUpdatesIsNot(String model) {
         int keys = model.equals("key-value") ? 3 : 0;
         for (int seed = 0; seed < 10; seed++) {

@@ -23,9 +23,7 @@ class WindowTest {
         "cas-register, 0, STALE_READ",
         "cas-register, 5, LOST_UPDATE",
         "key-value, 0, STALE_READ",
-        "key-value, 0, LOST_UPDATE",
-        "append-list, 0, STALE_READ",
-        "append-list, 0, LOST_UPDATE"
+        "key-value, 0, LOST_UPDATE"
     })
     void aHistoryShrinksToAHandfulOfOperations(String model, int values, Fault fault) {
         for (int seed = 0; seed < 3; seed++) {
@@ -35,7 +33,7 @@ class WindowTest {
 
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"register, 200000, 0, 1", "cas-register, 200000, 5, 0", "append-list, 2000, 0, 1"})
+    @CsvSource({"register, 200000, 0, 1", "cas-register, 200000, 5, 0"})
     void soDoesALongOne(String model, int operations, int values, int timeouts) {
         assertShrinks(new RandomHistory(model, operations, 8, 0, values, timeouts, Fault.STALE_READ, 3));
     }
@@ -53,40 +51,6 @@ class WindowTest {
         return report.wrong().get(0).finding().orElseThrow().line();
     }
 
-    @Test
-    void aListKeepsOnlyTheElementsThatMatter() {
-        for (int i = 1; i <= 4; i++) {
-            history.invoke(0, "append", i).ok(0, i);
-        }
-        history.invoke(1, "read", NIL).ok(1, List.of(1, 2, 3, 4));
-        history.invoke(1, "read", NIL).ok(1, List.of(1, 2, 3));
-        assertPart("process 0: append 3", "process 0: append 4", "process 1: read -> [3 4]", "process 1: read -> [3]");
-    }
-
-    @Test
-    void twoElementsShowAWrongOrder() {
-        for (int i = 1; i <= 5; i++) {
-            history.invoke(0, "append", i).ok(0, i);
-        }
-        history.invoke(1, "read", NIL).ok(1, List.of(1, 3, 2, 4, 5));
-        assertPart("process 0: append 2", "process 0: append 3", "process 1: read -> [3 2]");
-    }
-
-    @Test
-    void aSetKeepsTheElementThatWasLost() {
-        for (int i = 1; i <= 5; i++) {
-            history.invoke(0, "add", i).ok(0, i);
-        }
-        history.invoke(1, "read", NIL).ok(1, List.of(5, 4, 3, 1));
-        assertPart("process 0: add 2", "process 1: read -> []");
-    }
-
-    @Test
-    void anElementThatNobodyAddedStays() {
-        history.invoke(0, "add", 1).ok(0, 1).invoke(1, "read", NIL).ok(1, List.of(1, 9));
-        assertPart("process 1: read -> [9]");
-    }
-
     /** The read alone would be wrong, too, but only because the other appends are missing. */
     @Test
     void whatIsLeftIsWrongWhateverTheRemovedUpdatesDid() {
@@ -99,9 +63,12 @@ class WindowTest {
 
     @Test
     void theUpdateWhoseValueWasReadStays() {
-        history.invoke(0, "enqueue", 1).ok(0, 1).invoke(0, "enqueue", 2).ok(0, 2);
-        history.invoke(1, "dequeue", NIL).ok(1, 2);
-        assertPart("process 0: enqueue 1", "process 0: enqueue 2", "process 1: dequeue -> 2");
+        history.invoke(0, "append", "x", "a")
+                .ok(0, NIL)
+                .invoke(0, "append", "x", "b")
+                .ok(0, NIL);
+        history.invoke(1, "get", "x", NIL).ok(1, "b");
+        assertPart("process 0: append \"x\" \"a\"", "process 0: append \"x\" \"b\"", "process 1: get \"x\" -> \"b\"");
     }
 
     /** The first write of 1 would explain the last read if it could take effect at any time. */

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Checks recorded histories for linearizability or another consistency model. */
+/** Checks recorded histories for linearizability or sequential consistency. */
 @Command(
         name = "history",
         mixinStandardHelpOptions = true,
@@ -36,8 +36,8 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
     @Option(
             names = "--model",
             paramLabel = "MODEL",
-            description = "Type of the object: register, cas-register, key-value, append-list, consensus, set, queue,"
-                    + " mutex or multi-register. Default: the first of these that has all operations of the history.")
+            description = "Type of the object: register, cas-register, key-value or consensus."
+                    + " Default: the first of these that has all operations of the history.")
     private String model;
 
     @Option(
@@ -50,7 +50,7 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
             names = "--consistency",
             defaultValue = "LINEARIZABLE",
             description = "Required consistency: ${COMPLETION-CANDIDATES}. SEQUENTIAL needs a version in each answer."
-                    + " The last three are for transactions that append to lists. Default: ${DEFAULT-VALUE}.")
+                    + " Default: ${DEFAULT-VALUE}.")
     private Consistency consistency;
 
     @Option(

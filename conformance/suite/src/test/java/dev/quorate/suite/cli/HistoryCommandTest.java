@@ -122,8 +122,7 @@ class HistoryCommandTest {
     void badInputNamesItsLine() throws IOException {
         Path torn = Files.writeString(folder.resolve("torn.jsonl"), RIGHT + "{\"process\":");
         assertEnds(2, run(torn.toString()), "torn.jsonl:5: expected a JSON object");
-        assertEnds(
-                2, run("--model", "append-list", right.toString()), "expected an operation of the model append-list");
+        assertEnds(2, run("--model", "consensus", right.toString()), "expected an operation of the model consensus");
         assertEnds(
                 2, run("--model", "stack", right.toString()), "--model stack: expected one of register, cas-register");
         assertEnds(2, run("--format", "edn", right.toString()), "expected");
