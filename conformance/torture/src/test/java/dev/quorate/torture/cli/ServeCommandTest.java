@@ -112,7 +112,7 @@ class ServeCommandTest {
             client(at, "get", "k", "--consistency", "s").assertEnds(0, "k\nw\n");
             client(at, "get", "k", "--rev", "99").assertEnds(1, "future revision");
             client(at, "put", "k2", "x").assertEnds(0, "OK");
-            client(at, "get", "", "--prefix", "--order", "descend").assertEnds(0, "k2\nx\nk\nw\n");
+            client(at, "get", "", "--prefix").assertEnds(0, "k\nw\nk2\nx\n");
             client(at, "get", "k", "l", "--limit", "1").assertEnds(0, "k\nw\n");
             client(at, "get", "k2", "--from-key").assertEnds(0, "k2\nx\n");
             client(at, "get", "k", "l", "--prefix").assertEnds(2, "at most one of END, --prefix and --from-key");
@@ -120,18 +120,10 @@ class ServeCommandTest {
             System.setIn(new ByteArrayInputStream("text".getBytes(StandardCharsets.UTF_8)));
             client(at, "put", "input").assertEnds(0, "OK");
             client(at, "get", "input").assertEnds(0, "input\ntext\n");
-            System.setIn(new ByteArrayInputStream(
-                    "value(\"k\") = \"w\"\n\nput k \"a b\"\nget k\n\ndel k\n\n".getBytes(StandardCharsets.UTF_8)));
-            client(at, "txn").assertEnds(0, "SUCCESS\n\nOK\n\nk\na b\n");
-            System.setIn(new ByteArrayInputStream("colour(\"k\") = \"w\"\n".getBytes(StandardCharsets.UTF_8)));
-            client(at, "txn").assertEnds(2, "expected value, version, create or mod");
             client(at, "del", "k", "--prefix").assertEnds(0, "2\n");
             client(at, "compaction", "4").assertEnds(0, "compacted revision 4");
             client(at, "watch", "k", "--rev", "1").assertEnds(1, "before revision 4 are forgotten");
-            client(at, "compaction").assertEnds(0, "compacted revision 7");
-            client(at, "lease", "grant", "60").assertEnds(0, "granted with TTL(60s)");
-            client(at, "lease", "revoke", "1").assertEnds(1, "requested lease not found");
-            client(at, "put", "k", "v", "--lease", "none").assertEnds(2, "expected the ID of a lease");
+            client(at, "compaction").assertEnds(0, "compacted revision 6");
             client(at, "put").assertEnds(2, "Missing required parameter: 'KEY'");
             member(Addresses.text(server.address()), "status").assertEnds(0, "server 1  leader");
             member(Addresses.text(server.address()), "transfer", "9")

@@ -5,11 +5,7 @@ import dev.quorate.server.client.EtcdClient;
 import dev.quorate.server.client.EtcdMethod;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.RangeRequest;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,10 +16,9 @@ import picocli.CommandLine.Parameters;
         name = "client",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = ClientLease.class,
         description = {
             "Read, change and watch the keys of a running cluster. The cluster may also be one of etcd.",
-            "Commands, options and output are those of etcdctl."
+            "Commands and output are those of etcdctl. For transactions and leases, use etcdctl itself."
         },
         footer = {
             "",
@@ -33,10 +28,6 @@ import picocli.CommandLine.Parameters;
 final class ClientCommand {
     @Mixin
     private ClientOptions options;
-
-    ClientOptions options() {
-        return options;
-    }
 
     @Command(mixinStandardHelpOptions = true, description = "Print keys and values, each on a line of its own.")
     int get(@Mixin KeyOptions.Get get) {
@@ -61,30 +52,6 @@ final class ClientCommand {
     @Command(mixinStandardHelpOptions = true, description = "Delete keys, and print how many there were.")
     int del(@Mixin KeyOptions.Delete delete) {
         return options.with(client -> ClientOutput.print(client.await(EtcdMethod.DELETE, delete.request())));
-    }
-
-    @Command(
-            mixinStandardHelpOptions = true,
-            description = "Read a transaction from standard input, and execute it. It has three parts, each with an"
-                    + " empty line after it: conditions, requests if all hold, requests if not.",
-            footer = {
-                "",
-                "For example:",
-                "  value(\"greeting\") = \"hello\"",
-                "",
-                "  put greeting \"good morning\"",
-                "",
-                "  get greeting",
-                ""
-            })
-    int txn() {
-        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        try {
-            var transaction = ClientTransaction.parse(in.lines().toList());
-            return options.with(client -> ClientOutput.print(client.await(EtcdMethod.TXN, transaction)));
-        } catch (UncheckedIOException e) {
-            throw new UsageException("standard input: " + e.getMessage(), e);
-        }
     }
 
     @Command(mixinStandardHelpOptions = true, description = "Print changes until Ctrl-C.")

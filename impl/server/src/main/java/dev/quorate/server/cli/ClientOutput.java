@@ -6,8 +6,6 @@ import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.ResponseOp;
-import io.etcd.jetcd.api.TxnResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -34,18 +32,6 @@ final class ClientOutput {
     static void print(DeleteRangeResponse deleted) {
         System.out.println(deleted.getDeleted());
         print(deleted.getPrevKvsList());
-    }
-
-    static void print(TxnResponse executed) {
-        System.out.println(executed.getSucceeded() ? "SUCCESS" : "FAILURE");
-        for (ResponseOp answer : executed.getResponsesList()) {
-            System.out.println();
-            switch (answer.getResponseCase()) {
-                case RESPONSE_RANGE -> print(answer.getResponseRange(), false);
-                case RESPONSE_PUT -> print(answer.getResponsePut());
-                default -> print(answer.getResponseDeleteRange());
-            }
-        }
     }
 
     static void print(Event event) {
