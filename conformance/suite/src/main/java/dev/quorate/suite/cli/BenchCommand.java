@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
-        subcommands = {BenchmarkCheck.class, SpreadCommand.class},
+        subcommands = SpreadCommand.class,
         synopsisSubcommandLabel = "WHAT",
-        description = "Measure the speed of clusters, checks and gossip.")
+        description = "Measure the speed of clusters and gossip.")
 final class BenchCommand {}

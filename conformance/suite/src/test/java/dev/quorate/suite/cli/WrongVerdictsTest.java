@@ -113,7 +113,6 @@ class WrongVerdictsTest {
     @CsvSource(delimiter = '|', textBlock = """
             list --json report.json                          | Unknown option
             list --workers 7                                 | Unknown option
-            bench check --engine tlc                         | Unknown option
             check --distributed raft/small                   | Unknown option
             check --size large src                           | --size has no effect on a folder
             check --write-traces --engine tlc raft/small     | --engine has no effect with --write-traces

@@ -63,7 +63,6 @@ public final class Spec {
     private boolean usesThreads;
     private OptionalLong seed = OptionalLong.empty();
     private Duration timeLimit = Duration.ofSeconds(10);
-    private Optional<Path> tests = Optional.empty();
 
     private Spec(Path file) {
         this.file = file;
@@ -77,7 +76,6 @@ public final class Spec {
         copy.usesThreads = usesThreads;
         copy.seed = seed;
         copy.timeLimit = timeLimit;
-        copy.tests = tests;
         change.accept(copy);
         return copy;
     }
@@ -126,15 +124,6 @@ public final class Spec {
     /** Sets how long one call of the code may take. The default is 10 seconds. */
     public Spec timeLimit(Duration ofOneCall) {
         return with(copy -> copy.timeLimit = ofOneCall);
-    }
-
-    /**
-     * If the check fails, writes a JUnit test that repeats the failure without the spec and without TLC.
-     *
-     * @param sources the folder of test sources, such as {@code src/test/java}
-     */
-    public Spec writingTestTo(String sources) {
-        return with(copy -> copy.tests = Optional.of(Path.of(sources)));
     }
 
     /**
@@ -260,8 +249,6 @@ public final class Spec {
         if (!repeat.isEmpty()) {
             failure.repeat(repeat);
         }
-        tests.ifPresent(sources ->
-                failure.test(new TestWriter(setting, file.getFileName().toString()).write(found, sources)));
         return new ConformanceError("\n" + failure, found.getCause());
     }
 }

@@ -183,12 +183,6 @@ public final class Failure {
         return trace(command + " " + (absolute.startsWith(here) ? here.relativize(absolute) : absolute));
     }
 
-    /** Adds the test that repeats the failure. */
-    public Failure test(String file) {
-        lines.add(label("test") + file);
-        return this;
-    }
-
     /** Adds the place in a trace or log, which is never broken into lines. */
     public Failure trace(String place) {
         lines.add(label("trace") + place);
