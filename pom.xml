@@ -50,6 +50,7 @@
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>3.25.8</protobuf.version>
+    <record-builder.version>47</record-builder.version>
     <selenium.version>4.53.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <zookeeper.version>3.9.5</zookeeper.version>

@@ -128,6 +128,9 @@ class ArchitectureTest {
             .and()
             .areDeclaredInClassesThat()
             .doNotHaveSimpleName("MultiPaxosTiming") // No core: it remembers what to send again, and when.
+            .and()
+            .areDeclaredInClassesThat()
+            .haveSimpleNameNotEndingWith("Builder") // Generated with the withX methods, which do not use it.
             .should()
             .beFinal();
 }

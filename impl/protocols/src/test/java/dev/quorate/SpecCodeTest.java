@@ -84,25 +84,16 @@ class SpecCodeTest {
                 arguments(BasicPaxos.class, List.of("paxos/BasicPaxos.tla"), Set.of()),
                 arguments(FastPaxos.class, List.of("paxos/FastPaxos.tla"), Set.of()),
                 arguments(PaxosLog.class, List.of("paxos/PaxosLog.tla"), Set.of()),
-                arguments(MultiPaxos.class, List.of("paxos/MultiPaxos.tla"), Set.of("with")),
-                arguments(Raft.class, List.of("raft/Raft.tla"), Set.of("with")),
-                arguments(
-                        RaftComplete.class,
-                        RAFT_COMPLETE,
-                        Set.of("withNext", "quorumHas", "forAll", "with", "without")),
+                arguments(MultiPaxos.class, List.of("paxos/MultiPaxos.tla"), Set.of()),
+                arguments(Raft.class, List.of("raft/Raft.tla"), Set.of("holders")),
+                arguments(RaftComplete.class, RAFT_COMPLETE, Set.of("withNext", "quorumHas", "forAll")),
                 // toEach is in Channels.tla.
-                arguments(ZabPaper.class, List.of("zab/ZabPaper.tla"), Set.of("holders", "toEach")),
-                arguments(
-                        Zab.class,
-                        List.of("zab/Zab.tla"),
-                        Set.of("and", "lastDelivered", "leads", "quorumHas", "toEach")),
+                arguments(ZabPaper.class, List.of("zab/ZabPaper.tla"), Set.of("holders")),
+                arguments(Zab.class, List.of("zab/Zab.tla"), Set.of("lastDelivered", "leads", "quorumHas", "toEach")),
                 arguments(FastLeaderElection.class, List.of("zab/FastLeaderElection.tla"), Set.of()),
-                arguments(Abd.class, List.of("replication/Abd.tla"), Set.of("plus")),
+                arguments(Abd.class, List.of("replication/Abd.tla"), Set.of()),
                 arguments(MajorityRegister.class, List.of("replication/MajorityRegister.tla"), Set.of()),
-                arguments(
-                        PrimaryBackup.class,
-                        List.of("replication/PrimaryBackup.tla"),
-                        Set.of("without", "initialNode")),
+                arguments(PrimaryBackup.class, List.of("replication/PrimaryBackup.tla"), Set.of("initialNode")),
                 arguments(Gossip.class, List.of("replication/Gossip.tla"), Set.of()),
                 arguments(DnsCache.class, List.of("replication/DnsCache.tla"), Set.of()),
                 // The first three are in ForwardingLog.tla.

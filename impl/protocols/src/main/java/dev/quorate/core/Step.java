@@ -3,6 +3,7 @@ package dev.quorate.core;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The result of one event at one node: the node's next state and the messages to send.
@@ -25,5 +26,17 @@ public record Step<S, M>(S state, Set<M> messages) {
     /** A step that sends nothing. */
     public static <S, M> Step<S, M> to(S state) {
         return new Step<>(state, Set.of());
+    }
+
+    /** A step that sends one message. */
+    public static <S, M> Step<S, M> sending(S state, M message) {
+        return new Step<>(state, Set.of(message));
+    }
+
+    /** A step that sends one message to each of these nodes: the spec's <code>{Message(p) : p \in receivers}</code>. */
+    public static <S, M> Step<S, M> toEach(S state, Set<NodeId> receivers, Function<NodeId, M> message) {
+        Set<M> messages = new LinkedHashSet<>();
+        receivers.forEach(p -> messages.add(message.apply(p)));
+        return new Step<>(state, messages);
     }
 }

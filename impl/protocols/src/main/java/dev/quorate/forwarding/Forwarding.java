@@ -248,7 +248,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
             early = persistent(early).minus(open.get(0));
             open = open.after(1);
         }
-        return new Step<>(s.with(new Writes(open, early)), Set.of(premature ? new Abandon(c) : new Answer(c)));
+        return Step.sending(s.with(new Writes(open, early)), premature ? new Abandon(c) : new Answer(c));
     }
 
     /** A node that serves nobody forgets old questions. */
@@ -261,9 +261,9 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         List<Asked> asked = new ArrayList<>(r.asked());
         asked.removeIf(q -> !s.serving() && isOverdue(q.at(), now));
         asked.add(new Asked(number, now, signs, wanted));
-        return new Step<>(
+        return Step.sending(
                 s.with(new Reads(number, List.copyOf(asked), r.goals(), r.contact())),
-                Set.of(new Question(n, s.leader().get(), s.life(), number, signs(asked), union(asked, Asked::wanted))));
+                new Question(n, s.leader().get(), s.life(), number, signs(asked), union(asked, Asked::wanted)));
     }
 
     private static Step<Node, Message> interrupt(Node s) {
@@ -286,7 +286,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
             return Step.to(t);
         }
         Message news = s.serving() ? new Release(r.goals().get(reached - 1).number()) : new Serving(true);
-        return new Step<>(t.withServing(true), Set.of(news));
+        return Step.sending(t.withServing(true), news);
     }
 
     private static Step<Node, Message> learn(NodeId n, Node old, Optional<NodeId> leader, long term) {
@@ -333,7 +333,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
     private static Step<Node, Message> confirmed(NodeId n, Node s, Confirm c, View v) {
         Question q = c.question();
         return isStillHeard(c, v)
-                ? new Step<>(s, Set.of(new Confirmation(n, q.from(), q.life(), q.number(), v.applied(), c.remaining())))
+                ? Step.sending(s, new Confirmation(n, q.from(), q.life(), q.number(), v.applied(), c.remaining()))
                 : Step.to(s);
     }
 
@@ -364,7 +364,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
     // Message handlers.
 
     private static Step<Node, Message> handleForward(NodeId n, Node s, Forward m) {
-        return mayLead(n, s.leader()) ? new Step<>(s, Set.of(new Propose(m.commands()))) : Step.to(s);
+        return mayLead(n, s.leader()) ? Step.sending(s, new Propose(m.commands())) : Step.to(s);
     }
 
     /** The leader holds the question until it can hear it. Its signs of life count at once: only one may be too late. */

@@ -2,6 +2,7 @@ package dev.quorate.raft;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.core.PersistentList;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.Set;
  * @param matchIndex for a leader: the index up to which each peer's log is known to agree
  * @param commitIndex the index of the last entry known to be committed
  */
+@RecordBuilder
 public record Node(
         int currentTerm,
         Optional<NodeId> votedFor,
@@ -28,7 +30,8 @@ public record Node(
         Set<NodeId> votesGranted,
         Map<NodeId, Integer> nextIndex,
         Map<NodeId, Integer> matchIndex,
-        int commitIndex) {
+        int commitIndex)
+        implements NodeBuilder.With {
     public Node {
         log = PersistentList.from(log);
         votesGranted = Set.copyOf(votesGranted);
@@ -38,37 +41,5 @@ public record Node(
             throw new IllegalArgumentException(
                     "term " + currentTerm + ", commit index " + commitIndex + ", " + log.size() + " entries");
         }
-    }
-
-    Node withCurrentTerm(int value) {
-        return new Node(value, votedFor, log, role, votesGranted, nextIndex, matchIndex, commitIndex);
-    }
-
-    Node withVotedFor(Optional<NodeId> value) {
-        return new Node(currentTerm, value, log, role, votesGranted, nextIndex, matchIndex, commitIndex);
-    }
-
-    Node withLog(List<Entry> value) {
-        return new Node(currentTerm, votedFor, value, role, votesGranted, nextIndex, matchIndex, commitIndex);
-    }
-
-    Node withRole(Role value) {
-        return new Node(currentTerm, votedFor, log, value, votesGranted, nextIndex, matchIndex, commitIndex);
-    }
-
-    Node withVotesGranted(Set<NodeId> value) {
-        return new Node(currentTerm, votedFor, log, role, value, nextIndex, matchIndex, commitIndex);
-    }
-
-    Node withNextIndex(Map<NodeId, Integer> value) {
-        return new Node(currentTerm, votedFor, log, role, votesGranted, value, matchIndex, commitIndex);
-    }
-
-    Node withMatchIndex(Map<NodeId, Integer> value) {
-        return new Node(currentTerm, votedFor, log, role, votesGranted, nextIndex, value, commitIndex);
-    }
-
-    Node withCommitIndex(int value) {
-        return new Node(currentTerm, votedFor, log, role, votesGranted, nextIndex, matchIndex, value);
     }
 }

@@ -1,6 +1,11 @@
 package dev.quorate.raft;
 
 import static dev.quorate.core.Sequences.subSeq;
+import static dev.quorate.core.Sets.except;
+import static dev.quorate.core.Sets.filter;
+import static dev.quorate.core.Sets.function;
+import static dev.quorate.core.Sets.minus;
+import static dev.quorate.core.Sets.plus;
 import static dev.quorate.raft.Role.CANDIDATE;
 import static dev.quorate.raft.Role.FOLLOWER;
 import static dev.quorate.raft.Role.LEADER;
@@ -15,15 +20,11 @@ import dev.quorate.raft.Message.AppendEntries;
 import dev.quorate.raft.Message.AppendEntriesReply;
 import dev.quorate.raft.Message.RequestVote;
 import dev.quorate.raft.Message.RequestVoteReply;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Raft: a leader replicates a log, and elections replace a leader that fails.
@@ -70,9 +71,7 @@ public final class Raft implements Protocol<Node, Event, Message> {
     // Helpers.
 
     private Set<NodeId> peers(NodeId n) {
-        Set<NodeId> peers = new LinkedHashSet<>(nodes);
-        peers.remove(n);
-        return peers;
+        return minus(nodes, n);
     }
 
     /** The term of the entry at an index. Index 0 is before the first entry and has term 0. */
@@ -104,8 +103,8 @@ public final class Raft implements Protocol<Node, Event, Message> {
         int next = s.log().size() + 1;
         return s.withRole(LEADER)
                 .withVotesGranted(Set.of())
-                .withNextIndex(peers(n).stream().collect(Collectors.toMap(p -> p, p -> next)))
-                .withMatchIndex(peers(n).stream().collect(Collectors.toMap(p -> p, p -> 0)));
+                .withNextIndex(function(peers(n), p -> next))
+                .withMatchIndex(function(peers(n), p -> 0));
     }
 
     /**
@@ -123,26 +122,23 @@ public final class Raft implements Protocol<Node, Event, Message> {
     }
 
     /**
-     * Whether a leader may commit entry i because a quorum has it. This is only safe for entries of its own term; older
-     * ones are then committed with them (§5.4.2).
+     * A leader counts copies only of entries of its own term; older ones are committed with them (§5.4.2). Suppose that
+     * n1 and n2 have an entry of an old term, and n3 has one of a later term in its place. Then n3 can still win n2's vote
+     * and overwrite the entry, although a quorum had it. See {@code quorate show raft/figure-8}.
      */
     private static boolean mayCommit(Node s, int i) {
         return termAt(s.log(), i) == s.currentTerm();
     }
 
+    /** The nodes that leader n knows to have entry i. */
+    private Set<NodeId> holders(NodeId n, Node s, int i) {
+        return plus(filter(peers(n), p -> s.matchIndex().get(p) >= i), n);
+    }
+
     /** A leader commits the entries that a quorum has (§5.3, §5.4). */
     private Node advanceCommitIndex(NodeId n, Node s) {
         for (int i = s.log().size(); i > s.commitIndex(); i--) {
-            if (!mayCommit(s, i)) {
-                continue;
-            }
-            Set<NodeId> holders = new HashSet<>(Set.of(n));
-            for (NodeId p : peers(n)) {
-                if (s.matchIndex().get(p) >= i) {
-                    holders.add(p);
-                }
-            }
-            if (Quorum.isMajority(holders, nodes)) {
+            if (mayCommit(s, i) && Quorum.isMajority(holders(n, s, i), nodes)) {
                 return s.withCommitIndex(i);
             }
         }
@@ -175,11 +171,10 @@ public final class Raft implements Protocol<Node, Event, Message> {
                 .withRole(CANDIDATE)
                 .withVotesGranted(Set.of(n));
         int lastLogIndex = s.log().size();
-        Set<Message> requests = new LinkedHashSet<>();
-        for (NodeId p : peers(n)) {
-            requests.add(new RequestVote(n, p, candidate.currentTerm(), lastLogIndex, termAt(s.log(), lastLogIndex)));
-        }
-        return new Step<>(tally(n, candidate), requests);
+        return Step.toEach(
+                tally(n, candidate),
+                peers(n),
+                p -> new RequestVote(n, p, candidate.currentTerm(), lastLogIndex, termAt(s.log(), lastLogIndex)));
     }
 
     /** A client sends a command to node n, which appends it to its log if it leads, or believes that it does (§5.3). */
@@ -198,16 +193,16 @@ public final class Raft implements Protocol<Node, Event, Message> {
             return Step.to(s);
         }
         int prevLogIndex = s.nextIndex().get(p) - 1;
-        return new Step<>(
+        return Step.sending(
                 s,
-                Set.of(new AppendEntries(
+                new AppendEntries(
                         n,
                         p,
                         s.currentTerm(),
                         prevLogIndex,
                         termAt(s.log(), prevLogIndex),
                         subSeq(s.log(), prevLogIndex + 1, s.log().size()),
-                        s.commitIndex())));
+                        s.commitIndex()));
     }
 
     /** The node restarts with what it has on disk. */
@@ -224,21 +219,16 @@ public final class Raft implements Protocol<Node, Event, Message> {
         boolean granted = m.term() == s.currentTerm()
                 && (s.votedFor().isEmpty() || s.votedFor().get().equals(m.from()))
                 && upToDate(s.log(), m.lastLogIndex(), m.lastLogTerm());
-        return new Step<>(
+        return Step.sending(
                 granted ? s.withVotedFor(Optional.of(m.from())) : s,
-                Set.of(new RequestVoteReply(n, m.from(), s.currentTerm(), granted)));
+                new RequestVoteReply(n, m.from(), s.currentTerm(), granted));
     }
 
     /** A candidate counts the votes of its current term (§5.2). */
     private Step<Node, Message> handleRequestVoteReply(NodeId n, Node old, RequestVoteReply m) {
         Node s = adopt(old, m.term());
         boolean counts = m.granted() && m.term() == s.currentTerm() && s.role() == CANDIDATE;
-        if (!counts) {
-            return Step.to(s);
-        }
-        Set<NodeId> votes = new HashSet<>(s.votesGranted());
-        votes.add(m.from());
-        return Step.to(tally(n, s.withVotesGranted(votes)));
+        return Step.to(counts ? tally(n, s.withVotesGranted(plus(s.votesGranted(), m.from()))) : s);
     }
 
     /** A follower makes its log match the leader's (§5.3). */
@@ -246,15 +236,15 @@ public final class Raft implements Protocol<Node, Event, Message> {
         Node s = adopt(old, m.term());
         int lastNew = m.prevLogIndex() + m.entries().size();
         if (m.term() < s.currentTerm()) {
-            return new Step<>(s, Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), false, 0)));
+            return Step.sending(s, new AppendEntriesReply(n, m.from(), s.currentTerm(), false, 0));
         } else if (!agrees(s.log(), m.prevLogIndex(), m.prevLogTerm())) {
             int bound = Math.min(m.prevLogIndex() - 1, s.log().size());
-            return new Step<>(follower(s), Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), false, bound)));
+            return Step.sending(follower(s), new AppendEntriesReply(n, m.from(), s.currentTerm(), false, bound));
         } else {
             Node next = follower(s)
                     .withLog(merge(s.log(), m.prevLogIndex(), m.entries()))
                     .withCommitIndex(Math.max(s.commitIndex(), Math.min(m.leaderCommit(), lastNew)));
-            return new Step<>(next, Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), true, lastNew)));
+            return Step.sending(next, new AppendEntriesReply(n, m.from(), s.currentTerm(), true, lastNew));
         }
     }
 
@@ -269,11 +259,11 @@ public final class Raft implements Protocol<Node, Event, Message> {
             int newMatch = Math.max(match, m.matchIndex());
             return Step.to(advanceCommitIndex(
                     n,
-                    s.withMatchIndex(with(s.matchIndex(), m.from(), newMatch))
-                            .withNextIndex(with(s.nextIndex(), m.from(), newMatch + 1))));
+                    s.withMatchIndex(except(s.matchIndex(), m.from(), newMatch))
+                            .withNextIndex(except(s.nextIndex(), m.from(), newMatch + 1))));
         }
         int next = Math.max(match + 1, Math.min(s.nextIndex().get(m.from()), m.matchIndex() + 1));
-        return Step.to(s.withNextIndex(with(s.nextIndex(), m.from(), next)));
+        return Step.to(s.withNextIndex(except(s.nextIndex(), m.from(), next)));
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
@@ -286,11 +276,5 @@ public final class Raft implements Protocol<Node, Event, Message> {
         } else {
             return handleAppendEntriesReply(n, s, (AppendEntriesReply) m);
         }
-    }
-
-    private static <K, V> Map<K, V> with(Map<K, V> map, K key, V value) {
-        Map<K, V> copy = new HashMap<>(map);
-        copy.put(key, value);
-        return copy;
     }
 }

@@ -23,12 +23,12 @@ final class AbdBugs {
     static Node noWriteBack(Original<Node> proceed, NodeId n, Node s, Version latest) {
         return s.request().isPresent()
                 ? proceed.call(n, s, latest)
-                : s.withLatest(latest).withPhase(Phase.DONE);
+                : s.withLatest(latest).inPhase(Phase.DONE);
     }
 
     @Bug(value = "A read returns what its own node stores.", method = "end")
     static Node ownCopy(Node s) {
-        return s.withPhase(Phase.DONE).withLatest(s.stored());
+        return s.inPhase(Phase.DONE).withLatest(s.stored());
     }
 
     @Bug(value = "A write reuses the timestamp of the version that it replaces.", method = "written")

@@ -71,9 +71,9 @@ final class CodeMutation {
         return types;
     }
 
-    /** Adds a class and all that it uses. */
+    /** Adds a class and all that it uses, except for the generated {@code withX} methods. */
     private static void collect(String type, Set<String> types) {
-        if (isProtocol(type) && types.add(type)) {
+        if (isProtocol(type) && !type.endsWith("Builder$With") && types.add(type)) {
             Set<String> used = new HashSet<>();
             Remapper names = new Remapper(Opcodes.ASM9) {
                 @Override

@@ -62,7 +62,7 @@ final class ZabBugs {
             model = "zab/forget-accepted",
             seen = "apache/zookeeper#1145 ZOOKEEPER-2307: the accepted epoch is in memory, but not on disk")
     static Node forgottenEpoch(Original<Node> durable, Node s) {
-        return durable.call(s).withEpochs(s.currentEpoch(), s.currentEpoch());
+        return durable.call(s).withAcceptedEpoch(s.currentEpoch());
     }
 
     @Bug(
@@ -80,7 +80,7 @@ final class ZabBugs {
             model = "zab/accept-earlier")
     static Step<Node, Message> earlierEpoch(Original<Step<Node, Message>> handle, NodeId n, Node s, NewEpoch m) {
         long accepted = Math.min(s.acceptedEpoch(), Math.max(m.epoch(), s.currentEpoch()));
-        return handle.call(n, s.withEpochs(accepted, s.currentEpoch()), m);
+        return handle.call(n, s.withAcceptedEpoch(accepted), m);
     }
 
     @Bug(
@@ -99,7 +99,7 @@ final class ZabBugs {
             model = "zab/epoch-first",
             seen = "apache/zookeeper#2028 ZOOKEEPER-4643: committed transactions are truncated after a crash")
     static Step<Node, Message> epochFirst(Original<Step<Node, Message>> keep, Node s, Message m, History history) {
-        return keep.call(s.withEpochs(s.acceptedEpoch(), s.acceptedEpoch()), m, history);
+        return keep.call(s.withCurrentEpoch(s.acceptedEpoch()), m, history);
     }
 
     @Bug(
@@ -113,7 +113,7 @@ final class ZabBugs {
             })
     static Step<Node, Message> earlyAcknowledgement(NodeId n, Node s, NewLeader m) {
         return new Step<>(
-                s.withEpochs(s.acceptedEpoch(), m.epoch()),
+                s.withCurrentEpoch(m.epoch()),
                 Set.of(new AckLeader(n, m.from(), s.initialHistory().lastZxid())));
     }
 

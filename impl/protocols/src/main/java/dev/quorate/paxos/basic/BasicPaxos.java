@@ -1,5 +1,7 @@
 package dev.quorate.paxos.basic;
 
+import static dev.quorate.core.Sets.plus;
+
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
@@ -16,7 +18,6 @@ import dev.quorate.paxos.basic.Message.Refusal;
 import dev.quorate.paxos.basic.Node.Acceptor;
 import dev.quorate.paxos.basic.Node.Proposer;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -129,9 +130,8 @@ public final class BasicPaxos implements Protocol<Node, Event, Message> {
             return Step.to(s);
         }
         int b = nextOwn(n, s.proposer().ballot());
-        return new Step<>(
-                s.withProposer(new Proposer(b, s.proposer().request(), true, Set.of())),
-                Set.of(new Prepare(n, acceptors, b)));
+        return Step.sending(
+                s.withProposer(new Proposer(b, s.proposer().request(), true, Set.of())), new Prepare(n, acceptors, b));
     }
 
     /** The node restarts with what it has on disk. */
@@ -146,11 +146,11 @@ public final class BasicPaxos implements Protocol<Node, Event, Message> {
     private static Step<Node, Message> handlePrepare(NodeId n, Node s, Prepare m) {
         Acceptor acceptor = s.acceptor();
         if (m.ballot() < acceptor.promised()) {
-            return new Step<>(s, Set.of(new Refusal(n, Set.of(m.from()), acceptor.promised())));
+            return Step.sending(s, new Refusal(n, Set.of(m.from()), acceptor.promised()));
         }
-        return new Step<>(
+        return Step.sending(
                 s.withAcceptor(new Acceptor(m.ballot(), acceptor.ballot(), acceptor.value())),
-                Set.of(new Promise(n, Set.of(m.from()), m.ballot(), acceptor.ballot(), acceptor.value())));
+                new Promise(n, Set.of(m.from()), m.ballot(), acceptor.ballot(), acceptor.value()));
     }
 
     /** Once a quorum has promised its ballot, a proposer asks for votes (phase 2a, §2.2). */
@@ -164,21 +164,19 @@ public final class BasicPaxos implements Protocol<Node, Event, Message> {
         if (!isQuorum(promises.stream().map(Vote::acceptor).collect(Collectors.toSet()))) {
             return Step.to(s.withProposer(new Proposer(proposer.ballot(), proposer.request(), true, promises)));
         }
-        return new Step<>(
+        return Step.sending(
                 s.withProposer(new Proposer(proposer.ballot(), proposer.request(), false, Set.of())),
-                Set.of(new Accept(n, acceptors, m.ballot(), pick(promises, proposer.request()))));
+                new Accept(n, acceptors, m.ballot(), pick(promises, proposer.request())));
     }
 
     /** An acceptor votes unless it has promised a higher ballot, and informs proposer and learners (phase 2b, §2.2). */
     private Step<Node, Message> handleAccept(NodeId n, Node s, Accept m) {
         if (m.ballot() < s.acceptor().promised()) {
-            return new Step<>(
-                    s, Set.of(new Refusal(n, Set.of(m.from()), s.acceptor().promised())));
+            return Step.sending(s, new Refusal(n, Set.of(m.from()), s.acceptor().promised()));
         }
-        Set<NodeId> listeners = new HashSet<>(learners);
-        listeners.add(owner(m.ballot()));
-        return new Step<>(
-                s.withAcceptor(vote(m.ballot(), m.value())), Set.of(new Accepted(n, listeners, m.ballot(), m.value())));
+        Set<NodeId> listeners = plus(learners, owner(m.ballot()));
+        return Step.sending(
+                s.withAcceptor(vote(m.ballot(), m.value())), new Accepted(n, listeners, m.ballot(), m.value()));
     }
 
     /** A learner or proposer counts a vote. It learns the value once a quorum has voted for it in one ballot (§2.3). */

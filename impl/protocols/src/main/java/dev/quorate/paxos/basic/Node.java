@@ -3,6 +3,7 @@ package dev.quorate.paxos.basic;
 import dev.quorate.core.Command;
 import dev.quorate.paxos.Learner;
 import dev.quorate.paxos.Vote;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,7 +12,8 @@ import java.util.Set;
  * does not have never changes. The proposer's {@code ballot} and the whole acceptor are durable: they must be on disk
  * before the messages of a step are sent.
  */
-public record Node(Proposer proposer, Acceptor acceptor, Learner learner) {
+@RecordBuilder
+public record Node(Proposer proposer, Acceptor acceptor, Learner learner) implements NodeBuilder.With {
     /**
      * The state of a proposer.
      *
@@ -39,17 +41,5 @@ public record Node(Proposer proposer, Acceptor acceptor, Learner learner) {
     public record Acceptor(int promised, int ballot, Optional<Command> value) {
         /** An acceptor that has promised nothing. */
         static final Acceptor INITIAL = new Acceptor(0, 0, Optional.empty());
-    }
-
-    Node withProposer(Proposer value) {
-        return new Node(value, acceptor, learner);
-    }
-
-    Node withAcceptor(Acceptor value) {
-        return new Node(proposer, value, learner);
-    }
-
-    Node withLearner(Learner value) {
-        return new Node(proposer, acceptor, value);
     }
 }

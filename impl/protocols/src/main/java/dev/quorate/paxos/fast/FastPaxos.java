@@ -1,5 +1,7 @@
 package dev.quorate.paxos.fast;
 
+import static dev.quorate.core.Sets.difference;
+import static dev.quorate.core.Sets.plus;
 import static java.util.stream.Collectors.toSet;
 
 import dev.quorate.core.Command;
@@ -162,8 +164,7 @@ public final class FastPaxos implements Protocol<Node, Event, Message> {
         Set<Command> values =
                 latest.stream().flatMap(vote -> vote.value().stream()).collect(toSet());
         if (values.size() > 1) {
-            Set<NodeId> silent = new HashSet<>(acceptors);
-            silent.removeAll(voters(promises));
+            Set<NodeId> silent = difference(acceptors, voters(promises));
             values.removeIf(v -> {
                 Set<NodeId> mayHave = new HashSet<>(silent);
                 latest.stream()
@@ -182,14 +183,13 @@ public final class FastPaxos implements Protocol<Node, Event, Message> {
 
     /** Node n, in state s, votes for v in ballot b and informs coordinator and learners. */
     private Step<Node, Message> stepVoting(NodeId n, Node s, int b, Command v) {
-        Set<NodeId> listeners = new HashSet<>(learners);
-        listeners.add(owner(b));
-        return new Step<>(s.withAcceptor(vote(b, v)), Set.of(new Accepted(n, listeners, b, v)));
+        Set<NodeId> listeners = plus(learners, owner(b));
+        return Step.sending(s.withAcceptor(vote(b, v)), new Accepted(n, listeners, b, v));
     }
 
     /** Coordinator n starts ballot b. */
     private Step<Node, Message> stepStarting(NodeId n, Node s, int b) {
-        return new Step<>(s.withCoordinator(Coordinator.preparing(b)), Set.of(new Prepare(n, acceptors, b)));
+        return Step.sending(s.withCoordinator(Coordinator.preparing(b)), new Prepare(n, acceptors, b));
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -200,7 +200,7 @@ public final class FastPaxos implements Protocol<Node, Event, Message> {
         if (s.request().isPresent() || s.learner().learned().isPresent()) {
             return Step.to(s);
         }
-        Node t = s.withRequest(v);
+        Node t = s.withRequest(Optional.of(v));
         return s.acceptor().any() ? stepVoting(n, t, s.acceptor().promised(), v) : Step.to(t);
     }
 
@@ -234,12 +234,12 @@ public final class FastPaxos implements Protocol<Node, Event, Message> {
     private static Step<Node, Message> handlePrepare(NodeId n, Node s, Prepare m) {
         Acceptor acceptor = s.acceptor();
         if (m.ballot() < acceptor.promised()) {
-            return new Step<>(s, Set.of(new Refusal(n, Set.of(m.from()), acceptor.promised())));
+            return Step.sending(s, new Refusal(n, Set.of(m.from()), acceptor.promised()));
         }
         boolean any = acceptor.any() && m.ballot() == acceptor.promised();
-        return new Step<>(
+        return Step.sending(
                 s.withAcceptor(acceptor.withPromised(m.ballot(), any)),
-                Set.of(new Promise(n, Set.of(m.from()), m.ballot(), acceptor.ballot(), acceptor.value())));
+                new Promise(n, Set.of(m.from()), m.ballot(), acceptor.ballot(), acceptor.value()));
     }
 
     /**
@@ -257,10 +257,10 @@ public final class FastPaxos implements Protocol<Node, Event, Message> {
             return Step.to(s.withCoordinator(new Coordinator(coordinator.ballot(), true, promises)));
         }
         Optional<Command> v = pick(promises, isFast(m.ballot()) ? Optional.empty() : s.request());
-        return new Step<>(
+        return Step.sending(
                 s.withCoordinator(Coordinator.idle(coordinator.ballot())),
-                Set.of(v.<Message>map(value -> new Accept(n, acceptors, m.ballot(), value))
-                        .orElseGet(() -> new Any(n, acceptors, m.ballot()))));
+                v.<Message>map(value -> new Accept(n, acceptors, m.ballot(), value))
+                        .orElseGet(() -> new Any(n, acceptors, m.ballot())));
     }
 
     /**
@@ -269,8 +269,7 @@ public final class FastPaxos implements Protocol<Node, Event, Message> {
      */
     private Step<Node, Message> handleAccept(NodeId n, Node s, Accept m) {
         if (m.ballot() < s.acceptor().promised()) {
-            return new Step<>(
-                    s, Set.of(new Refusal(n, Set.of(m.from()), s.acceptor().promised())));
+            return Step.sending(s, new Refusal(n, Set.of(m.from()), s.acceptor().promised()));
         }
         return stepVoting(n, s, m.ballot(), m.value());
     }
@@ -283,7 +282,7 @@ public final class FastPaxos implements Protocol<Node, Event, Message> {
         Acceptor acceptor = s.acceptor();
         Optional<Command> v = acceptor.ballot() == m.ballot() ? acceptor.value() : s.request();
         if (m.ballot() < acceptor.promised()) {
-            return new Step<>(s, Set.of(new Refusal(n, Set.of(m.from()), acceptor.promised())));
+            return Step.sending(s, new Refusal(n, Set.of(m.from()), acceptor.promised()));
         } else if (v.isEmpty()) {
             return Step.to(s.withAcceptor(acceptor.withPromised(m.ballot(), true)));
         }
@@ -307,9 +306,9 @@ public final class FastPaxos implements Protocol<Node, Event, Message> {
                 && collided
                 && isClassicQuorum(voters(votes))) {
             Command v = pick(votes, Optional.of(m.value())).orElseThrow();
-            return new Step<>(
+            return Step.sending(
                     s.withCoordinator(Coordinator.idle(m.ballot() + 1)).withLearner(learner),
-                    Set.of(new Accept(n, acceptors, m.ballot() + 1, v)));
+                    new Accept(n, acceptors, m.ballot() + 1, v));
         }
         return Step.to(s.withLearner(learner));
     }

@@ -3,6 +3,7 @@ package dev.quorate.paxos.fast;
 import dev.quorate.core.Command;
 import dev.quorate.paxos.Learner;
 import dev.quorate.paxos.Vote;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 import java.util.Set;
 
@@ -13,7 +14,9 @@ import java.util.Set;
  *
  * @param request the value that a client has sent to this node
  */
-public record Node(Optional<Command> request, Coordinator coordinator, Acceptor acceptor, Learner learner) {
+@RecordBuilder
+public record Node(Optional<Command> request, Coordinator coordinator, Acceptor acceptor, Learner learner)
+        implements NodeBuilder.With {
     /**
      * The state of a coordinator.
      *
@@ -52,21 +55,5 @@ public record Node(Optional<Command> request, Coordinator coordinator, Acceptor 
         Acceptor withPromised(int newPromised, boolean newAny) {
             return new Acceptor(newPromised, ballot, value, newAny);
         }
-    }
-
-    Node withRequest(Command value) {
-        return new Node(Optional.of(value), coordinator, acceptor, learner);
-    }
-
-    Node withCoordinator(Coordinator value) {
-        return new Node(request, value, acceptor, learner);
-    }
-
-    Node withAcceptor(Acceptor value) {
-        return new Node(request, coordinator, value, learner);
-    }
-
-    Node withLearner(Learner value) {
-        return new Node(request, coordinator, acceptor, value);
     }
 }

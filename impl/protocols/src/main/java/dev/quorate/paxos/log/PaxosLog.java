@@ -1,5 +1,7 @@
 package dev.quorate.paxos.log;
 
+import static dev.quorate.core.Sets.minus;
+import static dev.quorate.core.Sets.plus;
 import static dev.quorate.paxos.log.Role.CANDIDATE;
 import static dev.quorate.paxos.log.Role.FOLLOWER;
 import static dev.quorate.paxos.log.Role.LEADER;
@@ -91,9 +93,7 @@ public final class PaxosLog implements Protocol<Node, Event, Message> {
     }
 
     private Set<NodeId> peers(NodeId n) {
-        Set<NodeId> peers = new HashSet<>(nodes);
-        peers.remove(n);
-        return peers;
+        return minus(nodes, n);
     }
 
     /** s as a follower, without the fields that only a candidate or a leader uses. */
@@ -150,9 +150,8 @@ public final class PaxosLog implements Protocol<Node, Event, Message> {
             return Step.to(s);
         }
         int b = ballots.next(n, s.ballot());
-        return new Step<>(
-                s.withBallot(b).withRole(CANDIDATE).withPromises(Map.of(n, s.accepted())),
-                Set.of(new Prepare(n, peers(n), b)));
+        return Step.sending(
+                s.withBallot(b).withRole(CANDIDATE).withPromises(Map.of(n, s.accepted())), new Prepare(n, peers(n), b));
     }
 
     /** Leader n accepts a command in each of these slots, and asks its peers to do the same: phase 2a. */
@@ -188,7 +187,7 @@ public final class PaxosLog implements Protocol<Node, Event, Message> {
         if (m.ballot() < s.ballot()) {
             return Step.to(s);
         }
-        return new Step<>(s, Set.of(new Promise(n, Set.of(m.from()), m.ballot(), s.accepted())));
+        return Step.sending(s, new Promise(n, Set.of(m.from()), m.ballot(), s.accepted()));
     }
 
     /** A candidate leads once a quorum has promised its ballot. It makes new proposals for all open slots (§3). */
@@ -216,9 +215,9 @@ public final class PaxosLog implements Protocol<Node, Event, Message> {
             return Step.to(s);
         }
         Proposal proposal = new Proposal(m.ballot(), m.command());
-        return new Step<>(
+        return Step.sending(
                 s.withAccepted(with(s.accepted(), Map.of(m.slot(), proposal))),
-                Set.of(new Accepted(n, Set.of(m.from()), m.ballot(), m.slot())));
+                new Accepted(n, Set.of(m.from()), m.ballot(), m.slot()));
     }
 
     /** A leader counts the nodes that have accepted its proposal, and tells its peers when the log has grown. */
@@ -226,12 +225,11 @@ public final class PaxosLog implements Protocol<Node, Event, Message> {
         if (m.ballot() != s.ballot() || !s.acks().containsKey(m.slot())) {
             return Step.to(s);
         }
-        Set<NodeId> acks = new HashSet<>(s.acks().get(m.slot()));
-        acks.add(m.from());
+        Set<NodeId> acks = plus(s.acks().get(m.slot()), m.from());
         Node learned = learn(s.withAcks(with(s.acks(), Map.of(m.slot(), Set.copyOf(acks)))));
         return learned.log().size() == s.log().size()
                 ? Step.to(learned)
-                : new Step<>(learned, Set.of(new Commit(n, peers(n), s.ballot(), learned.log())));
+                : Step.sending(learned, new Commit(n, peers(n), s.ballot(), learned.log()));
     }
 
     /** A learner is told which commands are chosen (§2.3). */

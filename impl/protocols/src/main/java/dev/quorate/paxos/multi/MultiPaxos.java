@@ -1,5 +1,7 @@
 package dev.quorate.paxos.multi;
 
+import static dev.quorate.core.Sets.minus;
+import static dev.quorate.core.Sets.plus;
 import static dev.quorate.paxos.multi.Role.CANDIDATE;
 import static dev.quorate.paxos.multi.Role.LEADER;
 
@@ -21,7 +23,6 @@ import dev.quorate.paxos.multi.Message.Promise;
 import dev.quorate.paxos.multi.Message.Refusal;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -105,9 +106,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     // Helpers.
 
     private Set<NodeId> peers(NodeId n) {
-        Set<NodeId> peers = new LinkedHashSet<>(nodes);
-        peers.remove(n);
-        return peers;
+        return minus(nodes, n);
     }
 
     /** The i-th proposal, counted from 1. After the end of the list there are only holes. */
@@ -318,11 +317,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
                 .withRole(CANDIDATE)
                 .withPromises(Set.of(n))
                 .withAdopted(logAfter(s, s.commitIndex()));
-        Set<Message> requests = new LinkedHashSet<>();
-        for (NodeId p : peers(n)) {
-            requests.add(new Prepare(n, p, candidate.ballot(), firstOpenSlot));
-        }
-        return new Step<>(lead(n, candidate), requests);
+        return Step.toEach(lead(n, candidate), peers(n), p -> new Prepare(n, p, candidate.ballot(), firstOpenSlot));
     }
 
     /**
@@ -345,7 +340,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
                 || s.acksOf(slot).contains(p)) {
             return Step.to(s);
         }
-        return new Step<>(s, Set.of(askToAccept(n, s, p, slot)));
+        return Step.sending(s, askToAccept(n, s, p, slot));
     }
 
     /** A client asks leader n for a read, which starts a new round. */
@@ -361,15 +356,15 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
         if (s.role() != LEADER || p.equals(n)) {
             return Step.to(s);
         }
-        return new Step<>(
+        return Step.sending(
                 s,
-                Set.of(new Commit(
+                new Commit(
                         n,
                         p,
                         s.ballot(),
                         s.commitIndex(),
                         s.floor(),
-                        s.reading().round())));
+                        s.reading().round()));
     }
 
     /** The node has applied the slots up to {@code index} and replaces them by a snapshot (PML, §5.5). */
@@ -407,16 +402,15 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     private Step<Node, Message> handlePrepare(NodeId n, Node old, Prepare m) {
         Node s = adopt(old, m.ballot());
         if (outdated(s, m.ballot())) {
-            return new Step<>(s, Set.of(new Refusal(n, m.from(), s.ballot())));
+            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
         }
         if (!canTell(s, m.firstOpenSlot())) {
-            return new Step<>(s, Set.of(new InstallSnapshot(n, m.from(), m.ballot(), s.snapshot())));
+            return Step.sending(s, new InstallSnapshot(n, m.from(), m.ballot(), s.snapshot()));
         }
         if (!mayPromise(s, m.firstOpenSlot())) {
             return Step.to(s);
         }
-        return new Step<>(
-                s, Set.of(new Promise(n, m.from(), m.ballot(), m.firstOpenSlot(), told(s, m.firstOpenSlot()))));
+        return Step.sending(s, new Promise(n, m.from(), m.ballot(), m.firstOpenSlot(), told(s, m.firstOpenSlot())));
     }
 
     /** A candidate counts the promises of its current ballot. */
@@ -426,7 +420,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
             return Step.to(s);
         }
         return Step.to(
-                lead(n, s.withPromises(with(s.promises(), m.from())).withAdopted(merge(s.adopted(), m.accepted()))));
+                lead(n, s.withPromises(plus(s.promises(), m.from())).withAdopted(merge(s.adopted(), m.accepted()))));
     }
 
     /**
@@ -436,14 +430,14 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     private Step<Node, Message> handleAccept(NodeId n, Node old, Accept m) {
         Node s = adopt(old, m.ballot());
         if (outdated(s, m.ballot())) {
-            return new Step<>(s, Set.of(new Refusal(n, m.from(), s.ballot())));
+            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
         }
         if (m.slot() > s.commitIndex() + window) {
             return Step.to(s);
         }
-        return new Step<>(
+        return Step.sending(
                 put(s, m.slot(), new Proposal(m.ballot(), m.command())),
-                Set.of(new Accepted(n, m.from(), m.ballot(), m.slot())));
+                new Accepted(n, m.from(), m.ballot(), m.slot()));
     }
 
     /** A leader counts the nodes that have accepted its proposal. */
@@ -453,7 +447,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
             return Step.to(s);
         }
         int i = Math.toIntExact(m.slot() - s.commitIndex() - 1);
-        Set<NodeId> acks = with(s.acks().get(i), m.from());
+        Set<NodeId> acks = plus(s.acks().get(i), m.from());
         return Step.to(confirm(
                 n, advanceCommitIndex(s.withAcks(PersistentList.from(s.acks()).with(i, acks)))));
     }
@@ -466,7 +460,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
         Node s = adopt(old, m.ballot());
         long learned = learned(s, m.ballot(), m.commitIndex());
         if (outdated(s, m.ballot())) {
-            return new Step<>(s, Set.of(new Refusal(n, m.from(), s.ballot())));
+            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
         }
         Set<Message> answers = new LinkedHashSet<>();
         if (learned < m.commitIndex()) {
@@ -512,7 +506,7 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     private static Step<Node, Message> handleInstallSnapshot(NodeId n, Node old, InstallSnapshot m) {
         Node s = adopt(old, m.ballot());
         if (outdated(s, m.ballot())) {
-            return new Step<>(s, Set.of(new Refusal(n, m.from(), s.ballot())));
+            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
         }
         return Step.to(s.role() != LEADER && isNews(s, m.snapshot()) ? installed(s, m.snapshot()) : s);
     }
@@ -542,11 +536,5 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
         } else {
             return handleRefusal(s, (Refusal) m);
         }
-    }
-
-    private static Set<NodeId> with(Set<NodeId> set, NodeId n) {
-        Set<NodeId> copy = new HashSet<>(set);
-        copy.add(n);
-        return Set.copyOf(copy);
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.paxos.multi;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.PersistentList;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +24,7 @@ import java.util.Set;
  * @param floor for a leader: the last slot that it took over from earlier leaders
  * @param reading for a leader: its rounds of reads
  */
+@RecordBuilder
 public record Node(
         long ballot,
         boolean recovering,
@@ -34,7 +36,8 @@ public record Node(
         List<Set<NodeId>> acks,
         long commitIndex,
         long floor,
-        Reading reading) {
+        Reading reading)
+        implements NodeBuilder.With {
     /** The state of a node that has never run. */
     public static final Node INITIAL = new Node(
             0, false, Snapshot.NONE, List.of(), Role.FOLLOWER, Set.of(), List.of(), List.of(), 0, 0, Reading.NONE);
@@ -91,50 +94,9 @@ public record Node(
         return acks.get(Math.toIntExact(slot - commitIndex - 1));
     }
 
-    public Node withBallot(long value) {
-        return new Node(value, recovering, snapshot, log, role, promises, adopted, acks, commitIndex, floor, reading);
-    }
-
-    public Node withRecovering(boolean value) {
-        return new Node(ballot, value, snapshot, log, role, promises, adopted, acks, commitIndex, floor, reading);
-    }
-
     /** The state with this snapshot, and these proposals after it. */
     public Node withSnapshot(Snapshot value, List<Proposal> after) {
         long known = Math.max(commitIndex, value.lastIndex());
         return new Node(ballot, recovering, value, after, role, promises, adopted, acks, known, floor, reading);
-    }
-
-    public Node withLog(List<Proposal> value) {
-        return new Node(
-                ballot, recovering, snapshot, value, role, promises, adopted, acks, commitIndex, floor, reading);
-    }
-
-    public Node withRole(Role value) {
-        return new Node(ballot, recovering, snapshot, log, value, promises, adopted, acks, commitIndex, floor, reading);
-    }
-
-    public Node withPromises(Set<NodeId> value) {
-        return new Node(ballot, recovering, snapshot, log, role, value, adopted, acks, commitIndex, floor, reading);
-    }
-
-    public Node withAdopted(List<Proposal> value) {
-        return new Node(ballot, recovering, snapshot, log, role, promises, value, acks, commitIndex, floor, reading);
-    }
-
-    public Node withAcks(List<Set<NodeId>> value) {
-        return new Node(ballot, recovering, snapshot, log, role, promises, adopted, value, commitIndex, floor, reading);
-    }
-
-    public Node withCommitIndex(long value) {
-        return new Node(ballot, recovering, snapshot, log, role, promises, adopted, acks, value, floor, reading);
-    }
-
-    public Node withFloor(long value) {
-        return new Node(ballot, recovering, snapshot, log, role, promises, adopted, acks, commitIndex, value, reading);
-    }
-
-    public Node withReading(Reading value) {
-        return new Node(ballot, recovering, snapshot, log, role, promises, adopted, acks, commitIndex, floor, value);
     }
 }

@@ -1,7 +1,9 @@
 package dev.quorate.paxos.multi;
 
+import static dev.quorate.core.Sets.except;
+
 import dev.quorate.core.NodeId;
-import java.util.HashMap;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,7 +15,8 @@ import java.util.stream.Collectors;
  * @param acked the last round that each peer has answered
  * @param confirmed the last round that is confirmed, so that its reads may be answered
  */
-public record Reading(long round, Map<NodeId, Long> acked, long confirmed) {
+@RecordBuilder
+public record Reading(long round, Map<NodeId, Long> acked, long confirmed) implements ReadingBuilder.With {
     /** No read has started. */
     public static final Reading NONE = new Reading(0, Map.of(), 0);
 
@@ -29,17 +32,7 @@ public record Reading(long round, Map<NodeId, Long> acked, long confirmed) {
         return new Reading(1, peers.stream().collect(Collectors.toMap(p -> p, p -> 0L)), 0);
     }
 
-    Reading withRound(long value) {
-        return new Reading(value, acked, confirmed);
-    }
-
     Reading withAcked(NodeId peer, long value) {
-        Map<NodeId, Long> changed = new HashMap<>(acked);
-        changed.put(peer, value);
-        return new Reading(round, changed, confirmed);
-    }
-
-    Reading withConfirmed(long value) {
-        return new Reading(round, acked, value);
+        return withAcked(except(acked, peer, value));
     }
 }

@@ -1,5 +1,8 @@
 package dev.quorate.raft.complete;
 
+import static dev.quorate.core.Sets.minus;
+import static dev.quorate.core.Sets.plus;
+
 import dev.quorate.core.NodeId;
 import java.util.Collections;
 import java.util.Set;
@@ -48,12 +51,6 @@ public record Configuration(Set<NodeId> voters, Set<NodeId> learners) {
     }
 
     private static Set<NodeId> changed(Set<NodeId> nodes, NodeId node, boolean isIn) {
-        Set<NodeId> changed = new TreeSet<>(nodes);
-        if (isIn) {
-            changed.add(node);
-        } else {
-            changed.remove(node);
-        }
-        return changed;
+        return isIn ? plus(nodes, node) : minus(nodes, node);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.raft.complete;
 
 import dev.quorate.core.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param leading for a leader: its view of the other members and its reads
  * @param commitIndex the index of the last entry known to be committed
  */
+@RecordBuilder
 public record Node(
         long currentTerm,
         Optional<NodeId> votedFor,
@@ -26,7 +28,8 @@ public record Node(
         Optional<NodeId> leader,
         Set<NodeId> votesGranted,
         Leading leading,
-        long commitIndex) {
+        long commitIndex)
+        implements NodeBuilder.With {
     /**
      * The state that only a leader has; {@link #NOT} for all other nodes.
      *
@@ -41,6 +44,7 @@ public record Node(
      * @param confirmed the last round that a quorum has answered
      * @param expired the last round that is too old to support a lease
      */
+    @RecordBuilder
     public record Leading(
             Map<NodeId, Long> nextIndex,
             Map<NodeId, Long> matchIndex,
@@ -50,7 +54,8 @@ public record Node(
             long round,
             Map<NodeId, Long> acked,
             long confirmed,
-            long expired) {
+            long expired)
+            implements NodeLeadingBuilder.With {
         /** The value for a node that does not lead. */
         public static final Leading NOT =
                 new Leading(Map.of(), Map.of(), Set.of(), Optional.empty(), false, 0, Map.of(), 0, 0);
@@ -60,44 +65,6 @@ public record Node(
             matchIndex = Map.copyOf(matchIndex);
             active = Set.copyOf(active);
             acked = Map.copyOf(acked);
-        }
-
-        Leading withNextIndex(Map<NodeId, Long> value) {
-            return new Leading(value, matchIndex, active, transferee, transferred, round, acked, confirmed, expired);
-        }
-
-        Leading withMatchIndex(Map<NodeId, Long> value) {
-            return new Leading(nextIndex, value, active, transferee, transferred, round, acked, confirmed, expired);
-        }
-
-        Leading withActive(Set<NodeId> value) {
-            return new Leading(nextIndex, matchIndex, value, transferee, transferred, round, acked, confirmed, expired);
-        }
-
-        Leading withTransferee(Optional<NodeId> value) {
-            return new Leading(nextIndex, matchIndex, active, value, transferred, round, acked, confirmed, expired);
-        }
-
-        Leading withTransferred(boolean value) {
-            return new Leading(nextIndex, matchIndex, active, transferee, value, round, acked, confirmed, expired);
-        }
-
-        Leading withRound(long value) {
-            return new Leading(
-                    nextIndex, matchIndex, active, transferee, transferred, value, acked, confirmed, expired);
-        }
-
-        Leading withAcked(Map<NodeId, Long> value) {
-            return new Leading(
-                    nextIndex, matchIndex, active, transferee, transferred, round, value, confirmed, expired);
-        }
-
-        Leading withConfirmed(long value) {
-            return new Leading(nextIndex, matchIndex, active, transferee, transferred, round, acked, value, expired);
-        }
-
-        Leading withExpired(long value) {
-            return new Leading(nextIndex, matchIndex, active, transferee, transferred, round, acked, confirmed, value);
         }
     }
 
@@ -119,37 +86,5 @@ public record Node(
                 && leading.confirmed() > leading.expired()
                 && !leading.transferred()
                 && log.termAt(commitIndex) == currentTerm;
-    }
-
-    Node withCurrentTerm(long value) {
-        return new Node(value, votedFor, log, role, leader, votesGranted, leading, commitIndex);
-    }
-
-    Node withVotedFor(Optional<NodeId> value) {
-        return new Node(currentTerm, value, log, role, leader, votesGranted, leading, commitIndex);
-    }
-
-    Node withLog(Log value) {
-        return new Node(currentTerm, votedFor, value, role, leader, votesGranted, leading, commitIndex);
-    }
-
-    Node withRole(Role value) {
-        return new Node(currentTerm, votedFor, log, value, leader, votesGranted, leading, commitIndex);
-    }
-
-    Node withLeader(Optional<NodeId> value) {
-        return new Node(currentTerm, votedFor, log, role, value, votesGranted, leading, commitIndex);
-    }
-
-    Node withVotesGranted(Set<NodeId> value) {
-        return new Node(currentTerm, votedFor, log, role, leader, value, leading, commitIndex);
-    }
-
-    Node withLeading(Leading value) {
-        return new Node(currentTerm, votedFor, log, role, leader, votesGranted, value, commitIndex);
-    }
-
-    Node withCommitIndex(long value) {
-        return new Node(currentTerm, votedFor, log, role, leader, votesGranted, leading, value);
     }
 }

@@ -1,5 +1,10 @@
 package dev.quorate.raft.complete;
 
+import static dev.quorate.core.Sets.except;
+import static dev.quorate.core.Sets.function;
+import static dev.quorate.core.Sets.intersection;
+import static dev.quorate.core.Sets.minus;
+import static dev.quorate.core.Sets.plus;
 import static dev.quorate.raft.complete.Role.CANDIDATE;
 import static dev.quorate.raft.complete.Role.FOLLOWER;
 import static dev.quorate.raft.complete.Role.LEADER;
@@ -20,15 +25,11 @@ import dev.quorate.raft.complete.Message.RequestVote;
 import dev.quorate.raft.complete.Message.RequestVoteReply;
 import dev.quorate.raft.complete.Message.TimeoutNow;
 import dev.quorate.raft.complete.Node.Leading;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -150,7 +151,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
 
     /** The voters other than node n. */
     private static Set<NodeId> otherVoters(NodeId n, Node s) {
-        return without(configuration(s).voters(), n);
+        return minus(configuration(s).voters(), n);
     }
 
     /** Whether a leader has committed an entry of its own term, and with it all that earlier leaders did (§5.4.2). */
@@ -209,7 +210,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         if (!configuration(s).isQuorum(s.votesGranted())) {
             return s;
         }
-        Set<NodeId> members = without(configuration(s).members(), n);
+        Set<NodeId> members = minus(configuration(s).members(), n);
         Leading leading = Leading.NOT
                 .withNextIndex(forAll(members, Map.of(), s.log().lastIndex() + 1))
                 .withMatchIndex(forAll(members, Map.of(), 0))
@@ -235,12 +236,11 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
                 .withRole(CANDIDATE)
                 .withVotesGranted(Set.of(n));
         long index = s.log().lastIndex();
-        Set<Message> requests = new LinkedHashSet<>();
-        for (NodeId p : otherVoters(n, s)) {
-            requests.add(new RequestVote(
-                    n, p, candidate.currentTerm(), index, s.log().termAt(index), transfer));
-        }
-        return new Step<>(tally(n, candidate), requests);
+        return Step.toEach(
+                tally(n, candidate),
+                otherVoters(n, s),
+                p -> new RequestVote(
+                        n, p, candidate.currentTerm(), index, s.log().termAt(index), transfer));
     }
 
     /** Node n asks for pre-votes. If its own is already a quorum, it starts an election. */
@@ -249,11 +249,10 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
             return campaign(n, s, false);
         }
         long index = s.log().lastIndex();
-        Set<Message> questions = new LinkedHashSet<>();
-        for (NodeId p : otherVoters(n, s)) {
-            questions.add(new PreVote(n, p, s.currentTerm(), index, s.log().termAt(index)));
-        }
-        return new Step<>(s, questions);
+        return Step.toEach(
+                s,
+                otherVoters(n, s),
+                p -> new PreVote(n, p, s.currentTerm(), index, s.log().termAt(index)));
     }
 
     /** Tells the node that should take over to start an election, once it has the whole log (thesis, section 3.10). */
@@ -283,7 +282,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
             return Step.to(s);
         }
         return Step.to(
-                configuration(s).isQuorum(with(s.leading().active(), n))
+                configuration(s).isQuorum(plus(s.leading().active(), n))
                         ? s.withLeading(s.leading().withActive(Set.of()))
                         : follower(s));
     }
@@ -309,7 +308,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     /** Answers a pre-vote. This changes no state and does not count as contact with a leader. */
     private static Step<Node, Message> handlePreVote(NodeId n, Node s, PreVote m) {
         boolean granted = encourages(s, m);
-        return new Step<>(s, Set.of(new PreVoteReply(n, m.from(), granted ? m.term() : s.currentTerm(), granted)));
+        return Step.sending(s, new PreVoteReply(n, m.from(), granted ? m.term() : s.currentTerm(), granted));
     }
 
     /** A pre-candidate counts the pre-votes, and starts an election once a quorum has said yes. */
@@ -319,7 +318,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         if (!counts) {
             return Step.to(s);
         }
-        Node asked = s.withVotesGranted(with(s.votesGranted(), m.from()));
+        Node asked = s.withVotesGranted(plus(s.votesGranted(), m.from()));
         return configuration(s).isQuorum(asked.votesGranted()) ? campaign(n, s, false) : Step.to(asked);
     }
 
@@ -334,16 +333,16 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         boolean granted = m.term() == s.currentTerm()
                 && (s.votedFor().isEmpty() || s.votedFor().get().equals(m.from()))
                 && upToDate(s.log(), m.lastLogIndex(), m.lastLogTerm());
-        return new Step<>(
+        return Step.sending(
                 granted ? s.withVotedFor(Optional.of(m.from())) : s,
-                Set.of(new RequestVoteReply(n, m.from(), s.currentTerm(), granted)));
+                new RequestVoteReply(n, m.from(), s.currentTerm(), granted));
     }
 
     /** A candidate counts the votes of its current term (§5.2). */
     private static Step<Node, Message> handleRequestVoteReply(NodeId n, Node old, RequestVoteReply m) {
         Node s = informed(old, m.term());
         boolean counts = m.granted() && m.term() == s.currentTerm() && s.role() == CANDIDATE;
-        return Step.to(counts ? tally(n, s.withVotesGranted(with(s.votesGranted(), m.from()))) : s);
+        return Step.to(counts ? tally(n, s.withVotesGranted(plus(s.votesGranted(), m.from()))) : s);
     }
 
     /** The leader of this term asks n to take over. n starts an election at once, without pre-votes. */
@@ -441,14 +440,14 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         Snapshot snapshot = s.log().snapshot();
         long round = s.leading().round();
         if (isCompacted(s.log(), next)) {
-            return new Step<>(
+            return Step.sending(
                     withNext(s, p, snapshot.lastIndex() + 1),
-                    Set.of(new InstallSnapshot(n, p, s.currentTerm(), snapshot, round)));
+                    new InstallSnapshot(n, p, s.currentTerm(), snapshot, round));
         }
         long batch = batch(s, p);
-        return new Step<>(
+        return Step.sending(
                 withNext(s, p, next + batch),
-                Set.of(new AppendEntries(
+                new AppendEntries(
                         n,
                         p,
                         s.currentTerm(),
@@ -456,7 +455,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
                         s.log().termAt(next - 1),
                         s.log().entriesBetween(next, next + batch - 1),
                         s.commitIndex(),
-                        round)));
+                        round));
     }
 
     /** The node replaces its log up to {@code index} by a snapshot. These entries must be committed. */
@@ -473,16 +472,16 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         Node follower = follower(s).withLeader(Optional.of(m.from()));
         long lastNew = m.prevLogIndex() + m.entries().size();
         if (m.term() < s.currentTerm()) {
-            return new Step<>(s, Set.of(outdated(s, m)));
+            return Step.sending(s, outdated(s, m));
         } else if (!s.log().agrees(m.prevLogIndex(), m.prevLogTerm())) {
             long shared = Math.max(
                     s.log().snapshot().lastIndex(), s.log().agreesAtMost(m.prevLogIndex() - 1, m.prevLogTerm()));
-            return new Step<>(follower, Set.of(refusal(s, m, shared, m.round())));
+            return Step.sending(follower, refusal(s, m, shared, m.round()));
         } else {
-            return new Step<>(
+            return Step.sending(
                     follower.withLog(s.log().merge(m.prevLogIndex(), m.entries()))
                             .withCommitIndex(Math.max(s.commitIndex(), Math.min(m.leaderCommit(), lastNew))),
-                    Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), true, lastNew, 0, m.round())));
+                    new AppendEntriesReply(n, m.from(), s.currentTerm(), true, lastNew, 0, m.round()));
         }
     }
 
@@ -495,9 +494,9 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         Node follower = follower(s).withLeader(Optional.of(m.from()));
         long lastIndex = m.snapshot().lastIndex();
         if (m.term() < s.currentTerm()) {
-            return new Step<>(s, Set.of(outdated(s, m)));
+            return Step.sending(s, outdated(s, m));
         }
-        return new Step<>(
+        return Step.sending(
                 isLate(s, m.snapshot())
                         ? follower
                         : new Node(
@@ -509,7 +508,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
                                 Set.of(),
                                 Leading.NOT,
                                 lastIndex),
-                Set.of(new AppendEntriesReply(n, m.from(), s.currentTerm(), true, lastIndex, 0, m.round())));
+                new AppendEntriesReply(n, m.from(), s.currentTerm(), true, lastIndex, 0, m.round()));
     }
 
     /** A leader learns how far a follower's log matches its own, and that the follower still follows it (§5.3). */
@@ -525,13 +524,13 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         Node heard = confirm(
                 n,
                 s.withLeading(
-                        leading.withActive(with(leading.active(), p)).withAcked(with(leading.acked(), p, acked))));
+                        leading.withActive(plus(leading.active(), p)).withAcked(except(leading.acked(), p, acked))));
         if (m.success()) {
             long newMatch = Math.max(match, m.matchIndex());
             long next = Math.max(leading.nextIndex().get(p), newMatch + 1);
             Leading known = heard.leading()
-                    .withNextIndex(with(leading.nextIndex(), p, next))
-                    .withMatchIndex(with(leading.matchIndex(), p, newMatch));
+                    .withNextIndex(except(leading.nextIndex(), p, next))
+                    .withMatchIndex(except(leading.matchIndex(), p, newMatch));
             Node matched = advanceCommitIndex(n, heard.withLeading(known));
             boolean isTransferee = leading.transferee().equals(Optional.of(p));
             return new Step<>(matched, isTransferee ? urge(n, matched) : Set.of());
@@ -540,8 +539,8 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         // log.
         long next = Math.min(leading.nextIndex().get(p), s.log().agreesAtMost(m.matchIndex(), m.matchTerm()) + 1);
         Leading known = heard.leading()
-                .withNextIndex(with(leading.nextIndex(), p, next))
-                .withMatchIndex(with(leading.matchIndex(), p, Math.min(match, next - 1)));
+                .withNextIndex(except(leading.nextIndex(), p, next))
+                .withMatchIndex(except(leading.matchIndex(), p, Math.min(match, next - 1)));
         return Step.to(heard.withLeading(known));
     }
 
@@ -581,10 +580,9 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
                 || (as == Membership.VOTER && !hasCaughtUp(s, p))) {
             return Step.to(s);
         }
-        Set<NodeId> members = without(configuration.members(), n);
+        Set<NodeId> members = minus(configuration.members(), n);
         Leading old = s.leading();
-        Set<NodeId> active = new HashSet<>(old.active());
-        active.retainAll(members);
+        Set<NodeId> active = intersection(old.active(), members);
         Leading leading = old.withNextIndex(
                         forAll(members, old.nextIndex(), s.log().lastIndex() + 1))
                 .withMatchIndex(forAll(members, old.matchIndex(), 0))
@@ -633,7 +631,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     // Helpers that have no name in the spec.
 
     private static Node withNext(Node s, NodeId p, long next) {
-        return s.withLeading(s.leading().withNextIndex(with(s.leading().nextIndex(), p, next)));
+        return s.withLeading(s.leading().withNextIndex(except(s.leading().nextIndex(), p, next)));
     }
 
     /** The highest number that a quorum has reached, where n has reached {@code own} and others as in {@code known}. */
@@ -647,24 +645,6 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     }
 
     private static Map<NodeId, Long> forAll(Set<NodeId> members, Map<NodeId, Long> known, long other) {
-        return members.stream().collect(Collectors.toMap(p -> p, p -> known.getOrDefault(p, other)));
-    }
-
-    private static Set<NodeId> with(Set<NodeId> nodes, NodeId node) {
-        Set<NodeId> copy = new HashSet<>(nodes);
-        copy.add(node);
-        return copy;
-    }
-
-    private static Set<NodeId> without(Set<NodeId> nodes, NodeId node) {
-        Set<NodeId> copy = new LinkedHashSet<>(nodes);
-        copy.remove(node);
-        return copy;
-    }
-
-    private static <K, V> Map<K, V> with(Map<K, V> map, K key, V value) {
-        Map<K, V> copy = new HashMap<>(map);
-        copy.put(key, value);
-        return copy;
+        return function(members, p -> known.getOrDefault(p, other));
     }
 }

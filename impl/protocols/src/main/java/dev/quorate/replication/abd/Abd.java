@@ -1,5 +1,7 @@
 package dev.quorate.replication.abd;
 
+import static dev.quorate.core.Sets.plus;
+
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
@@ -9,7 +11,6 @@ import dev.quorate.replication.abd.Message.Ack;
 import dev.quorate.replication.abd.Message.Propagate;
 import dev.quorate.replication.abd.Message.Query;
 import dev.quorate.replication.abd.Message.Report;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
@@ -98,12 +99,12 @@ public final class Abd implements Protocol<Node, Event, Message> {
      */
     private static Node proceed(NodeId n, Node s, Version latest) {
         Version version = s.request().map(value -> written(n, latest, value)).orElse(latest);
-        return s.withPhase(Phase.PROPAGATION).withLatest(version).withStored(later(s.stored(), version));
+        return s.inPhase(Phase.PROPAGATION).withLatest(version).withStored(later(s.stored(), version));
     }
 
     /** Completes the operation and answers the client. A read returns the value of {@code latest}. */
     private static Node end(Node s) {
-        return s.withPhase(Phase.DONE);
+        return s.inPhase(Phase.DONE);
     }
 
     /** The request that node n sends in its current phase, if any. */
@@ -113,12 +114,6 @@ public final class Abd implements Protocol<Node, Event, Message> {
             case PROPAGATION -> Set.of(new Propagate(n, nodes, s.operation(), s.latest()));
             case IDLE, DONE -> Set.of();
         };
-    }
-
-    private static Set<NodeId> plus(Set<NodeId> members, NodeId member) {
-        Set<NodeId> more = new HashSet<>(members);
-        more.add(member);
-        return more;
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -157,7 +152,7 @@ public final class Abd implements Protocol<Node, Event, Message> {
 
     /** A node reports the version that it stores. */
     private static Step<Node, Message> handleQuery(NodeId n, Node s, Query m) {
-        return new Step<>(s, Set.of(new Report(n, Set.of(m.from()), m.operation(), s.stored())));
+        return Step.sending(s, new Report(n, Set.of(m.from()), m.operation(), s.stored()));
     }
 
     /** A node starts the second phase once a quorum has reported. */
@@ -176,8 +171,7 @@ public final class Abd implements Protocol<Node, Event, Message> {
 
     /** A node stores a version if it is later than its own, and acknowledges it in any case. */
     private static Step<Node, Message> handlePropagate(NodeId n, Node s, Propagate m) {
-        return new Step<>(
-                s.withStored(later(s.stored(), m.version())), Set.of(new Ack(n, Set.of(m.from()), m.operation())));
+        return Step.sending(s.withStored(later(s.stored(), m.version())), new Ack(n, Set.of(m.from()), m.operation()));
     }
 
     /** A node completes the operation once a quorum stores the version or a later one. */

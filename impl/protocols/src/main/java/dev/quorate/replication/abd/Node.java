@@ -2,6 +2,7 @@ package dev.quorate.replication.abd;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,8 +17,10 @@ import java.util.Set;
  * @param latest in the query phase, the latest version reported; after it, the version to propagate and return
  * @param heard the nodes that have answered in this phase
  */
+@RecordBuilder
 public record Node(
-        Version stored, int operation, Phase phase, Optional<Command> request, Version latest, Set<NodeId> heard) {
+        Version stored, int operation, Phase phase, Optional<Command> request, Version latest, Set<NodeId> heard)
+        implements NodeBuilder.With {
     /** The state before any event. */
     static final Node INITIAL = new Node(Version.NONE, 0, Phase.IDLE, Optional.empty(), Version.NONE, Set.of());
 
@@ -25,19 +28,8 @@ public record Node(
         heard = Set.copyOf(heard);
     }
 
-    Node withStored(Version value) {
-        return new Node(value, operation, phase, request, latest, heard);
-    }
-
-    Node withPhase(Phase value) {
+    /** Begins a phase, in which nobody has answered yet. */
+    Node inPhase(Phase value) {
         return new Node(stored, operation, value, request, latest, Set.of());
-    }
-
-    Node withLatest(Version value) {
-        return new Node(stored, operation, phase, request, value, heard);
-    }
-
-    Node withHeard(Set<NodeId> value) {
-        return new Node(stored, operation, phase, request, latest, value);
     }
 }

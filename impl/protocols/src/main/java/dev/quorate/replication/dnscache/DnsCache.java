@@ -114,7 +114,7 @@ public final class DnsCache implements Protocol<Node, Event, Message> {
         if (!s.reading() || s.cache().isPresent()) {
             return Step.to(s);
         }
-        return new Step<>(s, Set.of(new Query(n, authority, s.clock())));
+        return Step.sending(s, new Query(n, authority, s.clock()));
     }
 
     /** The node's clock advances by one tick. */
@@ -132,7 +132,7 @@ public final class DnsCache implements Protocol<Node, Event, Message> {
 
     /** The authority answers with its value. */
     private static Step<Node, Message> handleQuery(Node s, Query m) {
-        return new Step<>(s, Set.of(new Response(m.to(), m.from(), m.at(), s.value())));
+        return Step.sending(s, new Response(m.to(), m.from(), m.at(), s.value()));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.quorate.replication.dnscache;
 
 import dev.quorate.core.Command;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
@@ -12,7 +13,9 @@ import java.util.Optional;
  * @param cache for a resolver: the cached value
  * @param reading for a resolver: whether a client is waiting for an answer
  */
-public record Node(int clock, Optional<Command> value, Optional<Entry> cache, boolean reading) {
+@RecordBuilder
+public record Node(int clock, Optional<Command> value, Optional<Entry> cache, boolean reading)
+        implements NodeBuilder.With {
     /**
      * A cached value.
      *
@@ -20,20 +23,4 @@ public record Node(int clock, Optional<Command> value, Optional<Entry> cache, bo
      * @param since the start of its time to live
      */
     public record Entry(Optional<Command> value, int since) {}
-
-    Node withClock(int other) {
-        return new Node(other, value, cache, reading);
-    }
-
-    Node withValue(Optional<Command> other) {
-        return new Node(clock, other, cache, reading);
-    }
-
-    Node withCache(Optional<Entry> other) {
-        return new Node(clock, value, other, reading);
-    }
-
-    Node withReading(boolean other) {
-        return new Node(clock, value, cache, other);
-    }
 }

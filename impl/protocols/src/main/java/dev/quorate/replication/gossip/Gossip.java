@@ -77,17 +77,17 @@ public final class Gossip implements Protocol<Node, Event, Message> {
 
     /** Node n sends its copy to p. */
     private static Step<Node, Message> push(NodeId n, Node s, NodeId p) {
-        return p.equals(n) ? Step.to(s) : new Step<>(s, Set.of(new Update(n, p, s.versions())));
+        return p.equals(n) ? Step.to(s) : Step.sending(s, new Update(n, p, s.versions()));
     }
 
     /** Node n asks p for its copy. */
     private static Step<Node, Message> pull(NodeId n, Node s, NodeId p) {
-        return p.equals(n) ? Step.to(s) : new Step<>(s, Set.of(new Request(n, p)));
+        return p.equals(n) ? Step.to(s) : Step.sending(s, new Request(n, p));
     }
 
     /** Node n sends its copy to p and asks for the merged copy. */
     private static Step<Node, Message> pushPull(NodeId n, Node s, NodeId p) {
-        return p.equals(n) ? Step.to(s) : new Step<>(s, Set.of(new Exchange(n, p, s.versions())));
+        return p.equals(n) ? Step.to(s) : Step.sending(s, new Exchange(n, p, s.versions()));
     }
 
     /** The node restarts with what it has on disk. */
@@ -105,13 +105,13 @@ public final class Gossip implements Protocol<Node, Event, Message> {
 
     /** A node sends its copy to a node that has asked for it. */
     private static Step<Node, Message> handleRequest(NodeId n, Node s, Request m) {
-        return new Step<>(s, Set.of(new Update(n, m.from(), s.versions())));
+        return Step.sending(s, new Update(n, m.from(), s.versions()));
     }
 
     /** A node merges the sender's copy into its own and returns the result. */
     private static Step<Node, Message> handleExchange(NodeId n, Node s, Exchange m) {
         Node merged = new Node(Version.merge(s.versions(), m.versions()));
-        return new Step<>(merged, Set.of(new Update(n, m.from(), merged.versions())));
+        return Step.sending(merged, new Update(n, m.from(), merged.versions()));
     }
 
     private static Step<Node, Message> receive(NodeId n, Node s, Message m) {

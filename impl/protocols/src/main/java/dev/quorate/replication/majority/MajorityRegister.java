@@ -1,5 +1,7 @@
 package dev.quorate.replication.majority;
 
+import static dev.quorate.core.Sets.except;
+
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
@@ -10,7 +12,6 @@ import dev.quorate.replication.majority.Message.Read;
 import dev.quorate.replication.majority.Message.Reply;
 import dev.quorate.replication.majority.Message.Write;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,9 +158,7 @@ public final class MajorityRegister implements Protocol<Node, Event, Message> {
         if (!takes(s, m)) {
             return new Step<>(s, ack);
         }
-        Map<NodeId, Integer> taken = new HashMap<>(s.taken());
-        taken.put(m.from(), m.operation());
-        return new Step<>(s.withValue(m.value(), taken), ack);
+        return new Step<>(s.withValue(m.value(), except(s.taken(), m.from(), m.operation())), ack);
     }
 
     /** A write is complete once a quorum has acknowledged it. */
@@ -169,7 +168,7 @@ public final class MajorityRegister implements Protocol<Node, Event, Message> {
 
     /** A node reports the value that it stores. */
     private static Step<Node, Message> handleRead(NodeId n, Node s, Read m) {
-        return new Step<>(s, Set.of(new Reply(n, Set.of(m.from()), m.operation(), s.value())));
+        return Step.sending(s, new Reply(n, Set.of(m.from()), m.operation(), s.value()));
     }
 
     /** A read is complete once a quorum has answered. It returns the guess. */

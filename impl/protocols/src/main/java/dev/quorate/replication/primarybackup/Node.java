@@ -3,6 +3,7 @@ package dev.quorate.replication.primarybackup;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.PersistentList;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Set;
 
@@ -17,31 +18,12 @@ import java.util.Set;
  * @param awaited for a primary: the backups that may be missing its last command
  * @param acked for a primary: the number of commands that it has acknowledged
  */
-public record Node(
-        boolean up, NodeId primary, List<Command> log, Set<NodeId> excluded, Set<NodeId> awaited, int acked) {
+@RecordBuilder
+public record Node(boolean up, NodeId primary, List<Command> log, Set<NodeId> excluded, Set<NodeId> awaited, int acked)
+        implements NodeBuilder.With {
     public Node {
         log = PersistentList.from(log);
         excluded = Set.copyOf(excluded);
         awaited = Set.copyOf(awaited);
-    }
-
-    Node withPrimary(NodeId value) {
-        return new Node(up, value, log, excluded, awaited, acked);
-    }
-
-    Node withLog(List<Command> value) {
-        return new Node(up, primary, value, excluded, awaited, acked);
-    }
-
-    Node withExcluded(Set<NodeId> value) {
-        return new Node(up, primary, log, value, awaited, acked);
-    }
-
-    Node withAwaited(Set<NodeId> value) {
-        return new Node(up, primary, log, excluded, value, acked);
-    }
-
-    Node withAcked(int value) {
-        return new Node(up, primary, log, excluded, awaited, value);
     }
 }

@@ -1,5 +1,9 @@
 package dev.quorate.replication.primarybackup;
 
+import static dev.quorate.core.Sets.difference;
+import static dev.quorate.core.Sets.minus;
+import static dev.quorate.core.Sets.plus;
+
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.PersistentList;
@@ -7,8 +11,6 @@ import dev.quorate.core.Protocol;
 import dev.quorate.core.Step;
 import dev.quorate.replication.primarybackup.Message.Copied;
 import dev.quorate.replication.primarybackup.Message.Copy;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -71,7 +73,7 @@ public final class PrimaryBackup implements Protocol<Node, Event, Message> {
 
     /** The nodes to which n copies its log when it is the primary. */
     private Set<NodeId> backups(NodeId n, Node s) {
-        return without(line.subList(line.indexOf(n) + 1, line.size()), s.excluded());
+        return difference(line.subList(line.indexOf(n) + 1, line.size()), s.excluded());
     }
 
     /** Whether n believes that it is the primary. */
@@ -105,12 +107,6 @@ public final class PrimaryBackup implements Protocol<Node, Event, Message> {
         return PersistentList.from(log).first(Math.min(index - 1, log.size())).plus(command);
     }
 
-    private static Set<NodeId> without(Collection<NodeId> nodes, Set<NodeId> others) {
-        Set<NodeId> rest = new HashSet<>(nodes);
-        rest.removeAll(others);
-        return rest;
-    }
-
     private Node initialNode(boolean up) {
         return new Node(up, line.get(0), List.of(), Set.of(), Set.of(), 0);
     }
@@ -132,7 +128,7 @@ public final class PrimaryBackup implements Protocol<Node, Event, Message> {
             return Step.to(s);
         }
         int last = s.log().size();
-        return new Step<>(s, Set.of(new Copy(n, backups(n, s), last, s.log().get(last - 1))));
+        return Step.sending(s, new Copy(n, backups(n, s), last, s.log().get(last - 1)));
     }
 
     /** The failure detector reports that all nodes before n are down for good, so n becomes the primary. */
@@ -148,9 +144,7 @@ public final class PrimaryBackup implements Protocol<Node, Event, Message> {
         if (!isPrimary(n, s) || !backups(n, s).contains(p)) {
             return Step.to(s);
         }
-        Set<NodeId> excluded = new HashSet<>(s.excluded());
-        excluded.add(p);
-        return Step.to(settle(s.withExcluded(excluded).withAwaited(without(s.awaited(), Set.of(p)))));
+        return Step.to(settle(s.withExcluded(plus(s.excluded(), p)).withAwaited(minus(s.awaited(), p))));
     }
 
     /** The node stops for good, and its state is lost. */
@@ -175,16 +169,14 @@ public final class PrimaryBackup implements Protocol<Node, Event, Message> {
         if (isEarlier(m.from(), s.primary()) || m.index() > s.log().size() + 1) {
             return Step.to(s);
         }
-        return new Step<>(
+        return Step.sending(
                 s.withPrimary(m.from()).withLog(merge(s.log(), m.index(), m.command())),
-                Set.of(new Copied(n, Set.of(m.from()), m.index())));
+                new Copied(n, Set.of(m.from()), m.index()));
     }
 
     /** The primary learns that a backup has its last command. */
     private static Step<Node, Message> handleCopied(Node s, Copied m) {
-        return m.index() == s.log().size()
-                ? Step.to(settle(s.withAwaited(without(s.awaited(), Set.of(m.from())))))
-                : Step.to(s);
+        return m.index() == s.log().size() ? Step.to(settle(s.withAwaited(minus(s.awaited(), m.from())))) : Step.to(s);
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {

@@ -1,6 +1,7 @@
 package dev.quorate.zab.broadcast;
 
 import dev.quorate.core.NodeId;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param acked for a leader: the last round that each follower has answered
  * @param confirmed for a leader: the last round that a quorum has answered
  */
+@RecordBuilder
 public record Node(
         long acceptedEpoch,
         long currentEpoch,
@@ -35,7 +37,8 @@ public record Node(
         Map<NodeId, Learner> learners,
         long round,
         Map<NodeId, Long> acked,
-        long confirmed) {
+        long confirmed)
+        implements NodeBuilder.With {
     public Node {
         learners = Map.copyOf(learners);
         acked = Map.copyOf(acked);
@@ -57,113 +60,5 @@ public record Node(
                 0,
                 Map.of(),
                 0);
-    }
-
-    public Node withEpochs(long accepted, long current) {
-        return withDurable(accepted, current, history, replaced);
-    }
-
-    public Node withHistory(History value) {
-        return withDurable(acceptedEpoch, currentEpoch, value, replaced);
-    }
-
-    Node withReplaced(boolean value) {
-        return withDurable(acceptedEpoch, currentEpoch, history, value);
-    }
-
-    public Node withLastCommitted(long value) {
-        return withProgress(value, phase, leader, initialHistory);
-    }
-
-    public Node withPhase(Phase value) {
-        return withProgress(lastCommitted, value, leader, initialHistory);
-    }
-
-    Node withLeader(NodeId value) {
-        return withProgress(lastCommitted, phase, Optional.of(value), initialHistory);
-    }
-
-    public Node withInitialHistory(History value) {
-        return withProgress(lastCommitted, phase, leader, value);
-    }
-
-    Node withNewEpoch(long value) {
-        return withLeading(value, learners, round, acked, confirmed);
-    }
-
-    Node withLearners(Map<NodeId, Learner> value) {
-        return withLeading(newEpoch, value, round, acked, confirmed);
-    }
-
-    Node withRound(long value) {
-        return withLeading(newEpoch, learners, value, acked, confirmed);
-    }
-
-    Node withAcked(Map<NodeId, Long> value) {
-        return withLeading(newEpoch, learners, round, value, confirmed);
-    }
-
-    public Node withConfirmed(long value) {
-        return withLeading(newEpoch, learners, round, acked, value);
-    }
-
-    /** The node with another durable state. */
-    private Node withDurable(long newAcceptedEpoch, long newCurrentEpoch, History newHistory, boolean newReplaced) {
-        return new Node(
-                newAcceptedEpoch,
-                newCurrentEpoch,
-                newHistory,
-                newReplaced,
-                lastCommitted,
-                phase,
-                leader,
-                initialHistory,
-                newEpoch,
-                learners,
-                round,
-                acked,
-                confirmed);
-    }
-
-    /** The node in another phase, or further in its phase. */
-    private Node withProgress(
-            long newLastCommitted, Phase newPhase, Optional<NodeId> newLeader, History newInitialHistory) {
-        return new Node(
-                acceptedEpoch,
-                currentEpoch,
-                history,
-                replaced,
-                newLastCommitted,
-                newPhase,
-                newLeader,
-                newInitialHistory,
-                newEpoch,
-                learners,
-                round,
-                acked,
-                confirmed);
-    }
-
-    /** The node with another view of its followers. */
-    private Node withLeading(
-            long leadEpoch,
-            Map<NodeId, Learner> newLearners,
-            long newRound,
-            Map<NodeId, Long> newAcked,
-            long newConfirmed) {
-        return new Node(
-                acceptedEpoch,
-                currentEpoch,
-                history,
-                replaced,
-                lastCommitted,
-                phase,
-                leader,
-                initialHistory,
-                leadEpoch,
-                newLearners,
-                newRound,
-                newAcked,
-                newConfirmed);
     }
 }

@@ -1,5 +1,10 @@
 package dev.quorate.zab.broadcast;
 
+import static dev.quorate.core.Sets.difference;
+import static dev.quorate.core.Sets.except;
+import static dev.quorate.core.Sets.filter;
+import static dev.quorate.core.Sets.intersection;
+import static dev.quorate.core.Sets.plus;
 import static dev.quorate.zab.broadcast.Phase.BROADCAST;
 import static dev.quorate.zab.broadcast.Phase.DISCOVERY;
 import static dev.quorate.zab.broadcast.Phase.ELECTION;
@@ -92,8 +97,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
         this.maxBatch = maxBatch;
         this.isLarge = isLarge;
         this.condense = condense;
-        voters = new TreeSet<>(nodes);
-        voters.removeAll(observers);
+        voters = difference(nodes, observers);
     }
 
     @Override
@@ -127,9 +131,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
     // Helpers.
 
     private boolean isQuorum(Set<NodeId> members) {
-        Set<NodeId> counted = new TreeSet<>(members);
-        counted.retainAll(voters);
-        return Quorum.isMajority(counted, voters);
+        return Quorum.isMajority(intersection(members, voters), voters);
     }
 
     /**
@@ -162,20 +164,12 @@ public final class Zab implements Protocol<Node, Event, Message> {
 
     /** A leader's followers after p has reached a stage. */
     private static Map<NodeId, Learner> with(Map<NodeId, Learner> learners, NodeId p, Stage stage, Zxid zxid) {
-        Map<NodeId, Learner> changed = new HashMap<>(learners);
-        changed.put(p, new Learner(stage, zxid));
-        return changed;
+        return except(learners, p, new Learner(stage, zxid));
     }
 
     /** The followers that are in this stage. */
     private static Set<NodeId> at(Node s, Stage stage) {
-        Set<NodeId> there = new TreeSet<>();
-        s.learners().forEach((p, learner) -> {
-            if (learner.stage() == stage) {
-                there.add(p);
-            }
-        });
-        return there;
+        return filter(s.learners().keySet(), p -> s.learners().get(p).stage() == stage);
     }
 
     /** Whether leader s has chosen its epoch. */
@@ -185,7 +179,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
 
     /** A leader that knows which epochs a quorum has accepted chooses one later than all of them (step l.1.1). */
     private Node chooseEpoch(NodeId n, Node s) {
-        return isQuorum(and(n, s.learners().keySet())) ? s.withEpochs(s.newEpoch(), s.currentEpoch()) : s;
+        return isQuorum(plus(s.learners().keySet(), n)) ? s.withAcceptedEpoch(s.newEpoch()) : s;
     }
 
     /**
@@ -193,7 +187,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
      * forgotten what it accepted before.
      */
     private static Set<NodeId> accepting(NodeId n, Node s) {
-        return s.replaced() ? at(s, ACCEPTED) : and(n, at(s, ACCEPTED));
+        return s.replaced() ? at(s, ACCEPTED) : plus(at(s, ACCEPTED), n);
     }
 
     /**
@@ -202,15 +196,13 @@ public final class Zab implements Protocol<Node, Event, Message> {
      */
     private Node takeOver(NodeId n, Node s) {
         return hasChosen(s) && isQuorum(accepting(n, s))
-                ? s.withPhase(SYNCHRONIZATION)
-                        .withEpochs(s.acceptedEpoch(), s.newEpoch())
-                        .withReplaced(false)
+                ? s.withPhase(SYNCHRONIZATION).withCurrentEpoch(s.newEpoch()).withReplaced(false)
                 : s;
     }
 
     /** A leader delivers its initial history and starts to broadcast, once a quorum has it on disk (step l.2.2). */
     private Node establish(NodeId n, Node s) {
-        return s.phase() == SYNCHRONIZATION && isQuorum(and(n, at(s, ACTIVE)))
+        return s.phase() == SYNCHRONIZATION && isQuorum(plus(at(s, ACTIVE), n))
                 ? s.withPhase(BROADCAST).withLastCommitted(s.history().length())
                 : s;
     }
@@ -297,7 +289,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
     private static Node adopt(Node s, long epoch) {
         return holding(s, s.initialHistory())
                 .withInitialHistory(History.EMPTY)
-                .withEpochs(s.acceptedEpoch(), epoch)
+                .withCurrentEpoch(epoch)
                 .withReplaced(false);
     }
 
@@ -337,9 +329,9 @@ public final class Zab implements Protocol<Node, Event, Message> {
         if (s.phase() != ELECTION || observers.contains(p)) {
             return Step.to(s);
         }
-        Node elected = s.withPhase(DISCOVERY).withLeader(p);
+        Node elected = s.withPhase(DISCOVERY).withLeader(Optional.of(p));
         if (!p.equals(n)) {
-            return new Step<>(elected, Set.of(new CEpoch(n, p, s.acceptedEpoch())));
+            return Step.sending(elected, new CEpoch(n, p, s.acceptedEpoch()));
         }
         Node leading = elected.withNewEpoch(s.acceptedEpoch() + 1);
         return Step.to(establish(n, takeOver(n, chooseEpoch(n, leading))));
@@ -358,9 +350,10 @@ public final class Zab implements Protocol<Node, Event, Message> {
         Zxid last = s.history().lastZxid();
         long counter = last.epoch() == s.newEpoch() ? last.counter() + 1 : 1;
         Transaction transaction = new Transaction(new Zxid(s.newEpoch(), counter), c);
-        return new Step<>(
+        return Step.toEach(
                 deliver(n, s.withHistory(s.history().extended(List.of(transaction)))),
-                toEach(proposees(s), p -> new Propose(n, p, transaction)));
+                proposees(s),
+                p -> new Propose(n, p, transaction));
     }
 
     /** Leader n starts a round of reads: it asks its followers whether they still follow it. */
@@ -369,7 +362,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
             return Step.to(s);
         }
         long round = s.round() + 1;
-        return new Step<>(confirm(n, s.withRound(round)), toEach(at(s, ACTIVE), p -> new Ping(n, p, round)));
+        return Step.toEach(confirm(n, s.withRound(round)), at(s, ACTIVE), p -> new Ping(n, p, round));
     }
 
     /** The server replaces its first {@code index} transactions by a snapshot. */
@@ -400,11 +393,11 @@ public final class Zab implements Protocol<Node, Event, Message> {
         }
         Node connected = s.withLearners(with(s.learners(), m.from(), CONNECTED, Zxid.NONE));
         if (hasChosen(s)) {
-            return new Step<>(connected, Set.of(new NewEpoch(n, m.from(), s.newEpoch())));
+            return Step.sending(connected, new NewEpoch(n, m.from(), s.newEpoch()));
         }
         Node t = chooseEpoch(n, connected.withNewEpoch(Math.max(s.newEpoch(), m.acceptedEpoch() + 1)));
         Set<NodeId> invited = hasChosen(t) ? new TreeSet<>(t.learners().keySet()) : Set.of();
-        return new Step<>(t, toEach(invited, p -> new NewEpoch(n, p, t.newEpoch())));
+        return Step.toEach(t, invited, p -> new NewEpoch(n, p, t.newEpoch()));
     }
 
     /**
@@ -418,11 +411,9 @@ public final class Zab implements Protocol<Node, Event, Message> {
             return Step.to(looking(s));
         }
         Zxid last = s.history().lastZxid();
-        return new Step<>(
-                s.withEpochs(m.epoch(), s.currentEpoch())
-                        .withPhase(SYNCHRONIZATION)
-                        .withInitialHistory(s.history()),
-                Set.of(new AckEpoch(n, m.from(), accepts(s, m.epoch()), s.currentEpoch(), last)));
+        return Step.sending(
+                s.withAcceptedEpoch(m.epoch()).withPhase(SYNCHRONIZATION).withInitialHistory(s.history()),
+                new AckEpoch(n, m.from(), accepts(s, m.epoch()), s.currentEpoch(), last));
     }
 
     /** Leader n sends some followers what each is missing next. {@code ends} has the last zxid of their histories. */
@@ -463,7 +454,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
 
     /** A follower keeps the initial history in memory until it has all of it, and asks for what comes next. */
     private static Step<Node, Message> keep(Node s, Message m, History history) {
-        return new Step<>(s.withInitialHistory(history), Set.of(new Continue(m.to(), m.from(), history.lastZxid())));
+        return Step.sending(s.withInitialHistory(history), new Continue(m.to(), m.from(), history.lastZxid()));
     }
 
     /** A follower receives transactions that it is missing from the initial history. */
@@ -490,7 +481,7 @@ public final class Zab implements Protocol<Node, Event, Message> {
     /** A follower has received the whole initial history, writes it to disk and acknowledges it (step f.2.1). */
     private static Step<Node, Message> handleNewLeader(NodeId n, Node s, NewLeader m) {
         Node t = adopt(s, m.epoch());
-        return new Step<>(t, Set.of(new AckLeader(n, m.from(), t.history().lastZxid())));
+        return Step.sending(t, new AckLeader(n, m.from(), t.history().lastZxid()));
     }
 
     /**
@@ -521,9 +512,9 @@ public final class Zab implements Protocol<Node, Event, Message> {
 
     /** A follower writes the leader's proposal to disk and acknowledges it (step f.3.1). */
     private static Step<Node, Message> handlePropose(NodeId n, Node s, Propose m) {
-        return new Step<>(
+        return Step.sending(
                 s.withHistory(s.history().extended(List.of(m.transaction()))),
-                Set.of(new Ack(n, m.from(), m.transaction().zxid())));
+                new Ack(n, m.from(), m.transaction().zxid()));
     }
 
     /** Leader n learns that a follower has a transaction on disk, and delivers it once a quorum has it (step l.3.2). */
@@ -543,14 +534,12 @@ public final class Zab implements Protocol<Node, Event, Message> {
 
     /** A follower confirms that it still follows its leader. */
     private static Step<Node, Message> handlePing(NodeId n, Node s, Ping m) {
-        return new Step<>(s, Set.of(new PingReply(n, m.from(), m.round())));
+        return Step.sending(s, new PingReply(n, m.from(), m.round()));
     }
 
     /** Leader n learns that a follower was still following it when it answered this round. */
     private Step<Node, Message> handlePingReply(NodeId n, Node s, PingReply m) {
-        Map<NodeId, Long> acked = new HashMap<>(s.acked());
-        acked.put(m.from(), m.round());
-        return Step.to(confirm(n, s.withAcked(acked)));
+        return Step.to(confirm(n, s.withAcked(except(s.acked(), m.from(), m.round()))));
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
@@ -593,11 +582,5 @@ public final class Zab implements Protocol<Node, Event, Message> {
 
     private static Zxid lastDelivered(Node s) {
         return s.history().zxidAt(s.lastCommitted());
-    }
-
-    private static Set<NodeId> and(NodeId n, Set<NodeId> others) {
-        Set<NodeId> all = new TreeSet<>(others);
-        all.add(n);
-        return all;
     }
 }

@@ -1,5 +1,8 @@
 package dev.quorate.zab.election;
 
+import static dev.quorate.core.Sets.minus;
+import static dev.quorate.core.Sets.plus;
+
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
 import dev.quorate.core.Quorum;
@@ -9,7 +12,6 @@ import dev.quorate.zab.election.Message.Notification;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -83,10 +85,7 @@ public final class FastLeaderElection implements Protocol<Node, Event, Message> 
      * @param agrees whether p has the same vote
      */
     private static Set<NodeId> support(Set<NodeId> supporters, NodeId p, boolean agrees) {
-        Set<NodeId> after = new HashSet<>(supporters);
-        after.remove(p);
-        after.addAll(agrees ? Set.of(p) : Set.of());
-        return after;
+        return agrees ? plus(supporters, p) : minus(supporters, p);
     }
 
     /** Adds the round and vote of a server, in place of its earlier ones. */
@@ -119,9 +118,8 @@ public final class FastLeaderElection implements Protocol<Node, Event, Message> 
 
     /** The notification that a server sends to all others. */
     private Notification announcement(NodeId n, Node s) {
-        Set<NodeId> others = new TreeSet<>(servers);
-        others.remove(n);
-        return new Notification(n, others, s.state(), s.round(), s.vote().orElseThrow());
+        return new Notification(
+                n, minus(servers, n), s.state(), s.round(), s.vote().orElseThrow());
     }
 
     /** The notification with which a server answers another one. */
@@ -146,12 +144,12 @@ public final class FastLeaderElection implements Protocol<Node, Event, Message> 
         }
         Node looking = new Node(
                 State.LOOKING, epoch, zxid, s.round() + 1, Optional.of(new Vote(n, epoch, zxid)), Set.of(), Set.of());
-        return new Step<>(looking, Set.of(announcement(n, looking)));
+        return Step.sending(looking, announcement(n, looking));
     }
 
     /** Server n has not received enough notifications for a while, and repeats its own. */
     private Step<Node, Message> sendNotification(NodeId n, Node s) {
-        return s.isLooking() ? new Step<>(s, Set.of(announcement(n, s))) : Step.to(s);
+        return s.isLooking() ? Step.sending(s, announcement(n, s)) : Step.to(s);
     }
 
     /** A quorum has the same vote as server n, which has waited long enough for a better one ([ZK], finalizeWait). */
@@ -172,7 +170,7 @@ public final class FastLeaderElection implements Protocol<Node, Event, Message> 
 
     /** A server that leads or follows answers those that are still looking for a leader. */
     private static Step<Node, Message> handleWhenElected(NodeId n, Node s, Notification m) {
-        return m.state() == State.LOOKING ? new Step<>(s, Set.of(answer(n, s, m))) : Step.to(s);
+        return m.state() == State.LOOKING ? Step.sending(s, answer(n, s, m)) : Step.to(s);
     }
 
     /**
@@ -181,7 +179,7 @@ public final class FastLeaderElection implements Protocol<Node, Event, Message> 
      */
     private Step<Node, Message> handleLooking(NodeId n, Node s, Notification m) {
         if (isStale(s, m)) {
-            return new Step<>(s, Set.of(answer(n, s, m)));
+            return Step.sending(s, answer(n, s, m));
         }
         boolean ahead = isAhead(s, m);
         Vote before = s.vote().orElseThrow();
@@ -191,7 +189,7 @@ public final class FastLeaderElection implements Protocol<Node, Event, Message> 
                 ahead ? m.round() : s.round(),
                 vote,
                 support(changed ? Set.of() : s.supporters(), m.from(), m.vote().equals(vote)));
-        return changed ? new Step<>(next, Set.of(announcement(n, next))) : Step.to(next);
+        return changed ? Step.sending(next, announcement(n, next)) : Step.to(next);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.quorate.zab.paper;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.PersistentList;
 import dev.quorate.zab.Zxid;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param histories for a leader in discovery: the history of each server that has accepted its epoch
  * @param acks for a leader: the last zxid that each server has acknowledged
  */
+@RecordBuilder
 public record Node(
         int acceptedEpoch,
         int currentEpoch,
@@ -30,52 +32,12 @@ public record Node(
         Optional<NodeId> leader,
         Map<NodeId, Integer> promises,
         Map<NodeId, History> histories,
-        Map<NodeId, Zxid> acks) {
+        Map<NodeId, Zxid> acks)
+        implements NodeBuilder.With {
     public Node {
         history = PersistentList.from(history);
         promises = Map.copyOf(promises);
         histories = Map.copyOf(histories);
         acks = Map.copyOf(acks);
-    }
-
-    Node withEpochs(int accepted, int current) {
-        return new Node(accepted, current, history, lastCommitted, phase, leader, promises, histories, acks);
-    }
-
-    Node withHistory(List<Transaction> value) {
-        return new Node(acceptedEpoch, currentEpoch, value, lastCommitted, phase, leader, promises, histories, acks);
-    }
-
-    Node withLastCommitted(int value) {
-        return new Node(acceptedEpoch, currentEpoch, history, value, phase, leader, promises, histories, acks);
-    }
-
-    Node withPhase(Phase value) {
-        return new Node(acceptedEpoch, currentEpoch, history, lastCommitted, value, leader, promises, histories, acks);
-    }
-
-    Node withLeader(NodeId value) {
-        return new Node(
-                acceptedEpoch,
-                currentEpoch,
-                history,
-                lastCommitted,
-                phase,
-                Optional.of(value),
-                promises,
-                histories,
-                acks);
-    }
-
-    Node withPromises(Map<NodeId, Integer> value) {
-        return new Node(acceptedEpoch, currentEpoch, history, lastCommitted, phase, leader, value, histories, acks);
-    }
-
-    Node withHistories(Map<NodeId, History> value) {
-        return new Node(acceptedEpoch, currentEpoch, history, lastCommitted, phase, leader, promises, value, acks);
-    }
-
-    Node withAcks(Map<NodeId, Zxid> value) {
-        return new Node(acceptedEpoch, currentEpoch, history, lastCommitted, phase, leader, promises, histories, value);
     }
 }

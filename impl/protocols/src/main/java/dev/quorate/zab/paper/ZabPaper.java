@@ -1,5 +1,7 @@
 package dev.quorate.zab.paper;
 
+import static dev.quorate.core.Sets.except;
+import static dev.quorate.core.Sets.filter;
 import static dev.quorate.zab.paper.Phase.BROADCAST;
 import static dev.quorate.zab.paper.Phase.DISCOVERY;
 import static dev.quorate.zab.paper.Phase.ELECTION;
@@ -23,14 +25,12 @@ import dev.quorate.zab.paper.Message.NewLeader;
 import dev.quorate.zab.paper.Message.Propose;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /**
  * Zab as its paper tells it: a primary broadcasts transactions, and all servers deliver them in the same order.
@@ -78,12 +78,6 @@ public final class ZabPaper implements Protocol<Node, Event, Message> {
 
     private boolean isQuorum(Set<NodeId> members) {
         return Quorum.isMajority(members, nodes);
-    }
-
-    private static <T> Map<NodeId, T> with(Map<NodeId, T> map, NodeId p, T value) {
-        Map<NodeId, T> copy = new HashMap<>(map);
-        copy.put(p, value);
-        return copy;
     }
 
     /** The zxid of the last transaction. */
@@ -161,10 +155,10 @@ public final class ZabPaper implements Protocol<Node, Event, Message> {
         if (old.phase() != ELECTION) {
             return Step.to(old);
         }
-        Node s = old.withPhase(DISCOVERY).withLeader(p);
+        Node s = old.withPhase(DISCOVERY).withLeader(Optional.of(p));
         return p.equals(n)
-                ? Step.to(s.withPromises(with(s.promises(), n, s.acceptedEpoch())))
-                : new Step<>(s, Set.of(new CEpoch(n, p, s.acceptedEpoch())));
+                ? Step.to(s.withPromises(except(s.promises(), n, s.acceptedEpoch())))
+                : Step.sending(s, new CEpoch(n, p, s.acceptedEpoch()));
     }
 
     /** The server has not heard from its leader, or from a quorum, for too long. It closes its connections. */
@@ -185,10 +179,11 @@ public final class ZabPaper implements Protocol<Node, Event, Message> {
         Zxid last = lastZxid(s.history());
         Zxid zxid = new Zxid(s.currentEpoch(), last.epoch() == s.currentEpoch() ? last.counter() + 1 : 1);
         Transaction transaction = new Transaction(zxid, c);
-        return new Step<>(
+        return Step.toEach(
                 s.withHistory(PersistentList.from(s.history()).plus(transaction))
-                        .withAcks(with(s.acks(), n, zxid)),
-                toEach(followers(s), p -> new Propose(n, p, transaction)));
+                        .withAcks(except(s.acks(), n, zxid)),
+                followers(s),
+                p -> new Propose(n, p, transaction));
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -199,7 +194,7 @@ public final class ZabPaper implements Protocol<Node, Event, Message> {
      * l.1.1). A primary sends a new follower its epoch and its history at once (step l.3.3).
      */
     private Step<Node, Message> handleCEpoch(NodeId n, Node s, CEpoch m) {
-        Node t = s.withPromises(with(s.promises(), m.from(), m.acceptedEpoch()));
+        Node t = s.withPromises(except(s.promises(), m.from(), m.acceptedEpoch()));
         if (isPrimary(n, s)) {
             Set<Message> messages = new LinkedHashSet<>();
             messages.add(new NewEpoch(n, m.from(), s.currentEpoch()));
@@ -212,18 +207,18 @@ public final class ZabPaper implements Protocol<Node, Event, Message> {
         }
         int epoch = 1 + Collections.max(t.promises().values());
         History own = new History(s.currentEpoch(), s.history());
-        return new Step<>(
-                t.withEpochs(epoch, s.currentEpoch()).withHistories(with(s.histories(), n, own)),
-                toEach(followers(t), p -> new NewEpoch(n, p, epoch)));
+        return Step.toEach(
+                t.withAcceptedEpoch(epoch).withHistories(except(s.histories(), n, own)),
+                followers(t),
+                p -> new NewEpoch(n, p, epoch));
     }
 
     /** A follower accepts an epoch later than any before, and tells its history (step f.1.2). */
     private static Step<Node, Message> handleNewEpoch(NodeId n, Node s, NewEpoch m) {
         return m.epoch() <= s.acceptedEpoch()
                 ? Step.to(s)
-                : new Step<>(
-                        s.withEpochs(m.epoch(), s.currentEpoch()),
-                        Set.of(new AckEpoch(n, m.from(), s.currentEpoch(), s.history())));
+                : Step.sending(
+                        s.withAcceptedEpoch(m.epoch()), new AckEpoch(n, m.from(), s.currentEpoch(), s.history()));
     }
 
     /** When a quorum accepts its epoch, a leader takes over the latest of their histories (steps l.1.2 and l.2.1). */
@@ -231,38 +226,38 @@ public final class ZabPaper implements Protocol<Node, Event, Message> {
         if (s.phase() != DISCOVERY) {
             return Step.to(s);
         }
-        Node t = s.withHistories(with(s.histories(), m.from(), new History(m.currentEpoch(), m.history())));
+        Node t = s.withHistories(except(s.histories(), m.from(), new History(m.currentEpoch(), m.history())));
         if (!isQuorum(t.histories().keySet())) {
             return Step.to(t);
         }
         List<Transaction> initial = initialHistory(t);
-        return new Step<>(
+        return Step.toEach(
                 t.withPhase(SYNCHRONIZATION)
-                        .withEpochs(s.acceptedEpoch(), s.acceptedEpoch())
+                        .withCurrentEpoch(s.acceptedEpoch())
                         .withHistory(initial)
                         .withHistories(Map.of())
-                        .withAcks(with(s.acks(), n, lastZxid(initial))),
-                toEach(followers(s), p -> new NewLeader(n, p, s.acceptedEpoch(), initial)));
+                        .withAcks(except(s.acks(), n, lastZxid(initial))),
+                followers(s),
+                p -> new NewLeader(n, p, s.acceptedEpoch(), initial));
     }
 
     /** A follower takes over the leader's history, unless it has accepted a later epoch (step f.2.1). */
     private static Step<Node, Message> handleNewLeader(NodeId n, Node s, NewLeader m) {
         return m.epoch() != s.acceptedEpoch()
                 ? Step.to(looking(s))
-                : new Step<>(
+                : Step.sending(
                         s.withPhase(SYNCHRONIZATION)
-                                .withEpochs(m.epoch(), m.epoch())
+                                .withAcceptedEpoch(m.epoch())
+                                .withCurrentEpoch(m.epoch())
                                 .withHistory(m.history()),
-                        Set.of(new AckLeader(n, m.from(), lastZxid(m.history()))));
+                        new AckLeader(n, m.from(), lastZxid(m.history())));
     }
 
     /** When a quorum has its history, a leader becomes the primary, and all deliver it (steps l.2.2 and l.3.4). */
     private Step<Node, Message> handleAckLeader(NodeId n, Node s, AckLeader m) {
-        Node t = deliver(s.withAcks(with(s.acks(), m.from(), m.zxid())));
+        Node t = deliver(s.withAcks(except(s.acks(), m.from(), m.zxid())));
         return isQuorum(t.acks().keySet())
-                ? new Step<>(
-                        t.withPhase(BROADCAST),
-                        toEach(followers(t), p -> new CommitLeader(n, p, lastZxid(delivered(t)))))
+                ? Step.toEach(t.withPhase(BROADCAST), followers(t), p -> new CommitLeader(n, p, lastZxid(delivered(t))))
                 : Step.to(t);
     }
 
@@ -273,17 +268,17 @@ public final class ZabPaper implements Protocol<Node, Event, Message> {
 
     /** A follower appends a transaction to its history (step f.3.1). */
     private static Step<Node, Message> handlePropose(NodeId n, Node s, Propose m) {
-        return new Step<>(
+        return Step.sending(
                 s.withHistory(PersistentList.from(s.history()).plus(m.transaction())),
-                Set.of(new Ack(n, m.from(), m.transaction().zxid())));
+                new Ack(n, m.from(), m.transaction().zxid()));
     }
 
     /** A primary delivers what a quorum has, and tells its followers (step l.3.2). */
     private Step<Node, Message> handleAck(NodeId n, Node s, Ack m) {
-        Node t = deliver(s.withAcks(with(s.acks(), m.from(), m.zxid())));
+        Node t = deliver(s.withAcks(except(s.acks(), m.from(), m.zxid())));
         return t.lastCommitted() == s.lastCommitted()
                 ? Step.to(t)
-                : new Step<>(t, toEach(followers(t), p -> new Commit(n, p, lastZxid(delivered(t)))));
+                : Step.toEach(t, followers(t), p -> new Commit(n, p, lastZxid(delivered(t))));
     }
 
     /** A follower delivers a transaction, and all before it (step f.3.2). */
@@ -315,14 +310,6 @@ public final class ZabPaper implements Protocol<Node, Event, Message> {
 
     /** The servers that have a transaction on disk. */
     private static Set<NodeId> holders(Node s, Zxid zxid) {
-        Set<NodeId> holders = new TreeSet<>(s.acks().keySet());
-        holders.removeIf(p -> s.acks().get(p).precedes(zxid));
-        return holders;
-    }
-
-    private static Set<Message> toEach(Set<NodeId> followers, Function<NodeId, Message> message) {
-        Set<Message> messages = new LinkedHashSet<>();
-        followers.forEach(p -> messages.add(message.apply(p)));
-        return messages;
+        return filter(s.acks().keySet(), p -> !s.acks().get(p).precedes(zxid));
     }
 }

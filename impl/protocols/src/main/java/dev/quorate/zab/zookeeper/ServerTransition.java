@@ -91,6 +91,8 @@ public final class ServerTransition {
             stop(new Event.Restart(n), stop.boot());
         } else if (event instanceof ServerEvent.ReplaceServer replacement) {
             stop(new Event.Replace(n, replacement.epoch()), replacement.boot());
+        } else {
+            throw new IllegalArgumentException("unknown event: " + event);
         }
     }
 
