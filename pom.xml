@@ -70,7 +70,12 @@
     <dependencies>
       <dependency>
         <groupId>dev.quorate</groupId>
-        <artifactId>quorate-protocols</artifactId>
+        <artifactId>quorate-consensus</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quorate</groupId>
+        <artifactId>quorate-machines</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -10,10 +10,11 @@
   <artifactId>quorate-impl</artifactId>
   <packaging>pom</packaging>
   <name>Quorate implementation</name>
-  <description>The protocols, and the server that runs them</description>
+  <description>The protocols, the state machines, and the server that runs them</description>
 
   <modules>
-    <module>protocols</module>
+    <module>consensus</module>
+    <module>machines</module>
     <module>server</module>
   </modules>
 

@@ -20,7 +20,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>quorate-protocols</artifactId>
+      <artifactId>quorate-consensus</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
+      <artifactId>quorate-machines</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>

@@ -53,7 +53,7 @@ class CoverageTest {
                 .protocol(model.configuration().constants())
                 .getClass();
         return Files.readAllLines(Repository.ROOT
-                .resolve("impl/protocols/src/main/java")
+                .resolve("impl/consensus/src/main/java")
                 .resolve(protocol.getName().replace('.', '/') + ".java"));
     }
 

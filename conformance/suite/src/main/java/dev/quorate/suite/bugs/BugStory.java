@@ -114,7 +114,7 @@ public final class BugStory {
                 .findFirst()
                 .orElseThrow();
         Class<?> file = type.getNestHost();
-        return Stream.of("impl/protocols", "impl/server", "conformance/suite", "conformance/torture")
+        return Stream.of("impl/consensus", "impl/machines", "impl/server", "conformance/suite", "conformance/torture")
                 .map(module -> home.resolve(module)
                         .resolve("src/main/java")
                         .resolve(file.getName().replace('.', '/') + ".java"))

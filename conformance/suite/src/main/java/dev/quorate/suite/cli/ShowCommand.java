@@ -98,7 +98,7 @@ final class ShowCommand implements Callable<Integer>, ClaimDecider {
         Path specs = Inputs.home().resolve("specs");
         return new TracePage(new Sources(
                 Files.isDirectory(specs) ? Optional.of(Catalog.read(specs)) : Optional.empty(),
-                Inputs.home().resolve("impl/protocols/src/main/java")));
+                Inputs.home().resolve("impl/consensus/src/main/java")));
     }
 
     @Override

@@ -134,7 +134,8 @@ final class SarifReport {
                                 .getClass()))
                 .or(() -> MachineBinding.of(spec).map(MachineBinding::code))
                 .map(code -> run.home()
-                        .resolve("impl/protocols/src/main/java")
+                        .resolve(MachineBinding.of(spec).isPresent() ? "impl/machines" : "impl/consensus")
+                        .resolve("src/main/java")
                         .resolve(code.getName().replace('.', '/') + ".java"))
                 .filter(Files::isRegularFile);
     }

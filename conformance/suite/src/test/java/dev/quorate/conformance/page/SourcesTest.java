@@ -19,7 +19,7 @@ class SourcesTest {
     @Test
     void eachActionHasItsJavaMethodAndSaysWhyItIsSafe() {
         Sources sources =
-                new Sources(Optional.of(Repository.CATALOG), Repository.ROOT.resolve("impl/protocols/src/main/java"));
+                new Sources(Optional.of(Repository.CATALOG), Repository.ROOT.resolve("impl/consensus/src/main/java"));
         List<String> missing = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         for (Path file : Repository.TRACES.files()) {

@@ -52,7 +52,7 @@ class TourTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"tla,  specs/raft/Raft.tla", "java, impl/protocols/src/main/java/dev/quorate/raft/Raft.java"})
+    @CsvSource({"tla,  specs/raft/Raft.tla", "java, impl/consensus/src/main/java/dev/quorate/raft/Raft.java"})
     void theFirstPageShowsTheCodeAsItIs(String language, String file) throws IOException {
         String page = Files.readString(README);
         int start = page.indexOf("```" + language) + 3 + language.length();
@@ -114,7 +114,10 @@ class TourTest {
 
     @Test
     void theFilesToReadExist() throws IOException {
-        Path impl = Repository.ROOT.resolve("impl/protocols/src/main/java/dev/quorate");
+        List<Path> folders = List.of(
+                SPECS,
+                Repository.ROOT.resolve("impl/consensus/src/main/java/dev/quorate"),
+                Repository.ROOT.resolve("impl/machines/src/main/java/dev/quorate"));
         for (String line : Files.readAllLines(SPECS.resolve("TOUR.md"))) {
             if (line.startsWith("*Read* ")) {
                 Pattern.compile("`([^`]+)`")
@@ -122,7 +125,7 @@ class TourTest {
                         .results()
                         .map(file -> file.group(1))
                         .forEach(file -> assertTrue(
-                                Files.exists(SPECS.resolve(file)) || Files.exists(impl.resolve(file)),
+                                folders.stream().anyMatch(folder -> Files.exists(folder.resolve(file))),
                                 () -> "there is no " + file));
             }
         }

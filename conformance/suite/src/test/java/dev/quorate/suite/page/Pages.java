@@ -33,6 +33,6 @@ final class Pages {
 
     static TracePage page() {
         return new TracePage(
-                new Sources(Optional.of(Repository.CATALOG), Repository.ROOT.resolve("impl/protocols/src/main/java")));
+                new Sources(Optional.of(Repository.CATALOG), Repository.ROOT.resolve("impl/consensus/src/main/java")));
     }
 }

@@ -7,8 +7,8 @@
     <artifactId>quorate-impl</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>quorate-protocols</artifactId>
-  <name>Quorate protocols</name>
+  <artifactId>quorate-consensus</artifactId>
+  <name>Quorate consensus</name>
   <description>Protocol cores: pure step functions, one method for each action of the spec</description>
 
   <properties>
@@ -35,11 +35,6 @@
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
