@@ -617,60 +617,60 @@
 - id: multi-paxos/refines-the-log
   claim: One instance of Paxos per slot gives one log that only grows.
   source: Lamport (2001), section 3
-  command: check multi-paxos/small
+  command: check multi-paxos-complete/small
   finds: verified
   verdict: checked
 
 - id: multi-paxos/three-delays
   claim: A stable leader knows that a command is chosen three message delays after a client has asked for it.
   source: Lamport (2006), section 2.2, where the leader is the first learner
-  command: show --delays multi-paxos/first-commit
+  command: show --delays multi-paxos-complete/first-commit
   finds: 3 message delays
   verdict: counted
-  trace: multi-paxos/first-commit
+  trace: multi-paxos-complete/first-commit
 
 - id: multi-paxos/gaps
   claim: A slot may be chosen before the one in front of it. A new leader fills the gap with a no-op.
   source: Lamport (2001), section 3
-  command: check multi-paxos/gap-filled
+  command: check multi-paxos-complete/gap-filled
   finds: violates NeverFilled
   verdict: shown
-  trace: multi-paxos/gap-filled
+  trace: multi-paxos-complete/gap-filled
 
 - id: multi-paxos/two-leaders
   claim: There is never more than one leader.
   source: Lamport (2001), section 3, which does not require it
-  command: check multi-paxos/two-leaders
+  command: check multi-paxos-complete/two-leaders
   finds: violates NeverTwoLeaders
   verdict: refuted
-  trace: multi-paxos/two-leaders
+  trace: multi-paxos-complete/two-leaders
 
 - id: multi-paxos/phase-one-for-all-slots
   claim: A new leader needs phase 1 only for the slots that it knows of, and may use the next slot without it.
   source: Lamport (2001), section 3, where phase 1 covers all slots at once
-  command: check multi-paxos/uncovered-slot
+  command: check multi-paxos-complete/uncovered-slot
   finds: violates ChosenStays
   verdict: refuted
-  trace: multi-paxos/uncovered-slot
+  trace: multi-paxos-complete/uncovered-slot
 
 - id: multi-paxos/live
   claim: In a stable cluster, a leader is elected, its proposals are committed, and lagging nodes catch up.
   source: Lamport (2001), section 3
-  command: check multi-paxos/liveness
+  command: check multi-paxos-complete/liveness
   finds: verified
   verdict: checked
 
 - id: multi-paxos/linearizable
   claim: A store that Multi-Paxos replicates is linearizable under faults.
   source: Herlihy and Wing, Linearizability (1990), which defines the word
-  command: simulate multi-paxos --seed 5 --steps 200000
+  command: simulate multi-paxos-complete --seed 5 --steps 200000
   finds: linearizable
   verdict: tested
 
 - id: multi-paxos/snapshots
   claim: A node may replace the first slots of its log by a snapshot, and send the snapshot to a node that lacks them.
   source: Chandra, Griesemer and Redstone, Paxos Made Live (2007), section 5.5
-  command: check multi-paxos/compaction
+  command: check multi-paxos-complete/compaction
   finds: verified
   verdict: checked
 
@@ -680,23 +680,23 @@
   source: >-
     Van Renesse and Altinbuken, Paxos Made Moderately Complex (2015), section 4.2, where the promise says how far the
     acceptor has compacted its log
-  command: check multi-paxos/compacted-as-empty
+  command: check multi-paxos-complete/compacted-as-empty
   finds: violates CompactedStays
   verdict: refuted
-  trace: multi-paxos/compacted-as-empty
+  trace: multi-paxos-complete/compacted-as-empty
 
 - id: multi-paxos/emptied-disk
   claim: A node whose disk was lost may join again as a new one, because a quorum still has every chosen command.
   source: Chandra, Griesemer and Redstone (2007), section 5.1, on disk corruption
-  command: check multi-paxos/emptied-disk
+  command: check multi-paxos-complete/emptied-disk
   finds: violates RefinesReplicatedLog
   verdict: refuted
-  trace: multi-paxos/emptied-disk
+  trace: multi-paxos-complete/emptied-disk
 
 - id: multi-paxos/replaced-disk
   claim: A node with a new disk may accept proposals at once, if it votes only when it knows what was chosen before.
   source: Chandra, Griesemer and Redstone (2007), section 5.1, where it does not accept proposals either
-  command: check multi-paxos/replaced
+  command: check multi-paxos-complete/replaced
   finds: verified
   verdict: checked
 
@@ -704,23 +704,23 @@
   claim: A leader may answer reads from its own copy, because every command goes through it.
   source: >-
     Chandra, Griesemer and Redstone (2007), section 5.2, which says that this requires a lease or an instance of Paxos
-  command: check multi-paxos/unasked-read
+  command: check multi-paxos-complete/unasked-read
   finds: violates ReadsLinearizable
   verdict: refuted
-  trace: multi-paxos/unasked-read
+  trace: multi-paxos-complete/unasked-read
 
 - id: multi-paxos/new-leader-reads
   claim: A newly elected leader may answer reads as soon as a quorum confirms them.
   source: Ongaro (2014), section 6.4, where the leader must commit an entry first
-  command: check multi-paxos/early-read
+  command: check multi-paxos-complete/early-read
   finds: violates ReadsLinearizable
   verdict: refuted
-  trace: multi-paxos/early-read
+  trace: multi-paxos-complete/early-read
 
 - id: multi-paxos/reads-by-quorum
   claim: Reads that take no slot are linearizable under faults, if a quorum confirms them.
   source: Ongaro (2014), section 6.4
-  command: simulate multi-paxos --seed 5 --steps 200000 --reads quorum
+  command: simulate multi-paxos-complete --seed 5 --steps 200000 --reads quorum
   finds: linearizable
   verdict: tested
 
@@ -1201,7 +1201,7 @@
 - id: zab/safe
   claim: Zab guarantees integrity, total order, agreement, local and global primary order, and primary integrity.
   source: Junqueira, Reed and Serafini, Zab, High-performance broadcast for primary-backup systems (2011), section 3
-  command: check zab/small
+  command: check zab-complete/small
   finds: verified
   verdict: checked
 
@@ -1224,7 +1224,7 @@
 - id: zab/same-as-raft
   claim: Zab is basically the same as Raft, because both give one log that only grows (raft/refines-the-log).
   source: the textbook
-  command: check zab/refinement
+  command: check zab-complete/refinement
   finds: verified
   verdict: checked
 
@@ -1239,56 +1239,56 @@
 - id: zab/late-follower
   claim: A follower that joins late gets no proposals until it has acknowledged the history of the primary.
   source: Junqueira, Reed and Serafini (2011), algorithm 3, steps l.3.3 and l.3.4
-  command: check zab-paper/leave-out
+  command: check zab/leave-out
   finds: violates TotalOrder
   verdict: refuted
-  trace: zab-paper/leave-out
+  trace: zab/leave-out
 
 - id: zab/takes-over-the-latest-history
   claim: A new leader may keep its own history, whatever the others have.
   source: Junqueira, Reed and Serafini (2011), algorithm 1, step l.1.2
-  command: check zab/own-history
+  command: check zab-complete/own-history
   finds: violates DeliveredSurvives
   verdict: refuted
-  trace: zab/own-history
+  trace: zab-complete/own-history
 
 - id: zab/lost
   claim: A transaction that a leader has broadcast may be lost with it.
   source: Junqueira, Reed and Serafini (2011), section 2
-  command: check zab/lost
+  command: check zab-complete/lost
   finds: violates NeverLost
   verdict: shown
-  trace: zab/lost
+  trace: zab-complete/lost
 
 - id: zab/wiped-disk
   claim: A server whose disk was wiped may vote as if it were new.
   source: ZOOKEEPER-261
-  command: check zab/wiped
+  command: check zab-complete/wiped
   finds: violates DeliveredSurvives
   verdict: refuted
-  trace: zab/wiped
+  trace: zab-complete/wiped
 
 - id: zab/replaced-disk
   claim: >-
     A server that has lost its disk may return with an empty one, if it does not vote before it has received the history
     of a current epoch.
   source: Liskov and Cowling, Viewstamped Replication Revisited (2012), section 4.3, for that protocol
-  command: check zab/replaced
+  command: check zab-complete/replaced
   finds: verified
   verdict: checked
 
 - id: zab/history-before-epoch
   claim: A follower may write a new epoch to disk before the initial history of that epoch.
   source: ZOOKEEPER-4643
-  command: check zab/epoch-first
+  command: check zab-complete/epoch-first
   finds: violates DeliveredSurvives
   verdict: refuted
-  trace: zab/epoch-first
+  trace: zab-complete/epoch-first
 
 - id: zab/live
   claim: In a stable cluster, a leader is established, and all servers that are up follow it and deliver its requests.
   source: Medeiros, ZooKeeper's atomic broadcast protocol (2012), section 3
-  command: check zab/liveness
+  command: check zab-complete/liveness
   finds: verified
   verdict: checked
 
@@ -1302,46 +1302,46 @@
 - id: zab/compacts
   claim: Servers that replace delivered transactions by snapshots still give one log that only grows.
   source: Hunt, Konar, Junqueira and Reed (2010), section 4.3
-  command: check zab/compaction-refinement
+  command: check zab-complete/compaction-refinement
   finds: verified
   verdict: checked
 
 - id: zab/dirty-snapshot
   claim: A server may include everything that it has logged in a snapshot.
   source: ZOOKEEPER-1549, 1558
-  command: check zab/cut-snapshot
+  command: check zab-complete/cut-snapshot
   finds: violates SnapshotsKept
   verdict: refuted
-  trace: zab/cut-snapshot
+  trace: zab-complete/cut-snapshot
 
 - id: zookeeper/local-reads-are-sequential
   claim: A client that reads from any server's own copy never goes back in time, and sees all writes in one order.
   source: Hunt, Konar, Junqueira and Reed, ZooKeeper (2010), section 2.3
-  command: check zab/local-reads
+  command: check zab-complete/local-reads
   finds: verified
   verdict: checked
 
 - id: zookeeper/local-reads-are-stale
   claim: A client that reads from any server's own copy sees everything that other clients have seen before.
   source: Hunt, Konar, Junqueira and Reed (2010), section 2.3, which says that it need not
-  command: check zab/stale-read
+  command: check zab-complete/stale-read
   finds: violates LocalReadsLinearizable
   verdict: refuted
-  trace: zab/stale-read
+  trace: zab-complete/stale-read
 
 - id: zookeeper/sync
   claim: A read after a sync sees everything that other clients have seen before.
   source: Hunt, Konar, Junqueira and Reed (2010), section 2.3; ZOOKEEPER-1675, which says that sync asks no quorum
-  command: check zab/sync-asks-no-quorum
+  command: check zab-complete/sync-asks-no-quorum
   finds: violates SyncedReadsLinearizable
   verdict: refuted
-  trace: zab/sync-asks-no-quorum
+  trace: zab-complete/sync-asks-no-quorum
 
 - id: zookeeper/sync-in-java
   claim: Clients of the Java code that sync before they read see a linearizable store.
   source: ZOOKEEPER-1675
   command: >-
-    simulate zab --nodes 3 --seed 5 --steps 100000 --reads sync --consistency linearizable
+    simulate zab-complete --nodes 3 --seed 5 --steps 100000 --reads sync --consistency linearizable
     --profile partitions --set clients=5 --set think=1000 --set skew=2
   finds: not linearizable
   verdict: refuted
@@ -1349,7 +1349,7 @@
 - id: zookeeper/read-behind-a-write
   claim: A client that writes before it reads sees everything that other clients have seen before.
   source: ZOOKEEPER-1675, which proposes this
-  command: check zab/read-behind-write
+  command: check zab-complete/read-behind-write
   finds: verified
   verdict: checked
 
@@ -1358,17 +1358,17 @@
     If a quorum answers a leader after a read began, the leader has delivered everything that any server had delivered
     by then.
   source: Ongaro, Consensus, Bridging Theory and Practice (2014), section 6.4, for Raft
-  command: check zab/reads-three
+  command: check zab-complete/reads-three
   finds: verified
   verdict: checked
 
 - id: zab/asks-nobody
   claim: A leader that knows of no other leader may answer reads from what it has delivered.
   source: ZOOKEEPER-1675
-  command: check zab/read-without-round
+  command: check zab-complete/read-without-round
   finds: violates ReadsLinearizable
   verdict: refuted
-  trace: zab/read-without-round
+  trace: zab-complete/read-without-round
 
 - id: zab/round-of-reads-in-java
   claim: >-
@@ -1376,7 +1376,7 @@
     (zookeeper/sync-in-java).
   source: Ongaro (2014), section 6.4, for Raft
   command: >-
-    simulate zab --nodes 3 --seed 5 --steps 100000 --reads quorum
+    simulate zab-complete --nodes 3 --seed 5 --steps 100000 --reads quorum
     --profile partitions --set clients=5 --set think=1000 --set skew=2
   finds: linearizable
   verdict: tested
@@ -1384,10 +1384,10 @@
 - id: zookeeper/sessions-remember
   claim: A client may go on at any server, whatever it has seen before, and never goes back in time.
   source: Hunt, Konar, Junqueira and Reed (2010), section 4.4, where a server refuses a client that has seen more
-  command: check zab/any-server
+  command: check zab-complete/any-server
   finds: violates SequentiallyConsistent
   verdict: refuted
-  trace: zab/any-server
+  trace: zab-complete/any-server
 
 # ---------------------------------------------------------------------------------------------------------------------
 # etcd's data

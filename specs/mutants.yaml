@@ -83,38 +83,38 @@ majority-register:
     "MajorityRegister.Retry: without Asks(n, nodes[n]) # {}":
       Equivalent. If the node has nothing to ask, the step changes nothing.
 
-multi-paxos:
+multi-paxos-complete:
   code:
-    "MultiPaxos.compact: changed conditional boundary":
+    "MultiPaxosComplete.compact: changed conditional boundary":
       Equivalent. To compact the same slots again changes nothing.
-    "MultiPaxos.higher: changed conditional boundary":
+    "MultiPaxosComplete.higher: changed conditional boundary":
       Equivalent. A ballot has one proposal for each slot.
     "Node.<init>: negated conditional":
       Equivalent. It only decides whether a list is copied.
     "Node.proposalAt: changed conditional boundary":
-      The protocol never asks for the last compacted slot. MultiPaxosTest notices the mutant.
+      The protocol never asks for the last compacted slot. MultiPaxosCompleteTest notices the mutant.
   spec:
-    "MultiPaxos.HandleAccepted: m.slot >= s.commitIndex": &noCount
+    "MultiPaxosComplete.HandleAccepted: m.slot >= s.commitIndex": &noCount
       Equivalent. Only a leader counts, and only in open slots. TLC ignores all other indexes.
-    "MultiPaxos.HandleAccepted: without m.slot > s.commitIndex": *noCount
-    "MultiPaxos.HandleAccepted: without s.role = \"Leader\"": *noCount
-    "MultiPaxos.Higher: q.ballot >= p.ballot":
+    "MultiPaxosComplete.HandleAccepted: without m.slot > s.commitIndex": *noCount
+    "MultiPaxosComplete.HandleAccepted: without s.role = \"Leader\"": *noCount
+    "MultiPaxosComplete.Higher: q.ballot >= p.ballot":
       Equivalent. A ballot has one proposal for each slot.
-    "MultiPaxos.KnowsBallots: without m.from = n":
+    "MultiPaxosComplete.KnowsBallots: without m.from = n":
       Equivalent. Any other node has at least the ballot of its promises.
-    "MultiPaxos.Max: a >= b": Equivalent.
-    "MultiPaxos.Min: a <= b": Equivalent.
+    "MultiPaxosComplete.Max: a >= b": Equivalent.
+    "MultiPaxosComplete.Min: a <= b": Equivalent.
 
-paxos-log:
+multi-paxos:
   code:
-    "PaxosLog.adopt: changed conditional boundary":
+    "MultiPaxos.adopt: changed conditional boundary":
       Equivalent. Only the owner of a ballot leads in it, and the others are followers already.
-    "PaxosLog.longer: changed conditional boundary":
+    "MultiPaxos.longer: changed conditional boundary":
       Equivalent. One log is the beginning of the other, so logs of the same length are the same.
   spec:
-    "PaxosLog.Adopt: ballot >= s.ballot":
+    "MultiPaxos.Adopt: ballot >= s.ballot":
       Equivalent. Only the owner of a ballot leads in it, and the others are followers already.
-    "PaxosLog.Longer: Len(told) >= Len(log)":
+    "MultiPaxos.Longer: Len(told) >= Len(log)":
       Equivalent. One log is the beginning of the other, so logs of the same length are the same.
 
 primary-backup:
@@ -195,30 +195,30 @@ raft-complete:
     "RaftReplication.SendAppendEntries: without s.role = \"Leader\"":
       Equivalent. Only a leader has a nextIndex.
 
-zab:
+zab-complete:
   code:
     "History.countUpTo: Replaced long addition with subtraction": &guess
       Equivalent. A wrong guess costs a search, and has the same result.
     "History.countUpTo: Replaced long subtraction with addition": *guess
     "History.countUpTo: changed conditional boundary": *guess
     "History.countUpTo: changed conditional boundary #2": *guess
-    "Zab.mayCompact: changed conditional boundary":
+    "ZabComplete.mayCompact: changed conditional boundary":
       Equivalent. To compact the same transactions again changes nothing.
   spec:
-    "Zab.Disconnect: without {<<n, p>>, <<p, n>>} \\cap DOMAIN network # {}":
+    "ZabComplete.Disconnect: without {<<n, p>>, <<p, n>>} \\cap DOMAIN network # {}":
       Equivalent. Without a connection, the step changes nothing.
-    "Zab.Establish: without s.phase = \"Synchronization\"":
+    "ZabComplete.Establish: without s.phase = \"Synchronization\"":
       Equivalent. Before this phase, no follower has the initial history.
-    "Zab.Max: a >= b": Equivalent.
-    "Zab.Min: a <= b": Equivalent.
-    "Zab.Record: without e.leader = n":
+    "ZabComplete.Max: a >= b": Equivalent.
+    "ZabComplete.Min: a <= b": Equivalent.
+    "ZabComplete.Record: without e.leader = n":
       Equivalent. An epoch has one leader.
-    "Zab.TakeOver: without HasChosen(s)":
+    "ZabComplete.TakeOver: without HasChosen(s)":
       Equivalent. Nobody accepts an epoch before it was chosen.
 
-zab-paper:
+zab:
   code:
-    "ZabPaper.followers: removed call to Optional::ifPresent":
+    "Zab.followers: removed call to Optional::ifPresent":
       Equivalent. The leader also sends its messages to itself, but a node has no channel to itself.
   spec: {}
 

@@ -1,14 +1,12 @@
--------------------------- MODULE TraceMultiPaxos --------------------------
+--------------------------- MODULE TraceMultiPaxos --------------------------
 (***************************************************************************)
-(* Is a log a behaviour of Multi-Paxos?  Each line of the log must be one  *)
-(* step of MultiPaxos.tla, by the action that the line's event names, and  *)
-(* must lead to the state that the line gives.  TraceRaft.tla explains the *)
-(* pattern, and why the network only needs the messages that later lines   *)
-(* receive.                                                                *)
+(* Is a log a behaviour of MultiPaxos?  Each line of the log must be one   *)
+(* step of MultiPaxos.tla, by the action that the line's event names, with *)
+(* the arguments that it gives; and must lead where the line says.         *)
 (*                                                                         *)
-(* The ghosts stay empty.  No action depends on them.  The models check    *)
-(* the properties that need them.  Plain TLC can check a short log with    *)
-(* TraceMultiPaxosPlain.cfg.                                               *)
+(* The pattern is that of TraceRaft.tla, which names its sources and says  *)
+(* why the network may hold only what a later line receives, and why the   *)
+(* ghost may stay empty.                                                   *)
 (***************************************************************************)
 EXTENDS MultiPaxos, TraceLog
 
@@ -16,10 +14,7 @@ VARIABLES
     line,       \* the number of lines that are explained
     sent        \* the messages that the last line sent
 
-traceVars == <<nodes, network, committed, reads, line, sent>>
-
-\* For Window: the value in the log's header, or else that of the Java code.
-LogWindow == LogConstant("Window", 1024)
+traceVars == <<nodes, network, committed, line, sent>>
 
 \* For Command: any text but the no-op's.
 ClientText == STRING \ {"NoOp"}
@@ -31,12 +26,12 @@ Is(type) ==
     /\ Event.type = type
     /\ line' = line + 1
 
-\* For Step: what every action of Multi-Paxos does in the end.
+\* For Step: the end of every action of MultiPaxos.
 TraceStep(n, s, messages) ==
     /\ nodes' = [nodes EXCEPT ![n] = s]
     /\ sent' = messages
     /\ network' = InFlight(line + 1, network, messages)
-    /\ UNCHANGED <<committed, reads>>
+    /\ UNCHANGED committed
 
 -----------------------------------------------------------------------------
 \* One wrapper for each event, with the guards that Next has.
@@ -47,7 +42,7 @@ InitLine ==
     /\ nodes' = [n \in Node |-> InitialNode]
     /\ network' = {}
     /\ sent' = {}
-    /\ UNCHANGED <<committed, reads>>
+    /\ UNCHANGED committed
 
 TimeoutLine ==
     /\ Is("Timeout")
@@ -60,48 +55,16 @@ ClientRequestLine ==
     /\ Event.command \in Command
     /\ ClientRequest(Event.node, Event.command)
 
-ReadIndexLine ==
-    /\ Is("ReadIndex")
-    /\ Event.node \in Node
-    /\ ReadIndex(Event.node)
-
-SendAcceptLine ==
-    /\ Is("SendAccept")
-    /\ Event.node \in Node
-    /\ Event.peer \in Node
-    /\ Event.slot \in 1..LastSlot(nodes[Event.node])
-    /\ SendAccept(Event.node, Event.peer, Event.slot)
-
-SendCommitLine ==
-    /\ Is("SendCommit")
-    /\ Event.node \in Node
-    /\ Event.peer \in Node
-    /\ SendCommit(Event.node, Event.peer)
-
-CompactLine ==
-    /\ Is("Compact")
-    /\ Event.node \in Node
-    /\ Event.index \in Nat
-    /\ Compact(Event.node, Event.index)
-
 RestartLine ==
     /\ Is("Restart")
     /\ Event.node \in Node
     /\ Restart(Event.node)
 
-\* The ballots that the other nodes have seen are not checked here, because a log may have their
-\* lines in another order.
-ReplaceLine ==
-    /\ Is("Replace")
-    /\ Event.node \in Node
-    /\ Event.ballot \in Ballot
-    /\ Replace(Event.node, Event.ballot)
-
 ReceiveLine ==
     /\ Is("Receive")
     /\ Event.message \in network
-    /\ Event.node = Event.message.to
-    /\ Receive(Event.message)
+    /\ Event.node \in Event.message.to
+    /\ Receive(Event.node, Event.message)
 
 TraceInit ==
     /\ Init
@@ -112,12 +75,7 @@ TraceNext ==
     \/ InitLine
     \/ TimeoutLine
     \/ ClientRequestLine
-    \/ ReadIndexLine
-    \/ SendAcceptLine
-    \/ SendCommitLine
-    \/ CompactLine
     \/ RestartLine
-    \/ ReplaceLine
     \/ ReceiveLine
 
 -----------------------------------------------------------------------------

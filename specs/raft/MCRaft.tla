@@ -126,7 +126,7 @@ NeverLostSuffix ==
 \* Two leaders at once, in different terms: the earlier one does not know of the later one yet.
 NeverTwoLeaders == Cardinality(Leaders) <= 1
 
-\* A guarantee of Zab that Raft does not give (PrimaryIntegrity in ZabProperties.tla): before a
+\* A guarantee of Zab that Raft does not give (PrimaryIntegrity in ZabCompleteProperties.tla): before a
 \* leader accepts a command, it has committed every entry of earlier terms that is ever
 \* committed.  In Raft, such an entry may be committed later, together with one of the leader.
 PrimaryIntegrity ==

@@ -22,7 +22,7 @@
 (*    follower waits until it has delivered it.                            *)
 (*  - A read returns all delivered transactions.                           *)
 (***************************************************************************)
-EXTENDS ZabProperties
+EXTENDS ZabCompleteProperties
 
 CONSTANTS
     Writer,         \* the set of clients that write

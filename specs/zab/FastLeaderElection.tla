@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Fast Leader Election: how ZooKeeper's servers agree on a leader, before *)
 (* Zab brings the other servers up to date.  It is phase 0 of Zab, and     *)
-(* takes the place of the oracle in Zab.tla.                               *)
+(* takes the place of the oracle in ZabComplete.tla.                       *)
 (*                                                                         *)
 (* After A. Medeiros, "ZooKeeper's atomic broadcast protocol: theory and   *)
 (* practice" (2012), section 3.3 [M], which describes phase 0 of F.        *)

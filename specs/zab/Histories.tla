@@ -19,7 +19,7 @@
 (* taken in one step.  The same step purges the log.  ZooKeeper does this  *)
 (* later, and uses the old transactions until then.                        *)
 (*                                                                         *)
-(* The Java class is dev.quorate.zab.broadcast.History.                    *)
+(* The Java class is dev.quorate.zab.complete.History.                     *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets, Zxids
 

@@ -1,36 +1,23 @@
 -------------------------------- MODULE MCZab -------------------------------
 (***************************************************************************)
-(* Zab as a bounded model: bounds, symmetry, and the name of each step.    *)
-(* MCZabFaults has planted faults, and situations that must be reachable.  *)
-(* The models are models/zab-*.cfg.                                        *)
-(*                                                                         *)
-(* State counts under symmetry depend on the order of the variables.  TLC  *)
-(* orders them by the place of their names in a hash table, and its size   *)
-(* depends on the number of definitions.  The count is lowest if `event`   *)
-(* comes after `primaries`, `nodes`, `network` and `reads`                 *)
-(* (specs/MODELS.md).  A few more definitions would change this.           *)
+(* Zab as a bounded model: bounds, symmetry, the name of each step;        *)
+(* the faults that some models plant, and the situations that some must    *)
+(* reach.  The models are models/zab-paper-*.cfg.                          *)
 (***************************************************************************)
-EXTENDS ZabProperties, TLC
+EXTENDS Zab, TLC
 
 CONSTANTS
     MaxEpoch,       \* epochs go from 0 to this
     MaxHistory,     \* a history has at most this many transactions
-    MaxInFlight,    \* at most this many messages are in the network at once
-    MaxInChannel,   \* and at most this many in one channel
-    MaxRound,       \* a leader begins at most this many rounds of reads
-    Without         \* the types of events that a model leaves out
+    MaxInFlight     \* at most this many messages are in the network at once
 
 VARIABLE event      \* the last step; View hides it from the fingerprint, so it costs no states
 
-mcVars == <<nodes, network, committed, primaries, reads, event>>
+mcVars == <<nodes, network, committed, broadcast, event>>
 
-View == <<nodes, network, committed, primaries, reads>>
+View == <<nodes, network, committed, broadcast>>
 
 Symmetry == Permutations(Node)
-
-\* For IsLarge.  A model may name its large commands.
-Large == {}
-IsInLarge(command) == command \in Large
 
 RECURSIVE InFlight(_)
 InFlight(channels) ==
@@ -38,19 +25,14 @@ InFlight(channels) ==
 
 \* TLC generates states beyond the bounds, but does not continue from them.
 Bounds ==
-    /\ \A n \in Node :
-          /\ nodes[n].acceptedEpoch <= MaxEpoch
-          /\ nodes[n].newEpoch <= MaxEpoch
-          /\ Length(nodes[n].history) <= MaxHistory
-          /\ nodes[n].round <= MaxRound
-    /\ \A c \in DOMAIN network : Len(network[c]) <= MaxInChannel
+    /\ \A n \in Node : nodes[n].acceptedEpoch <= MaxEpoch /\ Len(nodes[n].history) <= MaxHistory
     /\ InFlight(DOMAIN network) <= MaxInFlight
 
 MCInit ==
     /\ Init
     /\ event = [type |-> "Init"]
 
-\* Zab's Next, with the name of each step.  Steps that only change the network have no `node`.
+\* Zab's Next, each step with its name.
 MCNext ==
     \/ \E n, p \in Node :
           Elect(n, p) /\ event' = [type |-> "Elect", node |-> n, leader |-> p]
@@ -59,69 +41,82 @@ MCNext ==
           \/ Restart(n) /\ event' = [type |-> "Restart", node |-> n]
     \/ \E n \in Node, c \in Command :
           ClientRequest(n, c) /\ event' = [type |-> "ClientRequest", node |-> n, command |-> c]
-    \/ \E m \in Arriving :
+    \/ \E m \in Heads(network) :
           Receive(m) /\ event' = [type |-> "Receive", node |-> m.to, message |-> m]
-    \/ /\ "ReadIndex" \notin Without
-       /\ \E n \in Node :
-             ReadIndex(n) /\ event' = [type |-> "ReadIndex", node |-> n]
-    \/ /\ "Compact" \notin Without
-       /\ \E n \in Node, index \in 1..MaxHistory :
-             Compact(n, index) /\ event' = [type |-> "Compact", node |-> n, index |-> index]
-    \/ /\ "Replace" \notin Without
-       /\ \E n \in Node, epoch \in 0..MaxEpoch :
-             Replace(n, epoch) /\ event' = [type |-> "Replace", node |-> n, epoch |-> epoch]
-    \/ \E n, p \in Node :
-          Disconnect(n, p) /\ event' = [type |-> "Disconnect", between |-> {n, p}]
 
 MCSpec == MCInit /\ [][MCNext]_mcVars
 
 -----------------------------------------------------------------------------
 \* For models that would be too large otherwise.
 
-\* Two servers take turns as the leader.
-OneOfTwo == CHOOSE n \in Node : TRUE
-OtherOfTwo == CHOOSE n \in Node : n # OneOfTwo
-InTurns ==
-    \A n \in Node : nodes[n].leader = n =>
-        n = IF nodes[n].newEpoch % 2 = 1 THEN OneOfTwo ELSE OtherOfTwo
+\* Servers only follow a server that leads, and it leads as long as they do.  For a CONSTRAINT.
+LeadersStay ==
+    \A n \in Node : nodes[n].leader # None => nodes[nodes[n].leader].leader = nodes[n].leader
 
 \* The oracle only names a server that leads already, or the server itself.
 FollowLeaders == event'.type = "Elect" => event'.leader = event'.node \/ nodes[event'.leader].leader = event'.leader
 
-\* The same for a CONSTRAINT.  In addition, a leader does not give up before its followers do.
-LeadersStay ==
-    \A n \in Node : nodes[n].leader # None => nodes[nodes[n].leader].leader = nodes[n].leader
-
-\* Connections last until one side closes them.  For a CONSTRAINT.
-Connected ==
-    \A n \in Node : nodes[n].leader \notin {None, n} =>
-        {<<n, nodes[n].leader>>, <<nodes[n].leader, n>>} \cap DOMAIN network # {}
-
-\* No server leads before the previous leader has given up.
-OneLeads ==
-    event'.type = "Elect" /\ event'.leader = event'.node => \A n \in Node : nodes[n].leader # n
-
 \* Nobody restarts.
 NoRestart == event'.type # "Restart"
-
-\* Connections last until one side closes them.
-NoDisconnect == event'.type # "Disconnect"
 
 \* All messages arrive before anything else happens.
 Calm == event'.type # "Receive" => InFlight(DOMAIN network) = 0
 
-\* The same, but a client may send a command at any time, and a leader may give up.
-CalmElections ==
-    event'.type \notin {"Receive", "ClientRequest"} /\ InFlight(DOMAIN network) > 0 =>
-        event'.type = "Timeout" /\ nodes[event'.node].leader = event'.node
+\* A primary broadcasts one transaction.  For a CONSTRAINT.
+OneEach == \A b \in broadcast : b.transaction.zxid.counter = 1
 
-\* All messages arrive before an election, a request or a restart.  But any server may give up earlier.
-CalmButForTimeouts ==
-    event'.type \notin {"Receive", "Timeout"} => InFlight(DOMAIN network) = 0
+-----------------------------------------------------------------------------
+\* Planted faults: each replaces an operator of Zab in a model that must then
+\* violate a property.
 
-\* All messages arrive before anything else happens.  But a leader may give up earlier, and its messages are
-\* lost.
-CalmFollowers ==
-    event'.type # "Receive" /\ InFlight(DOMAIN network) > 0 =>
-        event'.type = "Timeout" /\ nodes[event'.node].leader = event'.node
+\* For IsQuorum: half of the servers is enough.
+HalfIsQuorum(S) == 2 * Cardinality(S) >= Cardinality(Node)
+
+\* For Durable: the disk is empty, but the server takes part as if it were not (ZOOKEEPER-261).
+Wiped(s) == InitialNode
+
+\* For Durable: the number of delivered transactions is on disk, but not the transactions.
+ForgetHistory(s) == [Looking(s) EXCEPT !.history = <<>>]
+
+\* For Delivered, where a fault makes a server drop what it has delivered.
+StillDelivered(s) == IF s.lastCommitted > Len(s.history) THEN s.history ELSE SubSeq(s.history, 1, s.lastCommitted)
+
+\* For InitialHistory: a new leader keeps its own history.
+OwnHistory(s) == s.history
+
+\* For InitialHistory: a new leader gives old transactions its own epoch, as Multi-Paxos gives them its ballot.
+Renumbered(s) == [i \in DOMAIN s.history |-> [s.history[i] EXCEPT !.zxid.epoch = s.acceptedEpoch]]
+
+\* For Deliver: a leader only counts the copies of its own transactions, as in Raft. Older ones are delivered with them.
+DeliverLikeRaft(s) ==
+    LET Holders(i) == {p \in DOMAIN s.acks : ~Precedes(s.acks[p], s.history[i].zxid)}
+        own == {i \in DOMAIN s.history : s.history[i].zxid.epoch = s.currentEpoch /\ IsQuorum(Holders(i))}
+    IN  [s EXCEPT !.lastCommitted = Last({@} \cup own)]
+
+\* For Proposees: a follower gets no proposals until it has acknowledged the history, as in step l.3.4 of the paper.
+Acknowledged(s) == DOMAIN s.acks \ {s.leader}
+
+\* For HandlePropose: a follower puts a new transaction before the others.
+InFront(m) ==
+    Step(m.to, [nodes[m.to] EXCEPT !.history = <<m.transaction>> \o @], Taken(m),
+         <<Ack(m.to, m.from, m.transaction.zxid)>>)
+
+\* For HandleNewLeader: a follower keeps the transactions that the leader does not have, after the leader's.
+KeepOwn(m) ==
+    LET n == m.to
+        s == nodes[n]
+        own == SelectSeq(s.history, LAMBDA t : t \notin Range(m.history))
+    IN  IF m.epoch # s.acceptedEpoch THEN Step(n, Looking(s), ClosedAt(network, n), <<>>)
+        ELSE Step(n, [s EXCEPT !.phase = "Synchronization", !.currentEpoch = m.epoch, !.history = m.history \o own],
+                  Taken(m), <<AckLeader(n, m.from, LastZxid(m.history))>>)
+
+-----------------------------------------------------------------------------
+\* Witnesses: each denies a situation that must be reachable, so that a model
+\* which checks one must violate it.
+
+\* Every server has delivered a transaction.
+NeverDeliveredEverywhere == ~ \A n \in Node : nodes[n].lastCommitted > 0
+
+\* A follower drops a transaction that was never delivered.
+NeverTruncated == [][\A n \in Node : Len(nodes'[n].history) >= Len(nodes[n].history)]_mcVars
 =============================================================================

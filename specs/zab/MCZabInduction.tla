@@ -9,7 +9,7 @@
 (*                                                                         *)
 (* All histories are empty, because they have no influence on the epochs.  *)
 (***************************************************************************)
-EXTENDS MCZabPaper, ZabInduction, Randomization
+EXTENDS MCZab, ZabInduction, Randomization
 
 CONSTANT Samples        \* how many states to choose; those that violate the invariant are dropped
 

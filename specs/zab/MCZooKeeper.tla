@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Zab and its election together as a bounded model.                       *)
 (***************************************************************************)
-EXTENDS ZooKeeper, ZabProperties, Ranking, TLC
+EXTENDS ZooKeeper, ZabCompleteProperties, Ranking, TLC
 
 CONSTANTS
     MaxEpoch,           \* epochs go from 0 to this

@@ -5,7 +5,7 @@
 (* The event at the end of a turn holds all of the turn, for the           *)
 (* comparison with the Java code.                                          *)
 (***************************************************************************)
-EXTENDS ZooKeeperServer, ZabProperties, Ranking, TLC
+EXTENDS ZooKeeperServer, ZabCompleteProperties, Ranking, TLC
 
 CONSTANTS
     Played,         \* see Courses

@@ -1,27 +1,19 @@
------------------------------- MODULE TraceZab ------------------------------
+----------------------------- MODULE TraceZab ------------------------------
 (***************************************************************************)
-(* Is a log a behaviour of Zab?  Each line of the log must be one step of  *)
-(* Zab.tla, by the action that the line's event names, and must lead to    *)
-(* the state that the line gives.  TraceRaft.tla explains the pattern, and *)
-(* TraceLog.tla why broken connections need no line.  The log has the      *)
-(* decisions of the election's oracle.                                     *)
+(* Is a log a behaviour of Zab?  Each line of the log must be one          *)
+(* step, by the action that the line's event names, and must lead to the   *)
+(* state that the line gives.  TraceRaft.tla explains the pattern, and     *)
+(* TraceLog.tla why broken connections need no line.                       *)
 (*                                                                         *)
-(* The ghosts keep their initial values.  No action depends on them.  The  *)
-(* models check the properties that need them.                             *)
+(* The ghosts keep their initial values.  No action depends on them.       *)
 (***************************************************************************)
 EXTENDS Zab, TraceLog
-
-\* For MaxBatch: the value in the log's header, or else that of the Java code.
-LogMaxBatch == LogConstant("MaxBatch", 10)
-
-\* For IsLarge: the limit of the Java code.  In a log, a command is a string.
-IsLong(command) == Len(command) >= 65536
 
 VARIABLES
     line,       \* the number of lines that are explained
     sent        \* the messages that the last line sent
 
-traceVars == <<nodes, network, committed, primaries, reads, line, sent>>
+traceVars == <<nodes, network, committed, broadcast, line, sent>>
 
 Event == LogEvent(line + 1)
 
@@ -35,19 +27,18 @@ TraceStep(n, s, channels, messages) ==
     /\ nodes' = [nodes EXCEPT ![n] = s]
     /\ sent' = {messages[i] : i \in 1..Len(messages)}
     /\ network' = InFlightInOrder(line + 1, SendAll(channels, messages))
-    /\ UNCHANGED <<committed, primaries, reads>>
+    /\ UNCHANGED <<committed, broadcast>>
 
 -----------------------------------------------------------------------------
-\* One wrapper for each event, with the guards that Next has.  A received message is the first of
-\* its channel.
+\* One wrapper for each event, with the guards that Next has.
 
-\* A cluster starts.  A log may have several runs.
+\* The cluster starts, or another one: a log may hold several runs.
 InitLine ==
     /\ Is("Init")
     /\ nodes' = [n \in Node |-> InitialNode]
     /\ network' = <<>>
     /\ sent' = {}
-    /\ UNCHANGED <<committed, primaries, reads>>
+    /\ UNCHANGED <<committed, broadcast>>
 
 ElectLine ==
     /\ Is("Elect")
@@ -60,42 +51,22 @@ TimeoutLine ==
     /\ Event.node \in Node
     /\ Timeout(Event.node)
 
+RestartLine ==
+    /\ Is("Restart")
+    /\ Event.node \in Node
+    /\ Restart(Event.node)
+
 ClientRequestLine ==
     /\ Is("ClientRequest")
     /\ Event.node \in Node
     /\ Event.command \in Command
     /\ ClientRequest(Event.node, Event.command)
 
-ReadIndexLine ==
-    /\ Is("ReadIndex")
-    /\ Event.node \in Node
-    /\ ReadIndex(Event.node)
-
-CompactLine ==
-    /\ Is("Compact")
-    /\ Event.node \in Node
-    /\ Compact(Event.node, Event.index)
-
-RestartLine ==
-    /\ Is("Restart")
-    /\ Event.node \in Node
-    /\ Restart(Event.node)
-
-ReplaceLine ==
-    /\ Is("Replace")
-    /\ Event.node \in Node
-    /\ nodes[Event.node].currentEpoch <= Event.epoch
-    /\ Replace(Event.node, Event.epoch)
-
 ReceiveLine ==
     /\ Is("Receive")
-    /\ LET m == Event.message
-           way == <<m.from, m.to>>
-       IN  /\ Event.node = m.to
-           /\ way \in DOMAIN network
-           /\ network[way] # <<>>
-           /\ Head(network[way]) = m
-           /\ Receive(m)
+    /\ Event.node = Event.message.to
+    /\ Event.message \in Heads(network)
+    /\ Receive(Event.message)
 
 TraceInit ==
     /\ Init
@@ -106,11 +77,8 @@ TraceNext ==
     \/ InitLine
     \/ ElectLine
     \/ TimeoutLine
-    \/ ClientRequestLine
-    \/ ReadIndexLine
-    \/ CompactLine
     \/ RestartLine
-    \/ ReplaceLine
+    \/ ClientRequestLine
     \/ ReceiveLine
 
 -----------------------------------------------------------------------------

@@ -1,615 +1,380 @@
 --------------------------------- MODULE Zab --------------------------------
 (***************************************************************************)
-(* Zab, the protocol under ZooKeeper.  A leader (the primary) broadcasts   *)
-(* transactions, and all servers deliver them in the same order.           *)
-(*                                                                         *)
-(* Read ZabPaper.tla first.  It is the textbook version, without the       *)
-(* features that production needs.                                         *)
+(* Zab as its paper tells it: a primary broadcasts transactions, and all   *)
+(* servers deliver them in the same order.                                 *)
 (*                                                                         *)
 (* After F. Junqueira, B. Reed, M. Serafini, "Zab: High-performance        *)
-(* broadcast for primary-backup systems" (DSN 2011); its sections and the  *)
-(* steps of its algorithms are cited.  Where the paper leaves a choice,    *)
-(* the spec follows ZooKeeper, as described by A. Medeiros, "ZooKeeper's   *)
-(* atomic broadcast protocol: theory and practice" (2012).  The Java class *)
-(* is dev.quorate.zab.broadcast.Zab: one method per action, same names,    *)
-(* same order.                                                             *)
+(* broadcast for primary-backup systems" (DSN 2011); the steps of its      *)
+(* algorithms are cited.  The Java class is dev.quorate.zab.paper.Zab:     *)
+(* one method per action, same names, same order.  ZabComplete.tla adds    *)
+(* snapshots, observers, reads, and ZooKeeper's shorter synchronization.   *)
 (*                                                                         *)
 (* Where it departs from the paper, and why:                               *)
-(*  - Phase 0, the election, is an oracle.  It may tell any server to      *)
-(*    follow any other, because safety must not depend on the election.    *)
+(*  - The election (Phase 0) is an oracle.  It may tell any server to lead *)
+(*    or to follow any other: safety does not depend on it.                *)
 (*  - A leader is also a follower.  It answers its own messages at once.   *)
-(*  - Followers send only the end of their history, not the history.  So a *)
-(*    leader cannot adopt a later history than its own, as it does in the  *)
-(*    paper.  It needs a quorum without a later history, and the election  *)
-(*    finds such a leader.  In ZooKeeper, a leader gives up as soon as it  *)
-(*    hears of a later history.                                            *)
-(*  - A follower receives the initial history of an epoch as in ZooKeeper. *)
-(*    It drops the transactions that the leader does not have (Trunc). If  *)
-(*    it needs compacted transactions, it gets the leader's snapshot       *)
-(*    (Snap).  Then it gets the transactions that it is missing (Diff),    *)
-(*    and at last NewLeader.  Unlike in ZooKeeper, a Diff has at most      *)
-(*    MaxBatch transactions, and the follower asks for each further        *)
-(*    message (Continue).  So neither messages nor queues grow with the    *)
-(*    history.                                                             *)
-(*  - A follower may come back to its leader after it has accepted the     *)
-(*    epoch.  In the paper, it waits for a later epoch.  In ZooKeeper, it  *)
-(*    answers, but does not count among the servers that accept the epoch. *)
-(*    Here, it gets the initial history together with them.                *)
-(*  - A proposal goes to all followers that were sent the initial history, *)
-(*    not only to those that have acknowledged it.  Otherwise, the others  *)
-(*    would miss the proposals made in between.                            *)
-(*  - For the same reason, CommitLeader says how far the leader has        *)
-(*    delivered.                                                           *)
-(*  - After a restart, a server delivers the transactions after its last   *)
-(*    snapshot again.                                                      *)
-(*  - Observers are followers that do not count in quorums and cannot      *)
-(*    lead.                                                                *)
-(*  - A server may replace the first transactions of its history by a      *)
-(*    snapshot (Compact).  The paper has no snapshots.  In ZooKeeper, this *)
-(*    takes several steps: the server writes a fuzzy snapshot, and purges  *)
-(*    the log later.  Histories.tla explains why one step is enough here.  *)
-(*  - A leader may ask a quorum whether it still leads (ReadIndex). Then   *)
-(*    it can answer reads from its own copy, and they are linearizable.    *)
-(*    The messages are ZooKeeper's pings, but in ZooKeeper no read waits   *)
-(*    for them.  This is Raft's read-only query (D. Ongaro, "Consensus:    *)
-(*    Bridging Theory and Practice", 2014, section 6.4) without its first  *)
-(*    step, because an established leader has already delivered everything *)
-(*    that earlier leaders have delivered.                                 *)
-(*  - A server that has lost its disk may start again with an empty one    *)
-(*    (Replace).  The paper does not cover this.  In ZooKeeper, it is the  *)
-(*    operator's risk (ZOOKEEPER-261).                                     *)
+(*  - A proposal also goes to a follower that has not acknowledged the     *)
+(*    initial history yet.  In step l.3.4 it does not, and the follower    *)
+(*    misses what is proposed in between (zab/leave-out).                  *)
+(*  - CommitLeader says how far to deliver.  In step l.3.4 a follower      *)
+(*    delivers its whole history, which may end with transactions that no  *)
+(*    quorum has (a similar fault is zab-complete/deliver-uncommitted).    *)
+(*  - After a restart, a server delivers its history again.                *)
 (*                                                                         *)
-(* The network: while the connection between two servers lasts, each       *)
-(* message arrives once, in the order in which it was sent.  When the      *)
-(* connection breaks, the messages on their way are lost, and so are those *)
-(* sent before there is a new connection.  CEpoch is the first message of  *)
-(* a connection, and NewEpoch is the first on the way back.                *)
-(*                                                                         *)
-(* Histories.tla defines histories, Channels.tla the network, and          *)
-(* ZabProperties.tla the properties.                                       *)
+(* The network (Channels): messages from one server to another arrive in   *)
+(* order, each once, until one of the two hangs up.  Then all that are on  *)
+(* their way are lost.  CEpoch opens a connection, NewEpoch its way back.  *)
 (***************************************************************************)
-EXTENDS Naturals, Sequences, FiniteSets, Zxids, Histories, Channels
+EXTENDS Naturals, Sequences, FiniteSets, Zxids, Channels
 
 CONSTANTS
-    Node,       \* the set of servers
-    Observer,   \* the servers that do not count in quorums
+    Node,       \* the set of servers, at least two
     Command,    \* the set of commands that clients may send
-    MaxBatch,   \* a message has at most this many transactions
     None        \* no server: the leader of a server that has none
 
 VARIABLES
-    nodes,      \* nodes[n]: the local state of server n, a record (see TypeOK)
+    nodes,      \* nodes[n]: the local state of server n, a record (see InitialNode)
     network,    \* the messages on their way: see Channels
     committed,  \* ghost: every transaction ever delivered, in order
-    primaries,  \* ghost: the leaders that have begun to broadcast, each with its epoch, its history, and
-                \* how many transactions of it were delivered when it began
-    reads       \* ghost: reads[n]: for each round of reads of leader n, the number of transactions
-                \* that any server had delivered when the round began
+    broadcast   \* ghost: every transaction ever broadcast, with how many its primary had delivered before
 
-vars == <<nodes, network, committed, primaries, reads>>
+vars == <<nodes, network, committed, broadcast>>
 
 -----------------------------------------------------------------------------
-\* Messages.
+\* Messages: discovery, synchronization, broadcast.
 
-\* Discovery.
-CEpoch(from, to, acceptedEpoch) ==
-    [type |-> "CEpoch", from |-> from, to |-> to, acceptedEpoch |-> acceptedEpoch]
+CEpoch(from, to, acceptedEpoch) == [type |-> "CEpoch", from |-> from, to |-> to, acceptedEpoch |-> acceptedEpoch]
+NewEpoch(from, to, epoch) == [type |-> "NewEpoch", from |-> from, to |-> to, epoch |-> epoch]
+AckEpoch(from, to, currentEpoch, history) ==
+    [type |-> "AckEpoch", from |-> from, to |-> to, currentEpoch |-> currentEpoch, history |-> history]
 
-NewEpoch(from, to, epoch) ==
-    [type |-> "NewEpoch", from |-> from, to |-> to, epoch |-> epoch]
+NewLeader(from, to, epoch, history) ==
+    [type |-> "NewLeader", from |-> from, to |-> to, epoch |-> epoch, history |-> history]
+AckLeader(from, to, zxid) == [type |-> "AckLeader", from |-> from, to |-> to, zxid |-> zxid]
+CommitLeader(from, to, zxid) == [type |-> "CommitLeader", from |-> from, to |-> to, zxid |-> zxid]
 
-\* accepts: the sender has just accepted the epoch, so it counts among the servers that accept it.
-\* zxid: the last one of the sender's history.
-AckEpoch(from, to, accepts, currentEpoch, zxid) ==
-    [type |-> "AckEpoch", from |-> from, to |-> to, accepts |-> accepts,
-     currentEpoch |-> currentEpoch, zxid |-> zxid]
-
-\* Synchronization.
-Diff(from, to, transactions) ==
-    [type |-> "Diff", from |-> from, to |-> to, transactions |-> transactions]
-
-\* zxid: the last one that the receiver keeps.
-Trunc(from, to, zxid) ==
-    [type |-> "Trunc", from |-> from, to |-> to, zxid |-> zxid]
-
-Snap(from, to, snapshot) ==
-    [type |-> "Snap", from |-> from, to |-> to, snapshot |-> snapshot]
-
-\* The sender has received the initial history up to this zxid, and asks for the next part.
-Continue(from, to, zxid) ==
-    [type |-> "Continue", from |-> from, to |-> to, zxid |-> zxid]
-
-NewLeader(from, to, epoch) ==
-    [type |-> "NewLeader", from |-> from, to |-> to, epoch |-> epoch]
-
-\* zxid: the last one of the history that the sender has on disk.
-AckLeader(from, to, zxid) ==
-    [type |-> "AckLeader", from |-> from, to |-> to, zxid |-> zxid]
-
-\* zxid: the last one that the leader has delivered.
-CommitLeader(from, to, zxid) ==
-    [type |-> "CommitLeader", from |-> from, to |-> to, zxid |-> zxid]
-
-\* Broadcast.
-Propose(from, to, transaction) ==
-    [type |-> "Propose", from |-> from, to |-> to, transaction |-> transaction]
-
-Ack(from, to, zxid) ==
-    [type |-> "Ack", from |-> from, to |-> to, zxid |-> zxid]
-
-Commit(from, to, zxid) ==
-    [type |-> "Commit", from |-> from, to |-> to, zxid |-> zxid]
-
-\* Reads.  The leader begins a round of reads, and its followers confirm that they still follow it.
-Ping(from, to, round) ==
-    [type |-> "Ping", from |-> from, to |-> to, round |-> round]
-
-PingReply(from, to, round) ==
-    [type |-> "PingReply", from |-> from, to |-> to, round |-> round]
+Propose(from, to, transaction) == [type |-> "Propose", from |-> from, to |-> to, transaction |-> transaction]
+Ack(from, to, zxid) == [type |-> "Ack", from |-> from, to |-> to, zxid |-> zxid]
+Commit(from, to, zxid) == [type |-> "Commit", from |-> from, to |-> to, zxid |-> zxid]
 
 -----------------------------------------------------------------------------
 \* Helpers.  Those marked "replaceable" are where a model plants a known fault.
 
-Max(a, b) == IF a > b THEN a ELSE b
-Min(a, b) == IF a < b THEN a ELSE b
+Last(S) == CHOOSE i \in S : \A j \in S : j <= i
 
 \* Any two quorums share a server.  Replaceable.
-IsQuorum(S) == 2 * Cardinality(S \ Observer) > Cardinality(Node \ Observer)
+IsQuorum(S) == 2 * Cardinality(S) > Cardinality(Node)
 
-\* Is one history later than another?  Compares the current epochs of the two servers, then the last
-\* zxids (Phase 1, step l.1.2).  Replaceable.
-IsLater(epoch, zxid, otherEpoch, otherZxid) ==
-    \/ epoch > otherEpoch
-    \/ epoch = otherEpoch /\ Precedes(otherZxid, zxid)
+\* A function that also maps p to x.
+With(f, p, x) == [q \in DOMAIN f \cup {p} |-> IF q = p THEN x ELSE f[q]]
 
-\* s without the fields that only leaders and followers use.
+\* The zxid of the last transaction.
+LastZxid(history) == IF history = <<>> THEN NoZxid ELSE history[Len(history)].zxid
+
+\* The transactions that a server has delivered.
+Delivered(s) == SubSeq(s.history, 1, s.lastCommitted)
+
+\* s without a leader, and without what only a leader has.
 Looking(s) ==
-    [s EXCEPT !.phase = "Election", !.leader = None, !.initialHistory = EmptyHistory,
-              !.newEpoch = 0, !.learners = <<>>,
-              !.round = 0, !.acked = <<>>, !.confirmed = 0]
+    [s EXCEPT !.phase = "Election", !.leader = None, !.promises = <<>>, !.histories = <<>>, !.acks = <<>>]
 
-\* The state after a restart: only the fields on disk survive.  The transactions in the snapshot
-\* count as delivered.  Replaceable.
-Durable(s) ==
-    [Looking(s) EXCEPT !.lastCommitted = s.history.snapshot.lastIndex]
+\* What a restart finds on disk.  Replaceable.
+Durable(s) == [Looking(s) EXCEPT !.lastCommitted = 0]
 
-\* s with another history.  The transactions in its snapshot count as delivered.
-Holding(s, history) ==
-    [s EXCEPT !.history = history, !.lastCommitted = Max(@, history.snapshot.lastIndex)]
+\* The followers that a leader works with: the paper's Q.
+Followers(s) == DOMAIN s.promises \ {s.leader}
 
-\* A leader's learners, after p has reached this stage.
-With(learners, p, stage, zxid) ==
-    [q \in DOMAIN learners \cup {p} |-> IF q = p THEN [stage |-> stage, zxid |-> zxid] ELSE learners[q]]
+\* To whom a primary proposes a transaction: all that have been sent its history.  Replaceable.
+Proposees(s) == Followers(s)
 
-\* The learners at this stage.
-At(s, stage) == {p \in DOMAIN s.learners : s.learners[p].stage = stage}
+\* Does n lead, and may it broadcast?
+IsPrimary(n, s) == s.leader = n /\ s.phase = "Broadcast"
 
-\* Has leader s chosen its epoch?
-HasChosen(s) == s.acceptedEpoch = s.newEpoch
+\* The latest history of those that a leader knows of: that of the latest current
+\* epoch, and among these the one with the last zxid (step l.1.2).  Replaceable.
+InitialHistory(s) ==
+    LET IsLater(a, b) == \/ a.currentEpoch > b.currentEpoch
+                         \/ a.currentEpoch = b.currentEpoch /\ Precedes(LastZxid(b.history), LastZxid(a.history))
+    IN  s.histories[CHOOSE p \in DOMAIN s.histories :
+            \A q \in DOMAIN s.histories : ~IsLater(s.histories[q], s.histories[p])].history
 
-\* When a leader knows the accepted epochs of a quorum, it chooses a later epoch than all of them
-\* (Phase 1, step l.1.1).
-ChooseEpoch(n, s) ==
-    IF IsQuorum({n} \cup DOMAIN s.learners)
-    THEN [s EXCEPT !.acceptedEpoch = s.newEpoch]
-    ELSE s
+\* A leader delivers what a quorum has on disk (steps l.2.2 and l.3.2).  Replaceable.
+Deliver(s) ==
+    LET Holders(i) == {p \in DOMAIN s.acks : ~Precedes(s.acks[p], s.history[i].zxid)}
+    IN  [s EXCEPT !.lastCommitted = Last({@} \cup {i \in @ + 1..Len(s.history) : IsQuorum(Holders(i))})]
 
-\* The servers that have accepted the epoch of leader n.  A server with a replaced disk does not
-\* count, because it has forgotten which epochs and transactions it had accepted.  Replaceable.
-Accepting(n, s) == At(s, "Accepted") \cup IF s.replaced THEN {} ELSE {n}
-
-\* When a quorum has accepted the epoch, the leader's history becomes the initial history of the
-\* epoch.  No server of the quorum has a later one (Phase 1, step l.1.2).
-TakeOver(n, s) ==
-    IF HasChosen(s) /\ IsQuorum(Accepting(n, s))
-    THEN [s EXCEPT !.phase = "Synchronization", !.currentEpoch = s.newEpoch, !.replaced = FALSE]
-    ELSE s
-
-\* When a quorum has the initial history on disk, the leader delivers it, and begins to broadcast
-\* (Phase 2, step l.2.2; Phase 3).
-Establish(n, s) ==
-    IF s.phase = "Synchronization" /\ IsQuorum({n} \cup At(s, "Active"))
-    THEN [s EXCEPT !.phase = "Broadcast", !.lastCommitted = Length(s.history)]
-    ELSE s
-
-\* A leader delivers the transactions that a quorum has on disk (Phase 3, step l.3.2).
-Deliver(n, s) ==
-    LET Holders(i) == {n} \cup {p \in At(s, "Active") : ~Precedes(s.learners[p].zxid, ZxidAt(s.history, i))}
-        held == {i \in s.lastCommitted + 1..Length(s.history) : IsQuorum(Holders(i))}
-    IN  IF held = {} THEN s ELSE [s EXCEPT !.lastCommitted = CHOOSE i \in held : \A j \in held : j <= i]
-
-\* Does a follower count among the servers that accept an epoch?  It counts once for each epoch.  A
-\* server with a replaced disk does not know what it has accepted before.  Replaceable.
-Accepts(s, epoch) == epoch > s.acceptedEpoch /\ ~s.replaced
-
-\* The history that a leader sends to its followers.  Replaceable.
-Known(s) == s.history
-
-\* Whether a command takes long to send.  Replaceable.
-IsLarge(command) == FALSE
-
-\* The transactions after the first ones, as many as one message holds.  A batch ends with its first
-\* large command.  Otherwise it could take longer to arrive than a follower waits, again and again.
-Batch(history, first) ==
-    LET most == Between(history, first, Min(first + MaxBatch, Length(history)))
-        Fits(count) == \A i \in 1..count - 1 : ~IsLarge(most[i].command)
-    IN  SubSeq(most, 1, Cardinality({count \in DOMAIN most : Fits(count)}))
-
-\* The next message to p, whose history ends with this zxid (Phase 2, step l.2.1).  It is the
-\* leader's snapshot, if p needs compacted transactions; or the point where the two histories
-\* diverge; or the transactions that p is missing.  The last one is NewLeader, which says that the
-\* history is complete.  Replaceable.
-Missing(n, s, p, zxid) ==
-    LET history == Known(s)
-        common == CountUpTo(history, zxid)
-        last == ZxidAt(history, common)
-    IN  IF ~ReachesBack(history, zxid) THEN Snap(n, p, history.snapshot)
-        ELSE IF last # zxid THEN Trunc(n, p, last)
-        ELSE IF common = Length(history) THEN NewLeader(n, p, s.newEpoch)
-        ELSE Diff(n, p, Batch(history, common))
-
-\* The servers that a new leader sends its history to: all that have answered, whether they count or
-\* not.  Replaceable.
-Waiting(s) == At(s, "Answered") \cup At(s, "Accepted")
-
-\* The servers that a leader sends a proposal to: all that were sent everything before it.
-\* Replaceable.
-Proposees(s) == At(s, "Synchronized") \cup At(s, "Active")
-
-\* How far a follower delivers when it learns how far its leader has delivered.  Replaceable.
-Deliverable(s, zxid) == CountUpTo(s.history, zxid)
-
-\* A follower adopts the initial history of an epoch: first the history, then the epoch.
-\* Replaceable.
-Adopt(s, epoch) ==
-    [Holding(s, s.initialHistory) EXCEPT !.initialHistory = EmptyHistory, !.currentEpoch = epoch, !.replaced = FALSE]
-
-\* May a server compact its history up to this index?  It must have delivered these transactions.
-\* It must not be receiving an initial history, because that is built from its own.  Replaceable.
-MayCompact(s, index) ==
-    Length(s.initialHistory) = 0 /\ index \in s.history.snapshot.lastIndex + 1..s.lastCommitted
-
-\* The followers that have answered this round of reads, or a later one.
-Heard(s, round) == {p \in DOMAIN s.acked : s.acked[p] >= round}
-
-\* A leader confirms the rounds of reads that a quorum has answered.  Replaceable.
-Confirm(n, s) ==
-    LET answered == {round \in s.confirmed + 1..s.round : IsQuorum({n} \cup Heard(s, round))}
-    IN  IF answered = {} THEN s ELSE [s EXCEPT !.confirmed = CHOOSE i \in answered : \A j \in answered : j <= i]
+\* A follower delivers up to a zxid (steps f.2.2 and f.3.2).
+DeliverUpTo(s, zxid) ==
+    [s EXCEPT !.lastCommitted = Cardinality({i \in DOMAIN s.history : ~Precedes(zxid, s.history[i].zxid)})]
 
 -----------------------------------------------------------------------------
 \* The network.
 
-\* Server n has closed all its connections.  Replaceable.
-HungUp(channels, n) == ClosedAt(channels, n)
-
-\* A message is sent.  CEpoch opens a connection.  NewEpoch opens the way back, if the connection
-\* still exists.  Any other message is lost if its channel is closed.
+\* A message is lost if its channel is closed, unless it opens the channel.
 Send(channels, m) ==
-    LET back == <<m.to, m.from>>
-    IN  CASE m.type = "CEpoch"   -> Opened(Closed(channels, {back}), m)
-          [] m.type = "NewEpoch" -> IF back \in DOMAIN channels THEN Opened(channels, m) ELSE channels
-          [] OTHER               -> Sent(channels, m)
+    CASE m.type = "CEpoch"   -> Opened(Closed(channels, {<<m.to, m.from>>}), m)
+      [] m.type = "NewEpoch" -> IF <<m.to, m.from>> \in DOMAIN channels THEN Opened(channels, m) ELSE channels
+      [] OTHER               -> Sent(channels, m)
 
 RECURSIVE SendAll(_, _)
 SendAll(channels, messages) ==
     IF messages = <<>> THEN channels ELSE SendAll(Send(channels, Head(messages)), Tail(messages))
 
-\* A history as it was before it was compacted.  Its snapshot stands for the first delivered
-\* transactions.
-Whole(history, delivered) ==
-    SubSeq(delivered, 1, Min(history.snapshot.lastIndex, Len(delivered))) \o history.transactions
-
-\* The new values of the ghosts when n reaches the state s.
-Record(n, s) ==
-    /\ LET whole == Whole(s.history, committed)
-       IN  committed' = committed \o SubSeq(whole, Len(committed) + 1, Min(s.lastCommitted, Len(whole)))
-    /\ primaries' =
-          IF s.leader = n /\ s.phase = "Broadcast" THEN
-              LET known == {e \in primaries : e.epoch = s.newEpoch /\ e.leader = n}
-                  initial == IF known = {} THEN s.lastCommitted ELSE (CHOOSE e \in known : TRUE).initial
-              IN  (primaries \ known) \cup {[epoch |-> s.newEpoch, leader |-> n, initial |-> initial,
-                                      history |-> Whole(s.history, committed')]}
-          ELSE primaries
-    /\ reads' = [reads EXCEPT ![n] =
-          IF s.round = 0 THEN <<>> ELSE IF s.round > Len(@) THEN Append(@, Len(committed)) ELSE @]
-
-\* The network after this message has arrived.
+\* What is left of the network when a message arrives.
 Taken(m) == Received(network, m)
 
-\* Server n takes a step to the local state s, and sends messages, in this order.  `channels` is the
-\* network before they are sent.  Replaceable.
+\* Server n takes a step to the local state s and sends messages, in this order,
+\* into what is left of the network.  The ghosts record what is new.  Replaceable.
 Step(n, s, channels, messages) ==
     /\ nodes' = [nodes EXCEPT ![n] = s]
     /\ network' = SendAll(channels, messages)
-    /\ Record(n, s)
+    /\ committed' = committed \o SubSeq(s.history, Len(committed) + 1, s.lastCommitted)
+    /\ broadcast' = broadcast \cup
+          {[transaction |-> m.transaction, delivered |-> nodes[n].lastCommitted] :
+              m \in {messages[i] : i \in {i \in DOMAIN messages : messages[i].type = "Propose"}}}
 
 -----------------------------------------------------------------------------
 \* The initial state.
 
 InitialNode ==
-    [acceptedEpoch  |-> 0,            \* the last epoch that it has accepted; durable
-     currentEpoch   |-> 0,            \* the last epoch whose initial history it has adopted; durable
-     history        |-> EmptyHistory, \* transactions, [zxid, command], and the snapshot before them; durable
-     replaced       |-> FALSE,        \* whether its disk was replaced and it has no initial history since; durable
-     lastCommitted  |-> 0,            \* the number of transactions of its history that it has delivered
-     phase          |-> "Election",
-     leader         |-> None,         \* the server that it follows; itself, if it leads
-     initialHistory |-> EmptyHistory, \* a follower: the part of the initial history that it has received
-     newEpoch       |-> 0,            \* a leader: the epoch that it leads, once it has accepted it
-     learners       |-> <<>>,         \* a leader: the stage of each follower, and
-                                      \* the last transaction that the follower is known to have on
-                                      \* disk
-     round          |-> 0,            \* a leader: the last round of reads that it has begun in its epoch
-     acked          |-> <<>>,         \* a leader: for each follower, the last round that it has answered
-     confirmed      |-> 0]            \* a leader: the last round that a quorum has answered
-
-\* The initial state of a server whose disk was replaced.  Replaceable.
-Blank(epoch) == [InitialNode EXCEPT !.acceptedEpoch = epoch, !.replaced = TRUE]
+    [acceptedEpoch |-> 0,          \* the last epoch that it has promised to follow (f.p); durable
+     currentEpoch  |-> 0,          \* the last epoch whose initial history it has taken over (f.a); durable
+     history       |-> <<>>,       \* a sequence of [zxid, command]; durable
+     lastCommitted |-> 0,          \* how many transactions it has delivered
+     phase         |-> "Election",
+     leader        |-> None,       \* whom it follows; itself, if it leads
+     promises      |-> <<>>,       \* a leader's: the accepted epoch of each server that it works with (Q)
+     histories     |-> <<>>,       \* in discovery, a leader's: [currentEpoch, history] of who has accepted its epoch
+     acks          |-> <<>>]       \* a leader's: the last zxid that each server has acknowledged
 
 Init ==
     /\ nodes = [n \in Node |-> InitialNode]
     /\ network = <<>>
     /\ committed = <<>>
-    /\ primaries = {}
-    /\ reads = [n \in Node |-> <<>>]
+    /\ broadcast = {}
 
 -----------------------------------------------------------------------------
 \* The actions: what can happen at a server.
 
-\* The oracle tells server n to lead, or to follow p (Phase 0).  Safe because a leader does nothing
-\* until a quorum has accepted its epoch, and no other server leads this epoch.
+\* The oracle tells server n to lead, or to follow p (Phase 0, step f.1.1).  Safe
+\* because a leader does nothing until a quorum has accepted its epoch.
 Elect(n, p) ==
-    LET s == nodes[n]
-        leading == [s EXCEPT !.phase = "Discovery", !.leader = n, !.newEpoch = s.acceptedEpoch + 1]
-        following == [s EXCEPT !.phase = "Discovery", !.leader = p]
-    IN  /\ s.phase = "Election"
-        /\ p \notin Observer
+    LET s == [nodes[n] EXCEPT !.phase = "Discovery", !.leader = p]
+    IN  /\ nodes[n].phase = "Election"
         /\ IF p = n
-           THEN Step(n, Establish(n, TakeOver(n, ChooseEpoch(n, leading))), network, <<>>)
-           ELSE Step(n, following, network, <<CEpoch(n, p, s.acceptedEpoch)>>)
+           THEN Step(n, [s EXCEPT !.promises = With(@, n, s.acceptedEpoch)], network, <<>>)
+           ELSE Step(n, s, network, <<CEpoch(n, p, s.acceptedEpoch)>>)
 
-\* Server n has waited too long for its leader, or for a quorum of followers, and gives up.  Safe
-\* because a leader without a quorum cannot deliver anything.
+\* Server n has not heard from its leader, or from a quorum, for too long.  Safe
+\* because it hangs up: nothing from its old leader or followers arrives any more.
 Timeout(n) ==
     /\ nodes[n].phase # "Election"
-    /\ Step(n, Looking(nodes[n]), HungUp(network, n), <<>>)
+    /\ Step(n, Looking(nodes[n]), ClosedAt(network, n), <<>>)
 
-\* A client sends a command to leader n, which broadcasts it (Phase 3, step l.3.1).  Safe because
-\* only n assigns zxids of its epoch.
+\* Server n stops, and starts again with what it had on disk.  Safe because the
+\* others only ever relied on its epochs and its history.
+Restart(n) ==
+    Step(n, Durable(nodes[n]), ClosedAt(network, n), <<>>)
+
+\* A client sends a command to primary n, which broadcasts it (step l.3.1).  Safe
+\* because only n gives out zxids of its epoch.
 ClientRequest(n, c) ==
     LET s == nodes[n]
         last == LastZxid(s.history)
-        counter == IF last.epoch = s.newEpoch THEN last.counter + 1 ELSE 1
-        transaction == [zxid |-> [epoch |-> s.newEpoch, counter |-> counter], command |-> c]
-    IN  /\ s.leader = n
-        /\ s.phase = "Broadcast"
-        /\ Step(n, Deliver(n, [s EXCEPT !.history = Extended(@, <<transaction>>)]), network,
+        zxid == [epoch |-> s.currentEpoch, counter |-> IF last.epoch = s.currentEpoch THEN last.counter + 1 ELSE 1]
+        transaction == [zxid |-> zxid, command |-> c]
+    IN  /\ IsPrimary(n, s)
+        /\ Step(n, [s EXCEPT !.history = Append(@, transaction), !.acks = With(@, n, zxid)], network,
                 ToEach([p \in Proposees(s) |-> <<Propose(n, p, transaction)>>]))
 
-\* Leader n begins a round of reads: it asks its followers whether they still follow it.  When a
-\* quorum has answered, the leader can answer the reads that it received before the round, from the
-\* transactions that it has delivered.  Safe because a follower of n has not accepted a later epoch.
-\* So there was no later established leader when the round began, and nobody had delivered more.
-ReadIndex(n) ==
-    LET s == nodes[n]
-        t == [s EXCEPT !.round = @ + 1]
-    IN  /\ s.leader = n
-        /\ s.phase = "Broadcast"
-        /\ Step(n, Confirm(n, t), network, ToEach([p \in At(s, "Active") |-> <<Ping(n, p, t.round)>>]))
-
-\* Server n replaces the first transactions of its history by a snapshot.  Safe because every later
-\* leader has the delivered transactions in its history, so n will never have to drop them.
-Compact(n, index) ==
-    /\ MayCompact(nodes[n], index)
-    /\ Step(n, [nodes[n] EXCEPT !.history = Compacted(@, index)], network, <<>>)
-
-\* Server n restarts with the state on its disk.  Safe because other servers only rely on its epochs
-\* and its history, which are durable.
-Restart(n) ==
-    Step(n, Durable(nodes[n]), HungUp(network, n), <<>>)
-
-\* Server n has lost its disk, and starts again with an empty one.  Its epoch is at least as late as
-\* that of any other server (see Next).  Safe because it never follows a leader of an earlier epoch,
-\* to which it may have promised not to return; and because it does not count among the servers that
-\* accept an epoch until it has an initial history again.
-Replace(n, epoch) ==
-    Step(n, Blank(epoch), HungUp(network, n), <<>>)
-
 -----------------------------------------------------------------------------
-\* How a server handles a message.  Every message that can arrive has an outcome.  Handlers need not
-\* check the phase, because channels keep their order and end with the connection.  The property
-\* InPlace states this.
+\* What a server does with a message.
 
-\* Leader n learns the accepted epoch of a server that wants to follow it.  It answers with its own
-\* epoch as soon as it has chosen one (Phase 1, step l.1.1).  Safe because this epoch is later than
-\* all that a quorum has accepted.
+\* Leader n hears of a follower.  When it has heard of a quorum, it proposes an
+\* epoch later than any that these have accepted (step l.1.1).  Once it broadcasts,
+\* a new follower gets its epoch and its history at once (step l.3.3).  Safe because
+\* quorums meet: no other server can get the same epoch accepted.
 HandleCEpoch(m) ==
     LET n == m.to
         s == nodes[n]
-        connected == [s EXCEPT !.learners = With(@, m.from, "Connected", NoZxid)]
-        t == IF HasChosen(s) THEN connected
-             ELSE ChooseEpoch(n, [connected EXCEPT !.newEpoch = Max(@, m.acceptedEpoch + 1)])
-        invited == IF ~HasChosen(t) THEN {} ELSE IF HasChosen(s) THEN {m.from} ELSE DOMAIN t.learners
-    IN  IF s.leader # n THEN Step(n, s, Taken(m), <<>>)
-        ELSE Step(n, t, Taken(m), ToEach([p \in invited |-> <<NewEpoch(n, p, t.newEpoch)>>]))
+        t == [s EXCEPT !.promises = With(@, m.from, m.acceptedEpoch)]
+        epoch == 1 + Last({t.promises[p] : p \in DOMAIN t.promises})
+        own == [currentEpoch |-> s.currentEpoch, history |-> s.history]
+    IN  IF IsPrimary(n, s) THEN
+            Step(n, t, Taken(m), <<NewEpoch(n, m.from, s.currentEpoch),
+                                   NewLeader(n, m.from, s.currentEpoch, s.history)>>)
+        ELSE IF s.leader # n \/ IsQuorum(DOMAIN s.promises) THEN
+            Step(n, s, Taken(m), <<>>)
+        ELSE IF ~IsQuorum(DOMAIN t.promises) THEN
+            Step(n, t, Taken(m), <<>>)
+        ELSE
+            Step(n, [t EXCEPT !.acceptedEpoch = epoch, !.histories = With(@, n, own)], Taken(m),
+                 ToEach([p \in Followers(t) |-> <<NewEpoch(n, p, epoch)>>]))
 
-\* A follower accepts its leader's epoch, unless it has accepted a later one, and answers with the
-\* end of its history (Phase 1, step f.1.2).  Safe because it accepts each epoch once, and never an
-\* earlier one afterwards.  Any two quorums share a server, so only one server can lead an epoch.
+\* A follower accepts a later epoch than any before, and tells its history (step
+\* f.1.2).  Safe because it accepts an epoch only once.
 HandleNewEpoch(m) ==
     LET n == m.to
         s == nodes[n]
-        accepting == [s EXCEPT !.acceptedEpoch = m.epoch, !.phase = "Synchronization", !.initialHistory = s.history]
-    IN  IF s.phase # "Discovery" THEN
-            Step(n, s, Taken(m), <<>>)
-        ELSE IF m.epoch < s.acceptedEpoch THEN
-            Step(n, Looking(s), HungUp(network, n), <<>>)
-        ELSE
-            Step(n, accepting, Taken(m),
-                    <<AckEpoch(n, m.from, Accepts(s, m.epoch), s.currentEpoch, LastZxid(s.history))>>)
+    IN  IF m.epoch <= s.acceptedEpoch THEN Step(n, s, Taken(m), <<>>)
+        ELSE Step(n, [s EXCEPT !.acceptedEpoch = m.epoch], Taken(m),
+                  <<AckEpoch(n, m.from, s.currentEpoch, s.history)>>)
 
-\* Leader n sends some followers the next part of the initial history.  `ends` has the last zxid of
-\* each of them.
-Synchronize(n, s, ends, channels) ==
-    LET messages == [p \in DOMAIN ends |-> Missing(n, s, p, ends[p])]
-        Stage(p) == IF messages[p].type = "NewLeader" THEN "Synchronized" ELSE "Synchronizing"
-        learners == [p \in DOMAIN s.learners |->
-                        IF p \in DOMAIN ends THEN [stage |-> Stage(p), zxid |-> NoZxid] ELSE s.learners[p]]
-    IN  Step(n, [s EXCEPT !.learners = learners], channels, ToEach([p \in DOMAIN ends |-> <<messages[p]>>]))
-
-\* Leader n learns that a follower accepts its epoch, and where the follower's history ends.  Once a
-\* quorum without a later history than n's has accepted, n sends its history to all followers that
-\* have answered.  Later followers get it at once (Phase 1, step l.1.2; Phase 2, step l.2.1).  Safe
-\* because the latest history of a quorum has every transaction that may have been delivered in
-\* earlier epochs.
+\* Leader n learns that a follower accepts its epoch.  When a quorum does, the latest
+\* of their histories is the initial history of the epoch (steps l.1.2 and l.2.1).
+\* Safe because a quorum has each transaction that was delivered, so that history has it.
 HandleAckEpoch(m) ==
     LET n == m.to
         s == nodes[n]
-        counts == m.accepts /\ ~IsLater(m.currentEpoch, m.zxid, s.currentEpoch, LastZxid(s.history))
-        t == TakeOver(n, [s EXCEPT !.learners = With(@, m.from, IF counts THEN "Accepted" ELSE "Answered", m.zxid)])
+        t == [s EXCEPT !.histories = With(@, m.from, [currentEpoch |-> m.currentEpoch, history |-> m.history])]
+        initial == InitialHistory(t)
     IN  IF s.phase # "Discovery" THEN
-            Synchronize(n, s, [p \in {m.from} |-> m.zxid], Taken(m))
-        ELSE IF t.phase = "Discovery" THEN
+            Step(n, s, Taken(m), <<>>)
+        ELSE IF ~IsQuorum(DOMAIN t.histories) THEN
             Step(n, t, Taken(m), <<>>)
         ELSE
-            Synchronize(n, t, [p \in Waiting(t) |-> t.learners[p].zxid], Taken(m))
+            Step(n, [t EXCEPT !.phase = "Synchronization", !.currentEpoch = s.acceptedEpoch, !.history = initial,
+                              !.histories = <<>>, !.acks = With(@, n, LastZxid(initial))], Taken(m),
+                 ToEach([p \in Followers(s) |-> <<NewLeader(n, p, s.acceptedEpoch, initial)>>]))
 
-\* A follower keeps the initial history in memory until it is complete, and asks for the next part.
-\* Replaceable.
-Keep(m, history) ==
-    Step(m.to, [nodes[m.to] EXCEPT !.initialHistory = history], Taken(m),
-            <<Continue(m.to, m.from, LastZxid(history))>>)
-
-\* A follower receives transactions of the initial history that it is missing.  Safe because two
-\* histories that contain the same zxid are equal up to it.
-HandleDiff(m) ==
-    Keep(m, Extended(nodes[m.to].initialHistory, m.transactions))
-
-\* A follower learns where its history and the initial history diverge, and drops the rest of its
-\* own.  Safe because the dropped transactions were never delivered; otherwise the initial history
-\* would have them.  For the same reason, it never has to drop a part of its snapshot.
-HandleTrunc(m) ==
-    LET history == nodes[m.to].initialHistory
-    IN  Keep(m, UpTo(history, CountUpTo(history, m.zxid)))
-
-\* A follower receives a snapshot of the transactions that its leader has compacted.  Safe because
-\* they were delivered.
-HandleSnap(m) ==
-    Keep(m, [snapshot |-> m.snapshot, transactions |-> <<>>])
-
-\* Leader n learns how far a follower has received the initial history, and sends the next part.
-\* Safe because a connection keeps the order of messages.
-HandleContinue(m) ==
-    Synchronize(m.to, nodes[m.to], [p \in {m.from} |-> m.zxid], Taken(m))
-
-\* A follower has received the whole initial history.  It writes the history to disk, and
-\* acknowledges it (Phase 2, step f.2.1).  Safe because the history is on disk before the epoch, and
-\* before the leader counts on it.
+\* A follower takes over the initial history, unless it has accepted a later epoch
+\* (step f.2.1).  Safe because what it drops was never delivered.
 HandleNewLeader(m) ==
     LET n == m.to
-        t == Adopt(nodes[n], m.epoch)
-    IN  Step(n, t, Taken(m), <<AckLeader(n, m.from, LastZxid(t.history))>>)
+        s == nodes[n]
+    IN  IF m.epoch # s.acceptedEpoch THEN Step(n, Looking(s), ClosedAt(network, n), <<>>)
+        ELSE Step(n, [s EXCEPT !.phase = "Synchronization", !.currentEpoch = m.epoch, !.history = m.history],
+                  Taken(m), <<AckLeader(n, m.from, LastZxid(m.history))>>)
 
-\* Leader n learns that a follower has the initial history on disk.  Once a quorum has it, the
-\* leader is established, and all servers may deliver that history.  Later followers learn at once
-\* how far to deliver (Phase 2, step l.2.2).  Safe because any later leader hears from a server of
-\* this quorum, and cannot lead with an earlier history.
+\* Leader n learns that a follower has its history on disk.  When a quorum has, all
+\* deliver it, and n is the primary (steps l.2.2 and l.3.4).  Safe because any later
+\* leader hears of one of them.
 HandleAckLeader(m) ==
     LET n == m.to
         s == nodes[n]
-        active == [s EXCEPT !.learners = With(@, m.from, "Active", m.zxid)]
-        t == IF s.phase = "Broadcast" THEN Deliver(n, active) ELSE Establish(n, active)
-        zxid == ZxidAt(t.history, t.lastCommitted)
-        told == IF s.phase = "Broadcast" THEN {m.from} ELSE At(t, "Active")
-        others == IF t.lastCommitted > s.lastCommitted THEN At(t, "Active") \ told ELSE {}
-    IN  IF t.phase # "Broadcast" THEN Step(n, t, Taken(m), <<>>)
-        ELSE Step(n, t, Taken(m), ToEach([p \in told |-> <<CommitLeader(n, p, zxid)>>]) \o
-                           ToEach([p \in others |-> <<Commit(n, p, zxid)>>]))
+        t == Deliver([s EXCEPT !.acks = With(@, m.from, m.zxid)])
+    IN  IF ~IsQuorum(DOMAIN t.acks) THEN Step(n, t, Taken(m), <<>>)
+        ELSE Step(n, [t EXCEPT !.phase = "Broadcast"], Taken(m),
+                  ToEach([p \in Followers(t) |-> <<CommitLeader(n, p, LastZxid(Delivered(t)))>>]))
 
-\* A follower delivers as far as its leader has delivered.  From now on, it also delivers new
-\* transactions (Phase 2, step f.2.2).  Safe because a quorum has them on disk.
+\* A follower delivers the initial history (step f.2.2).  Safe because a quorum has it.
 HandleCommitLeader(m) ==
-    LET s == nodes[m.to]
-    IN  Step(m.to, [s EXCEPT !.phase = "Broadcast", !.lastCommitted = Deliverable(s, m.zxid)], Taken(m), <<>>)
+    Step(m.to, [DeliverUpTo(nodes[m.to], m.zxid) EXCEPT !.phase = "Broadcast"], Taken(m), <<>>)
 
-\* A follower writes its leader's proposal to disk, and acknowledges it (Phase 3, step f.3.1).  Safe
-\* because it has all earlier proposals of this leader.
+\* A follower appends a transaction to its history (step f.3.1).  Safe because it has
+\* all that its leader proposed before.
 HandlePropose(m) ==
-    LET n == m.to
-    IN  Step(n, [nodes[n] EXCEPT !.history = Extended(@, <<m.transaction>>)], Taken(m),
-            <<Ack(n, m.from, m.transaction.zxid)>>)
+    Step(m.to, [nodes[m.to] EXCEPT !.history = Append(@, m.transaction)], Taken(m),
+         <<Ack(m.to, m.from, m.transaction.zxid)>>)
 
-\* Leader n learns that a follower has a transaction on disk, and all before it.  It delivers the
-\* transactions that a quorum has, and tells its followers (Phase 3, step l.3.2).  Safe because any
-\* later leader hears from a server of this quorum.
+\* Leader n learns that a follower has a transaction, and all before it.  It delivers
+\* what a quorum has, and tells the others (step l.3.2).  Safe because any later
+\* leader hears of one of them.
 HandleAck(m) ==
     LET n == m.to
         s == nodes[n]
-        t == Deliver(n, [s EXCEPT !.learners = With(@, m.from, "Active", m.zxid)])
-        zxid == ZxidAt(t.history, t.lastCommitted)
-    IN  Step(n, t, Taken(m), IF t.lastCommitted > s.lastCommitted
-                             THEN ToEach([p \in At(t, "Active") |-> <<Commit(n, p, zxid)>>]) ELSE <<>>)
+        t == Deliver([s EXCEPT !.acks = With(@, m.from, m.zxid)])
+    IN  Step(n, t, Taken(m), IF t.lastCommitted = s.lastCommitted THEN <<>>
+                             ELSE ToEach([p \in Followers(t) |-> <<Commit(n, p, LastZxid(Delivered(t)))>>]))
 
-\* A follower delivers as far as its leader has delivered (Phase 3, step f.3.2).  Safe because a
-\* quorum has these transactions on disk.
+\* A follower delivers a transaction, and all before it (step f.3.2).  Safe because a
+\* quorum has them.
 HandleCommit(m) ==
-    LET s == nodes[m.to]
-    IN  Step(m.to, [s EXCEPT !.lastCommitted = Deliverable(s, m.zxid)], Taken(m), <<>>)
-
-\* A follower confirms that it still follows its leader.  Safe because this changes nothing.
-HandlePing(m) ==
-    Step(m.to, nodes[m.to], Taken(m), <<PingReply(m.to, m.from, m.round)>>)
-
-\* Leader n learns that a follower still followed it when it answered a round of reads.  Safe
-\* because an answer counts for its own round and earlier ones, not for later ones.
-HandlePingReply(m) ==
-    LET n == m.to
-        s == nodes[n]
-        acked == [p \in DOMAIN s.acked \cup {m.from} |-> IF p = m.from THEN m.round ELSE s.acked[p]]
-    IN  Step(n, Confirm(n, [s EXCEPT !.acked = acked]), Taken(m), <<>>)
+    Step(m.to, DeliverUpTo(nodes[m.to], m.zxid), Taken(m), <<>>)
 
 Receive(m) ==
     CASE m.type = "CEpoch"       -> HandleCEpoch(m)
       [] m.type = "NewEpoch"     -> HandleNewEpoch(m)
       [] m.type = "AckEpoch"     -> HandleAckEpoch(m)
-      [] m.type = "Diff"         -> HandleDiff(m)
-      [] m.type = "Trunc"        -> HandleTrunc(m)
-      [] m.type = "Snap"         -> HandleSnap(m)
-      [] m.type = "Continue"     -> HandleContinue(m)
       [] m.type = "NewLeader"    -> HandleNewLeader(m)
       [] m.type = "AckLeader"    -> HandleAckLeader(m)
       [] m.type = "CommitLeader" -> HandleCommitLeader(m)
       [] m.type = "Propose"      -> HandlePropose(m)
       [] m.type = "Ack"          -> HandleAck(m)
       [] m.type = "Commit"       -> HandleCommit(m)
-      [] m.type = "Ping"         -> HandlePing(m)
-      [] m.type = "PingReply"    -> HandlePingReply(m)
 
 -----------------------------------------------------------------------------
-\* What can happen in the network.
-
-\* The messages that may arrive.
-Arriving == Heads(network)
-
-\* The connection between two servers breaks.  Neither of them notices.
-Disconnect(n, p) ==
-    /\ {<<n, p>>, <<p, n>>} \cap DOMAIN network # {}
-    /\ network' = Closed(network, {<<n, p>>, <<p, n>>})
-    /\ UNCHANGED <<nodes, committed, primaries, reads>>
-
------------------------------------------------------------------------------
-\* Whoever replaces a disk must ask all other servers for their accepted epochs.
-KnowsEpochs(n, epoch) == \A p \in Node \ {n} : nodes[p].acceptedEpoch <= epoch
-
 Next ==
-    \/ \E n \in Node : Timeout(n) \/ Restart(n) \/ ReadIndex(n)
+    \/ \E n \in Node : Timeout(n) \/ Restart(n)
     \/ \E n, p \in Node : Elect(n, p)
     \/ \E n \in Node, c \in Command : ClientRequest(n, c)
-    \/ \E n \in Node : \E index \in 1..Length(nodes[n].history) : Compact(n, index)
-    \/ \E n \in Node, epoch \in {nodes[p].acceptedEpoch : p \in Node} : KnowsEpochs(n, epoch) /\ Replace(n, epoch)
-    \/ \E m \in Arriving : Receive(m)
-    \/ \E n, p \in Node : Disconnect(n, p)
+    \/ \E m \in Heads(network) : Receive(m)
 
 Spec == Init /\ [][Next]_vars
+
+-----------------------------------------------------------------------------
+\* Types.
+
+Transaction == [zxid : Zxid, command : Command]
+
+NodeOK(n, s) ==
+    /\ DOMAIN s = DOMAIN InitialNode
+    /\ s.currentEpoch \in 0..s.acceptedEpoch
+    /\ s.history \in Seq(Transaction)
+    /\ s.lastCommitted \in 0..Len(s.history)
+    /\ s.phase \in {"Election", "Discovery", "Synchronization", "Broadcast"}
+    /\ s.leader \in IF s.phase = "Election" THEN {None} ELSE Node
+    /\ DOMAIN s.histories \cup DOMAIN s.acks \subseteq DOMAIN s.promises
+    /\ s.leader # n => s.promises = <<>>
+
+TypeOK ==
+    /\ \A n \in Node : NodeOK(n, nodes[n])
+    /\ committed \in Seq(Transaction)
+    /\ \A b \in broadcast : b.transaction \in Transaction /\ b.delivered \in 0..Len(committed)
+
+-----------------------------------------------------------------------------
+\* Safety, by the names of the paper's sections II and III.
+
+Range(sequence) == {sequence[i] : i \in DOMAIN sequence}
+
+\* What servers have delivered, in order: now, or before they stopped.
+Deliveries == {Delivered(nodes[n]) : n \in Node} \cup {committed}
+
+\* t comes before u in a sequence that has both.
+InOrder(sequence, t, u) ==
+    \E i, j \in DOMAIN sequence : i < j /\ sequence[i] = t /\ sequence[j] = u
+
+\* There is at most one primary in an epoch.
+OneLeaderPerEpoch ==
+    \A n, p \in {q \in Node : IsPrimary(q, nodes[q])} : nodes[n].currentEpoch = nodes[p].currentEpoch => n = p
+
+\* What is delivered was broadcast.
+Integrity ==
+    \A d \in Deliveries : Range(d) \subseteq {b.transaction : b \in broadcast}
+
+\* If a server delivers t before u, then a server that delivers u delivers t before it.
+TotalOrder ==
+    \A d, o \in Deliveries : \A i, j \in DOMAIN d : i < j /\ d[j] \in Range(o) => InOrder(o, d[i], d[j])
+
+\* If one server delivers t and another u, then one of them delivers both.
+Agreement ==
+    \A d, o \in Deliveries : Range(d) \subseteq Range(o) \/ Range(o) \subseteq Range(d)
+
+\* If a primary broadcasts t before u, then a server that delivers u delivers t before it.
+LocalPrimaryOrder ==
+    \A b, c \in broadcast, d \in Deliveries :
+        LET t == b.transaction
+            u == c.transaction
+        IN  t.zxid.epoch = u.zxid.epoch /\ Precedes(t.zxid, u.zxid) /\ u \in Range(d) => InOrder(d, t, u)
+
+\* If t is of an earlier epoch than u, then a server that delivers both delivers t first.
+GlobalPrimaryOrder ==
+    \A d \in Deliveries : \A t, u \in Range(d) : t.zxid.epoch < u.zxid.epoch => InOrder(d, t, u)
+
+\* Before a primary broadcasts, it has delivered each transaction of an earlier epoch that is ever delivered.
+PrimaryIntegrity ==
+    \A b \in broadcast : \A i \in DOMAIN committed :
+        committed[i].zxid.epoch < b.transaction.zxid.epoch => i <= b.delivered
+
+-----------------------------------------------------------------------------
+\* Refinement: the log is what has been delivered.
+
+Commands(transactions) == [i \in DOMAIN transactions |-> transactions[i].command]
+
+ReplicatedLog == INSTANCE ReplicatedLog WITH
+    Replica <- Node,
+    log     <- Commands(committed),
+    applied <- [n \in Node |-> Commands(Delivered(nodes[n]))]
+
+RefinesReplicatedLog == ReplicatedLog!Spec
 =============================================================================

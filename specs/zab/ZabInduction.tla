@@ -15,7 +15,7 @@
 (* F. Junqueira, B. Reed, M. Serafini, "Zab: High-performance broadcast    *)
 (* for primary-backup systems" (DSN 2011), which has a proof.              *)
 (***************************************************************************)
-EXTENDS ZabPaper
+EXTENDS Zab
 
 VARIABLE accepted       \* all epochs ever accepted: [server, epoch, leader]
 

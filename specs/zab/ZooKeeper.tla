@@ -10,7 +10,7 @@
 (* two protocols have separate networks.  ZooKeeperServer.tla adds the     *)
 (* connections, and is compared with the Java code.                        *)
 (***************************************************************************)
-EXTENDS Zab
+EXTENDS ZabComplete
 
 CONSTANT
     Servers         \* the servers, in the order of their ids

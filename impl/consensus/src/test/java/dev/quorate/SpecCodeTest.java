@@ -6,8 +6,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.quorate.forwarding.Forwarding;
 import dev.quorate.paxos.basic.BasicPaxos;
+import dev.quorate.paxos.complete.MultiPaxosComplete;
 import dev.quorate.paxos.fast.FastPaxos;
-import dev.quorate.paxos.log.PaxosLog;
 import dev.quorate.paxos.multi.MultiPaxos;
 import dev.quorate.raft.Raft;
 import dev.quorate.raft.complete.RaftComplete;
@@ -16,9 +16,9 @@ import dev.quorate.replication.dnscache.DnsCache;
 import dev.quorate.replication.gossip.Gossip;
 import dev.quorate.replication.majority.MajorityRegister;
 import dev.quorate.replication.primarybackup.PrimaryBackup;
-import dev.quorate.zab.broadcast.Zab;
+import dev.quorate.zab.complete.ZabComplete;
 import dev.quorate.zab.election.FastLeaderElection;
-import dev.quorate.zab.paper.ZabPaper;
+import dev.quorate.zab.paper.Zab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,13 +83,16 @@ class SpecCodeTest {
         return Stream.of(
                 arguments(BasicPaxos.class, List.of("paxos/BasicPaxos.tla"), Set.of()),
                 arguments(FastPaxos.class, List.of("paxos/FastPaxos.tla"), Set.of()),
-                arguments(PaxosLog.class, List.of("paxos/PaxosLog.tla"), Set.of()),
                 arguments(MultiPaxos.class, List.of("paxos/MultiPaxos.tla"), Set.of()),
+                arguments(MultiPaxosComplete.class, List.of("paxos/MultiPaxosComplete.tla"), Set.of()),
                 arguments(Raft.class, List.of("raft/Raft.tla"), Set.of("holders")),
                 arguments(RaftComplete.class, RAFT_COMPLETE, Set.of("withNext", "quorumHas", "forAll")),
                 // toEach is in Channels.tla.
-                arguments(ZabPaper.class, List.of("zab/ZabPaper.tla"), Set.of("holders")),
-                arguments(Zab.class, List.of("zab/Zab.tla"), Set.of("lastDelivered", "leads", "quorumHas", "toEach")),
+                arguments(Zab.class, List.of("zab/Zab.tla"), Set.of("holders")),
+                arguments(
+                        ZabComplete.class,
+                        List.of("zab/ZabComplete.tla"),
+                        Set.of("lastDelivered", "leads", "quorumHas", "toEach")),
                 arguments(FastLeaderElection.class, List.of("zab/FastLeaderElection.tla"), Set.of()),
                 arguments(Abd.class, List.of("replication/Abd.tla"), Set.of()),
                 arguments(MajorityRegister.class, List.of("replication/MajorityRegister.tla"), Set.of()),

@@ -67,7 +67,7 @@ class StateMachineSpecTest {
         List<String> operators =
                 names(Files.readString(SPECS.resolve("zab/Histories.tla")), "(?m)^(\\w+)\\([^)]*\\) ==");
         List<String> methods = names(
-                Files.readString(Path.of("../consensus").resolve(CODE).resolve("zab/broadcast/History.java")),
+                Files.readString(Path.of("../consensus").resolve(CODE).resolve("zab/complete/History.java")),
                 "(?m)^    public [\\w<> ]+ (\\w+)\\(.*\\) \\{");
         operators.removeAll(OF_ONE_SIDE);
         methods.removeAll(OF_ONE_SIDE);

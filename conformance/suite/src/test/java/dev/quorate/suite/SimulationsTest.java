@@ -40,7 +40,11 @@ class SimulationsTest {
     /** The numbers begin just below 2^31 and 2^32. A node that loses its disk begins at 0 again. */
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"raft-complete, elections won", "multi-paxos, elections won", "zab, leaders established"})
+    @CsvSource({
+        "raft-complete, elections won",
+        "multi-paxos-complete, elections won",
+        "zab-complete, leaders established"
+    })
     void propertiesHoldWhere32BitsEnd(String spec, String elections) {
         for (int bits = 31; bits <= 32; bits++) {
             String profile = "chaos lost-disks=0.5 head-start=" + ((1L << bits) - 3);
@@ -84,13 +88,13 @@ class SimulationsTest {
             gossip-vector        | 5         | LOG    | 20000  | calm, lossy, partitions, crashes, chaos           | 1000  | copies brought up to date
             gossip-vector        | 2,3,7     | LOG    | 20000  | chaos stragglers=0.3 clients=8 think=20 crash-every=100 | 100   | siblings met, siblings reconciled
             majority-register    | 5         | LOG    | 40000  | calm, lossy, partitions, crashes, chaos           | 20    | writes
-            multi-paxos          | 5         | LOG    | 60000  | calm, lossy, partitions, crashes, chaos           | 100   | requests answered
-            multi-paxos          | 5         | QUORUM | 60000  | calm, chaos                                       | 100   | rounds of reads confirmed
-            multi-paxos          | 1         | LOG    | 2000   | chaos                                             | 100   | requests answered
-            multi-paxos          | 2,3,4,7   | LOG    | 30000  | chaos                                             | 100   | requests answered
-            multi-paxos          | 3         | LOG    | 500000 | chaos loss=0.5 clients=20 think=5 crash-every=300 lost-disks=0 | 4     | elections won with gaps to fill, leaders deposed, proposals overwritten, compactions, snapshots taken, snapshots taken by candidates
-            paxos-log            | 5         | LOG    | 30000  | calm, lossy, partitions, crashes, chaos           | 5     | elections won, requests answered
-            paxos-log            | 2,3,4     | LOG    | 30000  | chaos                                             | 5     | elections won, requests answered
+            multi-paxos-complete          | 5         | LOG    | 60000  | calm, lossy, partitions, crashes, chaos           | 100   | requests answered
+            multi-paxos-complete          | 5         | QUORUM | 60000  | calm, chaos                                       | 100   | rounds of reads confirmed
+            multi-paxos-complete          | 1         | LOG    | 2000   | chaos                                             | 100   | requests answered
+            multi-paxos-complete          | 2,3,4,7   | LOG    | 30000  | chaos                                             | 100   | requests answered
+            multi-paxos-complete          | 3         | LOG    | 500000 | chaos loss=0.5 clients=20 think=5 crash-every=300 lost-disks=0 | 4     | elections won with gaps to fill, leaders deposed, proposals overwritten, compactions, snapshots taken, snapshots taken by candidates
+            multi-paxos            | 5         | LOG    | 30000  | calm, lossy, partitions, crashes, chaos           | 5     | elections won, requests answered
+            multi-paxos            | 2,3,4     | LOG    | 30000  | chaos                                             | 5     | elections won, requests answered
             primary-backup       | 5         | LOG    | 40000  | calm, lossy, partitions, crashes, chaos           | 500   | requests answered
             primary-backup       | 1,2,3,4,7 | LOG    | 20000  | chaos loss=0.4 stragglers=0.3 clients=10 think=5  | 100   | requests answered
             primary-backup       | 3         | LOG    | 100000 | chaos loss=0.4 stragglers=0.3 clients=10 think=5  | 3     | take-overs, backups excluded, commands overwritten
@@ -98,14 +102,14 @@ class SimulationsTest {
             raft-complete        | 1         | QUORUM | 2000   | chaos                                             | 50    | requests answered
             raft-complete        | 2,3,4,7   | QUORUM | 30000  | chaos                                             | 50    | requests answered
             raft-complete        | 5         | QUORUM | 500000 | chaos loss=0.2 clients=20 think=5 crash-every=300 | 3     | elections won, leaders deposed, logs truncated, snapshots installed, ChangeMembership, TransferLeadership, AbortTransfer, CheckQuorum, LeaseExpires, ReadIndex, Compact
-            zab                  | 5         | LOG    | 60000  | calm, lossy, partitions, crashes, chaos           | 100   | requests answered
-            zab                  | 5         | QUORUM | 100000 | chaos                                             | 100   | reads confirmed
-            zab                  | 1         | LOG    | 2000   | chaos                                             | 100   | requests answered
-            zab                  | 2,3,4     | LOG    | 30000  | chaos                                             | 100   | requests answered
-            zab                  | 7         | LOG    | 60000  | chaos                                             | 100   | requests answered
-            zab                  | 3         | LOG    | 300000 | chaos clients=20 think=5 crash-every=300 break-every=100 lost-disks=0 | 4     | leaders established, leaders that gave up, histories cut, histories compacted, snapshots got
-            zab-paper            | 5         | LOG    | 20000  | calm, lossy, partitions, crashes, chaos           | 100   | requests answered
-            zab-paper            | 2,3,4     | LOG    | 20000  | chaos                                             | 100   | requests answered
+            zab-complete                  | 5         | LOG    | 60000  | calm, lossy, partitions, crashes, chaos           | 100   | requests answered
+            zab-complete                  | 5         | QUORUM | 100000 | chaos                                             | 100   | reads confirmed
+            zab-complete                  | 1         | LOG    | 2000   | chaos                                             | 100   | requests answered
+            zab-complete                  | 2,3,4     | LOG    | 30000  | chaos                                             | 100   | requests answered
+            zab-complete                  | 7         | LOG    | 60000  | chaos                                             | 100   | requests answered
+            zab-complete                  | 3         | LOG    | 300000 | chaos clients=20 think=5 crash-every=300 break-every=100 lost-disks=0 | 4     | leaders established, leaders that gave up, histories cut, histories compacted, snapshots got
+            zab            | 5         | LOG    | 20000  | calm, lossy, partitions, crashes, chaos           | 100   | requests answered
+            zab            | 2,3,4     | LOG    | 20000  | chaos                                             | 100   | requests answered
             """)
     void propertiesHold(
             String spec, String nodes, ReadMode reads, long steps, String profiles, int least, String events) {

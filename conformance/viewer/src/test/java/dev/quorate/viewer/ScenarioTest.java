@@ -29,12 +29,12 @@ class ScenarioTest {
             strings = {
                 "raft/figure-8",
                 "raft-complete/coverage/small-01",
-                "multi-paxos/gap-filled",
-                "paxos-log/coverage/small-01",
+                "multi-paxos-complete/gap-filled",
+                "multi-paxos/coverage/small-01",
                 "basic-paxos/first-round-is-successful",
                 "fast-paxos/collision",
-                "zab/two-leaders",
-                "zab-paper/coverage/discovery-04"
+                "zab-complete/two-leaders",
+                "zab/coverage/discovery-04"
             })
     void eachStepOfATraceIsOfferedAndLeadsToTheSameState(String name) {
         Trace trace = Committed.trace(name);

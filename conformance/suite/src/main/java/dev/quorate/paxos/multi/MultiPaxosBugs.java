@@ -3,39 +3,19 @@ package dev.quorate.paxos.multi;
 import dev.quorate.conformance.mutation.Original;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
-import dev.quorate.core.PersistentList;
 import dev.quorate.core.Step;
 import dev.quorate.paxos.Ballots;
 import dev.quorate.paxos.multi.Message.Accept;
-import dev.quorate.paxos.multi.Message.CatchUp;
-import dev.quorate.paxos.multi.Message.Commit;
-import dev.quorate.paxos.multi.Message.CommitReply;
-import dev.quorate.paxos.multi.Message.InstallSnapshot;
-import dev.quorate.paxos.multi.Message.Prepare;
+import dev.quorate.paxos.multi.Message.Accepted;
 import dev.quorate.paxos.multi.Message.Promise;
 import dev.quorate.suite.bugs.Bug;
 import dev.quorate.suite.bugs.Planted;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Map;
 
-/** Bugs of Multi-Paxos with snapshots, reads and replaced disks. */
-@Planted(
-        in = MultiPaxos.class,
-        spec = "multi-paxos",
-        simulate = {
-            // Many open slots, and leaders that fail before the other nodes have received all proposals.
-            "3 chaos loss=0.5 clients=20 think=5 crash-every=300 lost-disks=0",
-            // Old leaders that do not hear of their successors for a long time, and very late answers.
-            "3 reads partitions delay=20 stragglers=0.3 partition-every=300 partition-for=1000 clients=20 think=5"
-        })
+/** Bugs of Multi-Paxos in its textbook version. */
+@Planted(in = MultiPaxos.class, spec = "multi-paxos", simulate = "3 chaos")
 public final class MultiPaxosBugs {
-    private static final String WITH_LOST_DISKS = "3 chaos clients=20 think=5 crash-every=100 lost-disks=0.5";
-
     private MultiPaxosBugs() {}
 
     @Bug(
@@ -50,38 +30,8 @@ public final class MultiPaxosBugs {
             value = "A restarted node forgets what it has accepted.",
             method = "durable",
             model = "multi-paxos/forget-accepted")
-    static Node forgottenProposals(Node s) {
-        return Node.INITIAL.withBallot(s.ballot()).withSnapshot(s.snapshot(), List.of());
-    }
-
-    @Bug(
-            value = "A restarted node finds its log, but not the snapshot before it.",
-            method = "durable",
-            model = "multi-paxos/forget-snapshot")
-    static Node forgottenSnapshot(Node s) {
-        return Node.INITIAL.withBallot(s.ballot()).withLog(s.log());
-    }
-
-    @Bug(value = "An acceptor takes part in a ballot below the one that it has promised.", method = "outdated")
-    static boolean brokenPromise(Node s, long ballot) {
-        return false;
-    }
-
-    @Bug(
-            value = "An acceptor accepts proposals of a ballot below the one that it has promised.",
-            method = "handleAccept",
-            model = "multi-paxos/accept-late")
-    static Step<Node, Message> lateAcceptance(Original<Step<Node, Message>> handle, NodeId n, Node s, Accept m) {
-        if (s.role() != Role.FOLLOWER || m.ballot() >= s.ballot()) {
-            return handle.call(n, s, m);
-        }
-        Step<Node, Message> step = handle.call(n, s.withBallot(m.ballot()), m);
-        return new Step<>(step.state().withBallot(s.ballot()), step.messages());
-    }
-
-    @Bug(value = "A new leader prefers the proposal of the lowest ballot.", method = "higher")
-    static Proposal lowestBallotWins(Proposal p, Proposal q) {
-        return q.ballot() < p.ballot() ? q : p;
+    static Node forgottenProposals(Original<Node> durable, Node s) {
+        return durable.call(s).withAccepted(Map.of());
     }
 
     @Bug(
@@ -89,47 +39,7 @@ public final class MultiPaxosBugs {
             method = "handlePromise",
             model = "multi-paxos/own-command")
     static Step<Node, Message> ownCommand(Original<Step<Node, Message>> handle, NodeId n, Node s, Promise m) {
-        return handle.call(n, s, new Promise(m.from(), m.to(), m.ballot(), m.firstOpenSlot(), List.of()));
-    }
-
-    @Bug(
-            value = "A promise reports only the first open slot, so the others seem to be free.",
-            method = "told",
-            model = "multi-paxos/uncovered-slot")
-    static List<Proposal> oneSlotPromise(Original<List<Proposal>> told, Node s, long firstOpenSlot) {
-        return told.call(s, firstOpenSlot).stream().limit(1).toList();
-    }
-
-    @Bug(
-            value = "A promise reports compacted slots as free.",
-            method = "handlePrepare",
-            model = "multi-paxos/compacted-as-empty")
-    static Step<Node, Message> compactedAsFree(Original<Step<Node, Message>> handle, NodeId n, Node s, Prepare m) {
-        Step<Node, Message> step = handle.call(n, s, m);
-        long compacted = s.snapshot().lastIndex() - m.firstOpenSlot() + 1;
-        if (compacted <= 0 || step.messages().stream().noneMatch(InstallSnapshot.class::isInstance)) {
-            return step;
-        }
-        List<Proposal> told = new ArrayList<>(Collections.nCopies(Math.toIntExact(compacted), Proposal.HOLE));
-        told.addAll(s.log());
-        return new Step<>(step.state(), Set.of(new Promise(n, m.from(), m.ballot(), m.firstOpenSlot(), told)));
-    }
-
-    @Bug(
-            value = "A new leader leaves gaps in the log.",
-            method = "proposed",
-            model = "multi-paxos/hole",
-            seen = "elastic/elasticsearch#24945 a new primary has gaps in its history")
-    static Proposal unfilledGap(Original<Proposal> proposed, long ballot, Proposal p) {
-        return p.command().isEmpty() ? Proposal.HOLE : proposed.call(ballot, p);
-    }
-
-    @Bug(
-            value = "A new leader fills gaps with a command that nobody has sent.",
-            method = "proposed",
-            model = "multi-paxos/invented-command")
-    static Proposal inventedCommand(long ballot, Proposal p) {
-        return new Proposal(ballot, p.command().orElse(new Command("invented")));
+        return handle.call(n, s, new Promise(m.from(), m.to(), m.ballot(), Map.of()));
     }
 
     @Bug(
@@ -137,178 +47,25 @@ public final class MultiPaxosBugs {
             method = "next",
             in = Ballots.class,
             model = "multi-paxos/shared-ballots")
-    public static long sharedBallot(NodeId proposer, long ballot) {
+    public static int sharedBallot(NodeId proposer, int ballot) {
         return ballot + 1;
     }
 
-    @Bug(value = "A candidate leads although one promise is missing.", method = "lead")
-    static Node halfQuorum(Original<Node> lead, NodeId n, Node s) {
-        Set<NodeId> more = new HashSet<>(s.promises());
-        more.add(new NodeId("nobody"));
-        Node leader = lead.call(n, s.withPromises(more));
-        return leader.role() == Role.LEADER ? leader : s;
-    }
-
     @Bug(
-            value = "A follower takes its own proposal for the chosen one, whatever its ballot.",
-            method = "learned",
-            model = "multi-paxos/any-proposal")
-    static long anyProposalIsChosen(Node s, long ballot, long commitIndex) {
-        long k = s.commitIndex();
-        while (k < commitIndex && !s.proposalAt(k + 1).equals(Proposal.HOLE)) {
-            k++;
-        }
-        return k;
+            value = "An acceptor stores a command that nobody has sent.",
+            method = "handleAccept",
+            model = "multi-paxos/invented-command")
+    static Step<Node, Message> inventedCommand(Original<Step<Node, Message>> handle, NodeId n, Node s, Accept m) {
+        return handle.call(n, s, new Accept(m.from(), m.to(), m.ballot(), m.slot(), new Command("invented")));
     }
 
-    @Bug(value = "A late heartbeat sets the commit index back.", method = "learned", model = "multi-paxos/last-word")
-    static long lastWord(Original<Long> learned, Node s, long ballot, long commitIndex) {
-        return Math.max(s.snapshot().lastIndex(), Math.min(commitIndex, learned.call(s, ballot, commitIndex)));
+    @Bug(value = "A late message makes the known log shorter.", method = "longer", model = "multi-paxos/last-word")
+    static List<Command> lastWord(List<Command> log, List<Command> told) {
+        return told;
     }
 
-    @Bug(
-            value = "A follower installs a snapshot that is older than its state.",
-            method = "handleInstallSnapshot",
-            model = "multi-paxos/late-snapshot")
-    static Step<Node, Message> outdatedSnapshot(
-            Original<Step<Node, Message>> handle, NodeId n, Node s, InstallSnapshot m) {
-        return s.role() == Role.LEADER || m.ballot() < s.ballot()
-                ? handle.call(n, s, m)
-                : Step.to(Node.INITIAL.withBallot(m.ballot()).withSnapshot(m.snapshot(), List.of()));
-    }
-
-    @Bug(
-            value = "A snapshot also replaces the slots after it.",
-            method = "installed",
-            model = "multi-paxos/whole-log",
-            seen = "etcd-io/etcd#1837 a snapshot removes entries that match the leader's")
-    static Node droppedTail(Original<Node> installed, Node s, Snapshot snapshot) {
-        return installed.call(s, snapshot).withLog(List.of());
-    }
-
-    @Bug(
-            value = "A snapshot is ignored if the follower has accepted, but not learned, the same slots.",
-            method = "isNews")
-    static boolean acceptedIsLearned(Node s, Snapshot snapshot) {
-        return snapshot.lastIndex() > s.lastSlot();
-    }
-
-    @Bug(
-            value = "A follower compacts slots that are not chosen yet.",
-            method = "compact",
-            model = "multi-paxos/compact-unchosen")
-    static Step<Node, Message> compactedOpenSlots(Original<Step<Node, Message>> compact, Node s, long index) {
-        boolean whole = s.role() == Role.FOLLOWER && !s.log().contains(Proposal.HOLE);
-        return whole ? compact.call(s.withCommitIndex(s.lastSlot()), s.lastSlot()) : compact.call(s, index);
-    }
-
-    @Bug(value = "A late proposal for a compacted slot lands in the next one.", method = "put")
-    static Node shiftedLog(Original<Node> put, Node s, long slot, Proposal proposal) {
-        return put.call(
-                s, s.log().isEmpty() ? slot : Math.max(slot, s.snapshot().lastIndex() + 1), proposal);
-    }
-
-    @Bug(
-            value = "A leader does not send its snapshot to a follower that needs it.",
-            method = "handleCatchUp",
-            model = "multi-paxos/no-snapshot",
-            simulate = "3 chaos clients=20 think=5 crash-every=100 lost-disks=0",
-            seen = "neo4j/neo4j#4091 a member asks forever for values that all others have dropped")
-    static Step<Node, Message> withheldSnapshot(Original<Step<Node, Message>> handle, NodeId n, Node s, CatchUp m) {
-        Step<Node, Message> step = handle.call(n, s, m);
-        return new Step<>(
-                step.state(),
-                step.messages().stream()
-                        .filter(sent -> !(sent instanceof InstallSnapshot))
-                        .collect(Collectors.toSet()));
-    }
-
-    @Bug(
-            value = "A leader ignores followers that lag behind.",
-            method = "handleCatchUp",
-            model = "multi-paxos/no-catch-up")
-    static Step<Node, Message> ignoredFollower(NodeId n, Node s, CatchUp m) {
-        return Step.to(s);
-    }
-
-    @Bug(
-            value = "A leader sends a follower that lags behind the whole log at once.",
-            method = "handleCatchUp",
-            seen = "cowsql/raft#73 one message contains all entries that a follower lacks")
-    static Step<Node, Message> endlessBatch(Original<Step<Node, Message>> handle, NodeId n, Node s, CatchUp m) {
-        Set<Message> all = new LinkedHashSet<>(handle.call(n, s, m).messages());
-        for (long slot = m.firstOpenSlot(); slot <= s.commitIndex() && !all.isEmpty(); slot++) {
-            all.addAll(handle.call(n, s, new CatchUp(m.from(), m.to(), m.ballot(), slot))
-                    .messages());
-        }
-        return new Step<>(s, all);
-    }
-
-    @Bug(value = "A leader accepts commands without a limit.", method = "clientRequest")
-    static Step<Node, Message> noFlowControl(Original<Step<Node, Message>> request, NodeId n, Node s, Command c) {
-        Step<Node, Message> step = request.call(n, s, c);
-        return s.role() != Role.LEADER || !step.state().equals(s)
-                ? step
-                : Step.to(s.withLog(PersistentList.from(s.log()).plus(new Proposal(s.ballot(), c)))
-                        .withAcks(PersistentList.from(s.acks()).plus(Set.of(n))));
-    }
-
-    @Bug(value = "A candidate that lags far behind gets a promise, and cannot use it.", method = "mayPromise")
-    static boolean promiseToLaggard(Node s, long firstOpenSlot) {
-        return !s.recovering();
-    }
-
-    @Bug(
-            value = "A node with a new disk votes at once, although it has forgotten its promises.",
-            method = "replace",
-            simulate = WITH_LOST_DISKS,
-            model = "multi-paxos/emptied-disk",
-            seen = {
-                "restatedev/restate#2415 a member whose disk is empty votes against its earlier vote",
-                "palantir/atlasdb#1508 an acceptor that has lost its log breaks its promise"
-            })
-    static Step<Node, Message> emptiedDisk(long ballot) {
-        return Step.to(Node.INITIAL.withBallot(ballot));
-    }
-
-    @Bug(
-            value = "A node with a new disk votes as soon as it hears from a leader.",
-            method = "handleCommit",
-            simulate = WITH_LOST_DISKS,
-            model = "multi-paxos/replaced-votes-early")
-    static Step<Node, Message> earlyRecovery(Original<Step<Node, Message>> handle, NodeId n, Node s, Commit m) {
-        Step<Node, Message> step = handle.call(n, s, m);
-        return new Step<>(step.state().withRecovering(false), step.messages());
-    }
-
-    @Bug(
-            value = "A leader answers reads without asking a quorum whether it still leads.",
-            method = "confirm",
-            model = "multi-paxos/unasked-read")
-    static Node unconfirmedRead(NodeId n, Node s) {
-        return s.withReading(s.reading().withConfirmed(s.reading().round()));
-    }
-
-    @Bug(
-            value = "An answer to an earlier heartbeat confirms a read that came after it.",
-            method = "handleCommitReply",
-            model = "multi-paxos/late-answer")
-    static Step<Node, Message> lateAnswerConfirmsRead(
-            Original<Step<Node, Message>> handle, NodeId n, Node s, CommitReply m) {
-        long round = Math.max(m.round(), s.reading().round());
-        return handle.call(n, s, new CommitReply(m.from(), m.to(), m.ballot(), round));
-    }
-
-    @Bug(
-            value = "A new leader answers reads before it knows what its predecessor has committed.",
-            method = "takenOver",
-            model = "multi-paxos/early-read")
-    static long earlyRead(Node s) {
-        return s.commitIndex();
-    }
-
-    @Bug(value = "A leader ignores the answers to its reads.", method = "handleCommitReply")
-    static Step<Node, Message> unansweredRead(NodeId n, Node s, CommitReply m) {
+    @Bug(value = "A leader ignores all acceptances.", method = "handleAccepted")
+    static Step<Node, Message> deafLeader(NodeId n, Node s, Accepted m) {
         return Step.to(s);
     }
 }

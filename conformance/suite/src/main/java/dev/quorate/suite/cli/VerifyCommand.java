@@ -39,10 +39,11 @@ import picocli.CommandLine.Option;
         description = "Check all specs, and the Java code against them, with small models.")
 final class VerifyCommand implements Callable<Integer> {
     /** These specs are checked first, because most people come for them. */
-    private static final List<String> FIRST = List.of("basic-paxos", "raft", "multi-paxos", "zab", "raft-complete");
+    private static final List<String> FIRST =
+            List.of("basic-paxos", "raft", "multi-paxos-complete", "zab-complete", "raft-complete");
 
     /** Plain TLC searches the smallest verified model of these specs, too, and must find what the engine finds. */
-    private static final List<String> CONFIRMED = List.of("basic-paxos", "raft", "zab");
+    private static final List<String> CONFIRMED = List.of("basic-paxos", "raft", "zab-complete");
 
     private static final int FIRST_MODELS = 60;
 

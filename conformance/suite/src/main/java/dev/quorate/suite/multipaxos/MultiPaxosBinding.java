@@ -5,123 +5,56 @@ import dev.quorate.conformance.binding.ClientService;
 import dev.quorate.conformance.binding.Constants;
 import dev.quorate.conformance.binding.LogView;
 import dev.quorate.conformance.binding.Simulation;
+import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.paxos.multi.Event;
 import dev.quorate.paxos.multi.Message;
-import dev.quorate.paxos.multi.Message.Accept;
 import dev.quorate.paxos.multi.MultiPaxos;
-import dev.quorate.paxos.multi.MultiPaxosHeadStart;
-import dev.quorate.paxos.multi.MultiPaxosReads;
 import dev.quorate.paxos.multi.Node;
 import dev.quorate.paxos.multi.Role;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
-import java.util.stream.LongStream;
+import java.util.Set;
 
 /** {@link MultiPaxos} and {@code specs/paxos/MultiPaxos.tla}. */
 public final class MultiPaxosBinding extends Binding<Node, Event, Message> {
+    private static final LogView<Node, Command> LOG = new LogView<>(
+            Node::ballot, s -> s.role() == Role.LEADER, s -> s.log().size(), s -> 0, Node::log);
+
     public MultiPaxosBinding() {
-        super(
-                "multi-paxos",
-                Node.class,
-                Event.class,
-                Message.class,
-                constants ->
-                        new MultiPaxosHeadStart(constants.nodes("Node")).of(code(constants), constants.headStart()));
+        super("multi-paxos", Node.class, Event.class, Message.class, constants -> new MultiPaxos(members(constants)));
     }
 
-    private static MultiPaxos code(Constants constants) {
-        return constants.has("Window")
-                ? new MultiPaxos(constants.nodes("Node"), constants.number("Window", 0), UnaryOperator.identity())
-                : new MultiPaxos(constants.nodes("Node"));
-    }
-
-    /** That each slot up to the commit index has a command is a property, so a hole is an entry here. */
-    private static LogView<Node, Command> log(long origin) {
-        // A node with a new disk begins at slot 0 again.
-        ToLongFunction<Node> skipped = s -> Math.min(origin, s.snapshot().lastIndex());
-        return new LogView<>(
-                Node::ballot,
-                s -> s.role() == Role.LEADER,
-                Node::commitIndex,
-                skipped,
-                s -> ClientService.view(
-                        s.snapshot().state(),
-                        s.log(),
-                        Math.toIntExact(s.lastSlot() - skipped.applyAsLong(s)),
-                        proposal -> proposal.command().orElse(new Command("None"))));
+    private static Set<NodeId> members(Constants constants) {
+        Set<NodeId> members = constants.nodes("Node");
+        if (members.size() < 2) {
+            throw new BadInputException("multi-paxos needs at least two nodes; try multi-paxos-complete");
+        }
+        return members;
     }
 
     @Override
     public Simulation<Node, Event, ?> simulation(Constants constants) {
-        LogView<Node, Command> log = log(constants.headStart());
-        return simulated(() -> new ClusterTiming(constants.nodes()))
-                .serving(new ClientService.Log<>(
-                        s -> s.commands(s.commitIndex()), Optional.of(MultiPaxosReads.INSTANCE), Optional.empty()))
-                .ghost(LogView.Ghost.initial(constants.headStart()), log.next(MultiPaxosReads.INSTANCE))
-                .replacing((node, others, ghost) -> replacement(node, others))
+        return simulated(TextbookTiming::new)
+                .serving(new ClientService.Log<>(Node::log))
+                .ghost(LogView.Ghost.initial(), LOG.next())
                 .step("Nontriviality", MultiPaxosProperties::nontriviality)
                 .step("BallotMonotonic", (before, event, after) -> after.ballot() >= before.ballot())
-                .step("AcceptedMonotonic", MultiPaxosProperties::acceptedMonotonic)
-                .step("CommitIndexMonotonic", log::keepsCommitIndex)
+                .step(
+                        "LogMonotonic",
+                        (before, event, after) ->
+                                after.log().size() >= before.log().size() || event instanceof Event.Restart)
                 .invariant("OneProposalPerBallot", MultiPaxosProperties::oneProposalPerBallot)
                 .invariant("ChosenStays", MultiPaxosProperties::chosenStays)
-                .invariant("CompactedStays", MultiPaxosProperties::compactedStays)
-                .invariant("Consistency", MultiPaxosProperties::consistency)
-                .invariant(
-                        "ReadsLinearizable", m -> log.readsLinearizable(MultiPaxosReads.INSTANCE, m.ghostBefore(), m))
+                .invariant("Consistency", m -> LOG.stateMachineSafety(m, m.ghost()))
                 .counting(
                         "elections won with gaps to fill",
-                        (before, event, after) -> log.wins(before, event, after) && fillsAGap(before, after))
-                .counting("elections won", log::wins)
-                .counting("leaders deposed", log::isDeposed)
-                .counting(
-                        "proposals overwritten",
-                        (before, event, after) -> event instanceof Event.Receive receive
-                                && receive.message() instanceof Accept accept
-                                && overwrites(before, accept))
-                .counting(
-                        "snapshots taken by candidates",
-                        (before, event, after) ->
-                                before.role() == Role.CANDIDATE && takesSnapshot(before, event, after))
-                .counting("snapshots taken", MultiPaxosBinding::takesSnapshot)
-                .counting(
-                        "rounds of reads confirmed",
-                        (before, event, after) ->
-                                after.reading().confirmed() > before.reading().confirmed())
-                .counting("compactions", (before, event, after) -> event instanceof Event.Compact)
-                // The spec's AllCatchUp.
-                .until(states ->
-                        states.stream().mapToLong(Node::commitIndex).distinct().count() == 1);
+                        (before, event, after) -> LOG.wins(before, event, after) && fillsGap(after))
+                .counting("elections won", LOG::wins)
+                .counting("leaders deposed", LOG::isDeposed);
     }
 
-    /** The others can only do without a node if they vote. The spec's KnowsBallots. */
-    private static Optional<Event> replacement(NodeId node, List<Node> others) {
-        return others.size() < 2 || others.stream().anyMatch(Node::recovering)
-                ? Optional.empty()
-                : Optional.of(new Event.Replace(
-                        node, others.stream().mapToLong(Node::ballot).max().getAsLong() + 1));
-    }
-
-    private static boolean takesSnapshot(Node before, Event event, Node after) {
-        return event instanceof Event.Receive && !after.snapshot().equals(before.snapshot());
-    }
-
-    private static boolean fillsAGap(Node before, Node after) {
-        Optional<Command> gap = Optional.of(MultiPaxos.NO_OP);
-        return LongStream.rangeClosed(before.commitIndex() + 1, after.lastSlot())
-                .anyMatch(slot -> after.proposalAt(slot).command().equals(gap)
-                        && !before.proposalAt(slot).command().equals(gap));
-    }
-
-    /** Whether a node had accepted another command for the slot. */
-    private static boolean overwrites(Node before, Accept accept) {
-        Optional<Command> command = before.proposalAt(accept.slot()).command();
-        return accept.ballot() >= before.ballot()
-                && command.isPresent()
-                && !command.get().equals(accept.command());
+    private static boolean fillsGap(Node leader) {
+        return leader.acks().keySet().stream()
+                .anyMatch(slot -> leader.accepted().get(slot).command().equals(MultiPaxos.NO_OP));
     }
 }

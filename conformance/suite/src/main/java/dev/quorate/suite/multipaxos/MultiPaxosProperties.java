@@ -9,127 +9,81 @@ import dev.quorate.paxos.multi.Message.Promise;
 import dev.quorate.paxos.multi.MultiPaxos;
 import dev.quorate.paxos.multi.Node;
 import dev.quorate.paxos.multi.Proposal;
-import dev.quorate.paxos.multi.Snapshot;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.LongStream;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The safety properties of {@code MultiPaxos.tla}. They look only at what a step has changed: the slots of one node's
- * log, and the commands that were just committed. So they notice a wrong proposal only when a node accepts it.
+ * The safety properties of {@code MultiPaxos.tla}, by name and in order. All held before the step, so only the slots that the
+ * step has changed are checked. Proposals in messages are not checked until a node accepts them.
  */
 final class MultiPaxosProperties {
     private MultiPaxosProperties() {}
 
     /** A ballot has one proposal in a slot. */
     static boolean oneProposalPerBallot(ClusterStep<Node, Event, Ghost<Command>> m) {
-        return changed(m.before(), m.after()).allMatch(slot -> {
-            Proposal p = m.after().proposalAt(slot);
-            return proposals(m, slot).allMatch(q -> q.ballot() != p.ballot() || q.equals(p));
+        return changed(m.before(), m.after()).stream().allMatch(slot -> {
+            List<Proposal> proposals = proposals(m.nodes(), slot);
+            return proposals.stream()
+                    .allMatch(p -> proposals.stream().allMatch(q -> p.ballot() != q.ballot() || p.equals(q)));
         });
     }
 
     /** If a quorum has accepted a proposal, those of higher ballots have the same command. */
     static boolean chosenStays(ClusterStep<Node, Event, Ghost<Command>> m) {
-        return changed(m.before(), m.after())
-                .allMatch(slot -> proposals(m, slot)
-                        .filter(p -> !p.equals(Proposal.HOLE)
-                                && m.isAtMajority(s -> s.proposalAt(slot).equals(p)))
-                        .allMatch(p -> proposals(m, slot)
-                                .allMatch(q ->
-                                        q.ballot() < p.ballot() || q.command().equals(p.command()))));
+        return changed(m.before(), m.after()).stream().allMatch(slot -> chosenStays(m.nodes(), slot));
     }
 
-    private static Stream<Proposal> proposals(ClusterStep<Node, Event, Ghost<Command>> m, long slot) {
-        return m.nodes().stream().map(s -> s.proposalAt(slot));
+    private static boolean chosenStays(List<Node> nodes, int slot) {
+        List<Proposal> proposals = proposals(nodes, slot);
+        return proposals.stream()
+                .filter(p -> 2 * proposals.stream().filter(p::equals).count() > nodes.size())
+                .allMatch(p -> proposals.stream()
+                        .allMatch(q -> q.ballot() < p.ballot() || q.command().equals(p.command())));
     }
 
-    /** If a node has compacted a slot, proposals of its ballot and higher ones have the same command. */
-    static boolean compactedStays(ClusterStep<Node, Event, Ghost<Command>> m) {
-        Node s = m.after();
-        return changed(m.before(), s)
-                        .allMatch(slot ->
-                                m.nodes().stream().allMatch(n -> agrees(m.ghost(), n, slot, s.proposalAt(slot))))
-                && (s.snapshot().equals(m.before().snapshot())
-                        || m.nodes().stream()
-                                .allMatch(
-                                        n -> LongStream.rangeClosed(n.snapshot().lastIndex() + 1, n.lastSlot())
-                                                .allMatch(slot -> agrees(m.ghost(), s, slot, n.proposalAt(slot)))));
+    /** The proposal that each node has accepted in a slot. */
+    private static List<Proposal> proposals(List<Node> nodes, int slot) {
+        return nodes.stream()
+                .map(node -> node.accepted().get(slot))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
-    private static boolean agrees(Ghost<Command> ghost, Node n, long slot, Proposal q) {
-        return slot > n.snapshot().lastIndex()
-                || slot <= ghost.origin()
-                || q.ballot() < n.ballot()
-                || q.command().equals(Optional.of(n.snapshot().state().get(ghost.count(slot) - 1)));
-    }
-
-    /** The committed entries of a node are those that were committed. */
-    static boolean consistency(ClusterStep<Node, Event, Ghost<Command>> m) {
-        Node s = m.after();
-        Snapshot snapshot = s.snapshot();
-        List<Command> state = snapshot.state();
-        boolean isCommitted = snapshot.equals(m.before().snapshot())
-                || (state.size() == m.ghost().count(snapshot.lastIndex())
-                        && LongStream.rangeClosed(1, state.size())
-                                .allMatch(i -> state.get((int) i - 1)
-                                        .equals(m.ghost().at(m.ghost().origin() + i))));
-        long known = Math.max(m.before().commitIndex(), snapshot.lastIndex());
-        return isCommitted
-                && LongStream.concat(
-                                changed(m.before(), s).filter(slot -> slot <= s.commitIndex()),
-                                LongStream.rangeClosed(known + 1, s.commitIndex()))
-                        .allMatch(slot -> s.proposalAt(slot)
-                                .command()
-                                .equals(Optional.of(m.ghost().at(slot))));
-    }
-
-    /**
-     * A command comes from a client. So a new command in a log is one that a client has just asked for, that a leader
-     * has proposed, or that a promise contains; or it is a no-op.
-     */
+    /** A new proposal has the command of a client's request, of a message, or a no-op. */
     static boolean nontriviality(Node before, Event event, Node after) {
-        return changed(before, after).allMatch(slot -> {
-            Optional<Command> command = after.proposalAt(slot).command();
-            return command.isEmpty()
-                    || command.equals(Optional.of(MultiPaxos.NO_OP))
-                    || command.equals(before.proposalAt(slot).command())
-                    || command.equals(arrived(before, event, slot));
-        });
+        return changed(before, after).stream()
+                .map(slot -> Map.entry(slot, after.accepted().get(slot).command()))
+                .allMatch(entry -> entry.getValue().equals(MultiPaxos.NO_OP)
+                        || arrived(before, event, entry.getKey()).anyMatch(entry.getValue()::equals));
     }
 
-    private static Optional<Command> arrived(Node before, Event event, long slot) {
+    private static Stream<Command> arrived(Node before, Event event, int slot) {
         if (event instanceof Event.ClientRequest request) {
-            return Optional.of(request.command());
+            return Stream.of(request.command());
         } else if (event instanceof Event.Receive receive && receive.message() instanceof Accept accept) {
-            return Optional.of(accept.command());
+            return Stream.of(accept.command());
         } else if (event instanceof Event.Receive receive && receive.message() instanceof Promise promise) {
-            int i = Math.toIntExact(slot - before.commitIndex() - 1);
-            Proposal own = i < before.adopted().size() ? before.adopted().get(i) : Proposal.HOLE;
-            Proposal told = i < promise.accepted().size() ? promise.accepted().get(i) : Proposal.HOLE;
-            return told.ballot() > own.ballot() ? told.command() : own.command();
+            return Stream.concat(before.promises().values().stream(), Stream.of(promise.accepted()))
+                    .filter(accepted -> accepted.containsKey(slot))
+                    .map(accepted -> accepted.get(slot).command());
         }
-        return Optional.empty();
+        return Stream.empty();
     }
 
-    /** A node gives up a proposal only for one of a higher ballot, or for a snapshot. */
-    static boolean acceptedMonotonic(Node before, Event event, Node after) {
-        return changed(before, after)
-                .allMatch(slot -> after.proposalAt(slot).ballot()
-                        >= before.proposalAt(slot).ballot());
-    }
-
-    /** The slots in which a log has changed, without those that are compacted now. */
-    private static LongStream changed(Node before, Node after) {
-        if (before.log() == after.log()) {
-            return LongStream.empty();
+    /** The slots in which a node has accepted another proposal than before. */
+    private static Set<Integer> changed(Node before, Node after) {
+        Set<Integer> slots = new HashSet<>();
+        if (before.accepted() != after.accepted()) {
+            after.accepted().forEach((slot, proposal) -> {
+                if (!proposal.equals(before.accepted().get(slot))) {
+                    slots.add(slot);
+                }
+            });
         }
-        // After a disk is lost, billions of slots may lie between the two logs. Both have holes there.
-        LongStream kept = LongStream.rangeClosed(after.snapshot().lastIndex() + 1, after.lastSlot());
-        LongStream lost = LongStream.rangeClosed(
-                Math.max(after.lastSlot(), before.snapshot().lastIndex()) + 1, before.lastSlot());
-        return LongStream.concat(kept, lost)
-                .filter(slot -> !before.proposalAt(slot).equals(after.proposalAt(slot)));
+        return slots;
     }
 }

@@ -1,62 +1,28 @@
 package dev.quorate.suite.zab;
 
-import static dev.quorate.zab.broadcast.Phase.BROADCAST;
-import static dev.quorate.zab.broadcast.Phase.ELECTION;
+import static dev.quorate.zab.paper.Phase.BROADCAST;
+import static dev.quorate.zab.paper.Phase.ELECTION;
 
 import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.binding.ChannelRules;
 import dev.quorate.conformance.binding.ClientService;
 import dev.quorate.conformance.binding.Constants;
-import dev.quorate.conformance.binding.LogView;
 import dev.quorate.conformance.binding.Simulation;
 import dev.quorate.conformance.binding.Simulation.Property;
-import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
-import dev.quorate.zab.broadcast.Event;
-import dev.quorate.zab.broadcast.Message;
-import dev.quorate.zab.broadcast.Node;
-import dev.quorate.zab.broadcast.Transaction;
-import dev.quorate.zab.broadcast.Zab;
-import dev.quorate.zab.broadcast.ZabHeadStart;
-import dev.quorate.zab.zookeeper.ZabReads;
+import dev.quorate.zab.paper.Event;
+import dev.quorate.zab.paper.Message;
+import dev.quorate.zab.paper.Node;
+import dev.quorate.zab.paper.Transaction;
+import dev.quorate.zab.paper.Zab;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /** {@link Zab} and {@code specs/zab/Zab.tla}. */
 public final class ZabBinding extends Binding<Node, Event, Message> {
-    static final LogView<Node, Transaction> LOG = new LogView<>(
-            Node::currentEpoch,
-            s -> s.phase() == BROADCAST,
-            Node::lastCommitted,
-            s -> s.history().snapshot().lastIndex(),
-            s -> s.history().transactions());
-
     public ZabBinding() {
-        // Small, so that simulated followers need several batches.
-        super(
-                "zab",
-                Node.class,
-                Event.class,
-                Message.class,
-                constants -> ZabHeadStart.INSTANCE.of(
-                        new Zab(
-                                constants.nodes("Node"),
-                                observers(constants),
-                                constants.number("MaxBatch", 10),
-                                large(constants)::contains,
-                                UnaryOperator.identity()),
-                        constants.headStart()));
-    }
-
-    private static List<Command> large(Constants constants) {
-        return constants.has("Large") ? constants.elements("Large", Command.class) : List.of();
-    }
-
-    private static Set<NodeId> observers(Constants constants) {
-        return constants.has("Observer") ? constants.nodes("Observer") : Set.of();
+        super("zab", Node.class, Event.class, Message.class, constants -> new Zab(constants.nodes("Node")));
     }
 
     @Override
@@ -64,53 +30,18 @@ public final class ZabBinding extends Binding<Node, Event, Message> {
         return Optional.of(new ChannelRules<>(
                 Message.CEpoch.class,
                 Message.NewEpoch.class,
-                Set.of("Restart", "Replace"),
+                Set.of("Restart"),
                 Optional.of(new ChannelRules.Alone<>("phase", Node::phase, ELECTION))));
     }
 
     @Override
     public Simulation<Node, Event, ?> simulation(Constants constants) {
-        List<NodeId> candidates = constants.nodes().stream()
-                .filter(node -> !observers(constants).contains(node))
-                .toList();
-        ZabGhost initial = ZabGhost.initial(constants.headStart());
-        return simulated(() -> new OracleTiming(candidates))
+        return simulated(() -> new TextbookTiming(constants.nodes()))
                 .serving(new ClientService.Log<>(
-                        s -> ClientService.view(
-                                s.history().snapshot().state(),
-                                s.history().transactions(),
-                                initial.log().count(s.lastCommitted()),
-                                Transaction::command),
-                        Optional.of(ZabReads.INSTANCE),
-                        Optional.of(new ClientService.Syncs<>(
-                                Node::leader,
-                                (node, s) -> leads(node, s)
-                                        ? OptionalLong.of(
-                                                initial.log().count(s.history().length()))
-                                        : OptionalLong.empty()))))
-                .ghost(initial, ZabGhost::after)
-                .replacing((node, others, ghost) -> replacement(node, others))
-                .step(
-                        "SnapshotsDelivered",
-                        (before, event, after) -> after.history().snapshot().lastIndex() <= after.lastCommitted())
-                .step(
-                        "TypeOK",
-                        (before, event, after) ->
-                                after.lastCommitted() <= after.history().length())
-                .step("SnapshotsKept", ZabProperties::snapshotsKept)
-                .step(
-                        "EpochsMonotonic",
-                        (before, event, after) -> after.acceptedEpoch() >= before.acceptedEpoch()
-                                && after.currentEpoch() >= before.currentEpoch())
-                .step(
-                        "LastCommittedMonotonic",
-                        (before, event, after) ->
-                                after.lastCommitted() >= before.lastCommitted() || event instanceof Event.Restart)
-                .invariant("SnapshotsDelivered", ZabProperties::snapshotsDelivered)
-                .invariant(
-                        "ReadsLinearizable",
-                        m -> LOG.readsLinearizable(
-                                ZabReads.INSTANCE, m.ghostBefore().log(), m))
+                        s -> ClientService.view(List.of(), s.history(), s.lastCommitted(), Transaction::command)))
+                .ghost(
+                        new ZabGhost(List.of(), Set.of()),
+                        (ghost, node, before, event, after) -> ghost.after(node, before, after))
                 .checking(List.of(new Property<>(false, ZabProperties::broken)))
                 .counting(
                         "leaders established",
@@ -122,24 +53,7 @@ public final class ZabBinding extends Binding<Node, Event, Message> {
                 .counting(
                         "histories cut",
                         (before, event, after) ->
-                                after.history().length() < before.history().length())
-                .counting("reads confirmed", (before, event, after) -> after.confirmed() > before.confirmed())
-                .counting("histories compacted", (before, event, after) -> event instanceof Event.Compact)
-                .counting(
-                        "snapshots got",
-                        (before, event, after) -> event instanceof Event.Receive receive
-                                && receive.message() instanceof Message.Snap snap
-                                && snap.snapshot().lastIndex()
-                                        > before.history().length());
-    }
-
-    /** Another server can only do without this one if it has its own history. The spec's KnowsEpochs. */
-    private static Optional<Event> replacement(NodeId node, List<Node> others) {
-        return others.size() < 2 || others.stream().anyMatch(Node::replaced)
-                ? Optional.empty()
-                : Optional.of(new Event.Replace(
-                        node,
-                        others.stream().mapToLong(Node::acceptedEpoch).max().getAsLong()));
+                                after.history().size() < before.history().size());
     }
 
     /** Whether a node is an established leader. */

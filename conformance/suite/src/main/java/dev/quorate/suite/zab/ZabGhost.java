@@ -1,85 +1,50 @@
 package dev.quorate.suite.zab;
 
-import dev.quorate.conformance.binding.LogView.Ghost;
 import dev.quorate.core.NodeId;
-import dev.quorate.core.PersistentList;
-import dev.quorate.zab.broadcast.Event;
-import dev.quorate.zab.broadcast.History;
-import dev.quorate.zab.broadcast.Node;
-import dev.quorate.zab.broadcast.Phase;
-import dev.quorate.zab.broadcast.Transaction;
-import dev.quorate.zab.zookeeper.ZabReads;
+import dev.quorate.zab.paper.Node;
+import dev.quorate.zab.paper.Phase;
+import dev.quorate.zab.paper.Transaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.pcollections.HashTreePSet;
+import org.pcollections.PSet;
+import org.pcollections.TreePVector;
 
 /**
  * The ghost variables of {@code Zab.tla}.
  *
- * @param log every transaction ever delivered, in order, and the pending reads
- * @param primaries the leaders that came to broadcast
+ * @param committed every transaction ever delivered, in order
+ * @param broadcast every transaction ever broadcast
  */
-record ZabGhost(Ghost<Transaction> log, PersistentList<Primary> primaries) {
-    static ZabGhost initial(long origin) {
-        return new ZabGhost(Ghost.initial(origin), PersistentList.empty());
-    }
-
+record ZabGhost(List<Transaction> committed, Set<Broadcast> broadcast) {
     /**
-     * A leader that has begun to broadcast.
+     * A transaction that was broadcast.
      *
-     * @param initial the number of transactions that it had delivered when it began
+     * @param delivered the number of transactions that its primary had delivered before
      */
-    record Primary(long epoch, NodeId leader, int initial, PersistentList<Transaction> history) {
-        /** The transactions that it has broadcast, in order. */
-        List<Transaction> broadcast() {
-            return history.after(initial);
-        }
+    record Broadcast(Transaction transaction, int delivered) {}
 
-        boolean holds(int i, Transaction t) {
-            return i < history.size() && history.get(i).equals(t);
-        }
+    ZabGhost {
+        committed = committed instanceof TreePVector ? committed : TreePVector.from(committed);
+        broadcast = broadcast instanceof PSet ? broadcast : HashTreePSet.from(broadcast);
     }
 
-    /** The spec's Record: adds newly delivered transactions, and those that a leader has broadcast. */
-    @SuppressWarnings("ReferenceEquality") // What a step does not change stays the same object.
-    static ZabGhost after(ZabGhost ghost, NodeId n, Node before, Event event, Node s) {
-        Ghost<Transaction> log = ZabBinding.LOG.next(ZabReads.INSTANCE).after(ghost.log, n, before, event, s);
-        ZabGhost delivered = log == ghost.log ? ghost : new ZabGhost(log, ghost.primaries);
-        return s.phase() == Phase.BROADCAST && s.leader().equals(Optional.of(n)) ? delivered.led(n, s) : delivered;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // What a step does not change stays the same object.
-    private ZabGhost led(NodeId n, Node s) {
-        int i = primaries.size() - 1;
-        while (i >= 0
-                && !(primaries.get(i).epoch == s.newEpoch()
-                        && primaries.get(i).leader.equals(n))) {
-            i--;
+    /** The ghosts after a step, as in the spec's {@code Step}. */
+    ZabGhost after(NodeId n, Node before, Node after) {
+        TreePVector<Transaction> delivered = TreePVector.from(committed);
+        for (int i = committed.size();
+                i < Math.min(after.lastCommitted(), after.history().size());
+                i++) {
+            delivered = delivered.plus(after.history().get(i));
         }
-        Primary known = i < 0
-                ? new Primary(s.newEpoch(), n, log.count(s.lastCommitted()), PersistentList.empty())
-                : primaries.get(i);
-        PersistentList<Transaction> history = known.history;
-        while (history.size()
-                < compacted(s.history()) + s.history().transactions().size()) {
-            history = history.plus(whole(s.history(), history.size()));
+        boolean broadcasts = before.phase() == Phase.BROADCAST
+                && after.leader().equals(Optional.of(n))
+                && after.history().size() > before.history().size();
+        if (!broadcasts) {
+            return delivered.size() == committed.size() ? this : new ZabGhost(delivered, broadcast);
         }
-        if (i >= 0 && history == known.history) {
-            return this;
-        }
-        Primary grown = new Primary(known.epoch, n, known.initial, history);
-        return new ZabGhost(log, i < 0 ? primaries.plus(grown) : primaries.with(i, grown));
-    }
-
-    /** An element of the spec's Whole: a history as it was before it was compacted. */
-    Transaction whole(History history, int i) {
-        int compacted = compacted(history);
-        return i < compacted
-                ? log.committed().get(i).entry()
-                : history.transactions().get(i - compacted);
-    }
-
-    private int compacted(History history) {
-        return Math.min(
-                log.count(history.snapshot().lastIndex()), log.committed().size());
+        Transaction last = after.history().get(after.history().size() - 1);
+        return new ZabGhost(delivered, ((PSet<Broadcast>) broadcast).plus(new Broadcast(last, before.lastCommitted())));
     }
 }

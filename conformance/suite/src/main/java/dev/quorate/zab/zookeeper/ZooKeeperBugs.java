@@ -4,7 +4,7 @@ import dev.quorate.conformance.mutation.Original;
 import dev.quorate.core.NodeId;
 import dev.quorate.suite.bugs.Bug;
 import dev.quorate.suite.bugs.Planted;
-import dev.quorate.zab.broadcast.Message;
+import dev.quorate.zab.complete.Message;
 
 /** Bugs of the code that joins Zab and its election, and builds their connections. */
 @Planted(

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.quorate.conformance.binding.Binding;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Step;
-import dev.quorate.zab.broadcast.Event;
-import dev.quorate.zab.broadcast.Message;
-import dev.quorate.zab.broadcast.Node;
-import dev.quorate.zab.broadcast.Zab;
+import dev.quorate.zab.complete.Event;
+import dev.quorate.zab.complete.Message;
+import dev.quorate.zab.complete.Node;
+import dev.quorate.zab.complete.ZabComplete;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ class HangUpsTest {
     private static final List<NodeId> NODES = List.of(N1, N2, N3);
     private static final Message CALL = new Message.CEpoch(N1, N2, 0);
 
-    private final Zab zab = new Zab(Set.copyOf(NODES), Set.of(), 10);
+    private final ZabComplete zab = new ZabComplete(Set.copyOf(NODES), Set.of(), 10);
 
     @TempDir
     private Path folder;
@@ -76,11 +76,11 @@ class HangUpsTest {
         assertEquals(List.of("n2 1", "n2 2", "n2 3", "n1 1", "n2 4", "n2 5"), merged(one, other));
     }
 
-    @SuppressWarnings("unchecked") // Zab's binding has these types.
+    @SuppressWarnings("unchecked") // ZabComplete's binding has these types.
     private Path log(NodeId node, Logged... events) {
         Path file = folder.resolve(node + ".ndjson");
         Binding<Node, Event, Message> binding =
-                (Binding<Node, Event, Message>) Binding.of("zab").orElseThrow();
+                (Binding<Node, Event, Message>) Binding.of("zab-complete").orElseThrow();
         try (LogWriter<Node, Event, Message> log = LogWriter.open(binding, NODES, file)) {
             Map<NodeId, Node> states = new HashMap<>(Map.of(node, zab.initial(node)));
             log.init(states);

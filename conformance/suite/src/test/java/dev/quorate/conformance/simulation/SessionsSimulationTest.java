@@ -19,9 +19,9 @@ import dev.quorate.kv.Entry;
 import dev.quorate.kv.Entry.Restore;
 import dev.quorate.kv.State;
 import dev.quorate.kv.StateMachine.Applied;
-import dev.quorate.suite.multipaxos.MultiPaxosBinding;
+import dev.quorate.suite.multipaxoscomplete.MultiPaxosCompleteBinding;
 import dev.quorate.suite.raft.RaftBinding;
-import dev.quorate.suite.zab.ZabBinding;
+import dev.quorate.suite.zabcomplete.ZabCompleteBinding;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
@@ -62,7 +62,7 @@ class SessionsSimulationTest {
     }
 
     static Stream<Binding<?, ?, ?>> logs() {
-        return Stream.of(new RaftBinding(), new MultiPaxosBinding(), new ZabBinding());
+        return Stream.of(new RaftBinding(), new MultiPaxosCompleteBinding(), new ZabCompleteBinding());
     }
 
     @ParameterizedTest

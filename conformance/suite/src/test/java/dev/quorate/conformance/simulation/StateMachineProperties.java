@@ -122,7 +122,8 @@ class StateMachineProperties {
                 new Simulator.Options(3, 42, 2_000_000, 1_000, Optional.empty(), losses, ReadMode.LOG);
         assertThrows(
                 AssertionFailedError.class,
-                () -> simulate(BugCatalog.find("zab/left-out").orElseThrow().binding(), options));
+                () -> simulate(
+                        BugCatalog.find("zab-complete/left-out").orElseThrow().binding(), options));
     }
 
     private static <S, E, M> void simulate(Binding<S, E, M> buggy, Simulator.Options options) {

@@ -34,7 +34,7 @@ class NarrativeTest {
 
     @Test
     void messagesOnChannelsAreShownOnce() {
-        List<String> lines = narrative("zab/sync-asks-no-quorum");
+        List<String> lines = narrative("zab-complete/sync-asks-no-quorum");
         assertTrue(
                 lines.contains("19  n3 receives Propose from n2: transaction [command a, zxid [counter 1, epoch 2]]"));
         assertTrue(lines.contains("      sends Ack to n2: zxid [counter 1, epoch 2]"));

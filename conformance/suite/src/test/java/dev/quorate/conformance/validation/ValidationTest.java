@@ -88,11 +88,11 @@ class ValidationTest {
 
         List<Validation> validations = Validation.ofAll(
                 List.of(
-                        committed("zab"),
+                        committed("zab-complete"),
                         new Validation.Log("raft", List.of(right)),
                         committed("gossip-vector"),
                         new Validation.Log("raft", List.of(wrong)),
-                        committed("multi-paxos"),
+                        committed("multi-paxos-complete"),
                         committed("basic-paxos"),
                         committed("abd")),
                 library(),
@@ -222,9 +222,9 @@ class ValidationTest {
                 "a.ndjson:" + line + ": changes.log.#keep: expected at most ");
         assertTrue(assertThrows(
                         BadInputException.class,
-                        () -> Validation.of("zab", List.of(log), library(), TlcOptions.DEFAULT, text -> {}))
+                        () -> Validation.of("zab-complete", List.of(log), library(), TlcOptions.DEFAULT, text -> {}))
                 .getMessage()
-                .endsWith("a.ndjson:1: spec: expected \"zab\", found \"raft\""));
+                .endsWith("a.ndjson:1: spec: expected \"zab-complete\", found \"raft\""));
     }
 
     @Test

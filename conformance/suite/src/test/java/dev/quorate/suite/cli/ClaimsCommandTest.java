@@ -75,7 +75,8 @@ class ClaimsCommandTest {
     @Test
     void messageDelaysOfARequestAreCounted() {
         assertEnds(0, run("show", "--delays", "fast-paxos/two-delays"), "2 message delays");
-        assertEnds(0, run("show", "--delays", TRACES + "/multi-paxos/first-commit.itf.json"), "3 message delays");
+        assertEnds(
+                0, run("show", "--delays", TRACES + "/multi-paxos-complete/first-commit.itf.json"), "3 message delays");
     }
 
     private static String claim(String command, String finds, String trace) {

@@ -179,7 +179,9 @@ class CommandLineTest {
                 run("validate", "raft", torn.toString(), "--specs", "../../specs"),
                 "torn.ndjson:152: expected a complete line");
         assertEnds(
-                2, run("validate", "zab", LOG, "--specs", "../../specs"), ":1: spec: expected \"zab\", found \"raft\"");
+                2,
+                run("validate", "zab-complete", LOG, "--specs", "../../specs"),
+                ":1: spec: expected \"zab-complete\", found \"raft\"");
         assertEnds(2, run("validate", "raft", LOG, "--specs", specs()), "there are no models here");
         assertEnds(
                 2,

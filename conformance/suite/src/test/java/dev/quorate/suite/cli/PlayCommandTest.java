@@ -112,8 +112,8 @@ class PlayCommandTest {
     @Test
     void connectionsLoseNoSingleMessage() {
         assertRefused(
-                "protocol zab-paper\nnodes n1 n2\nelect n1 n1\nelect n2 n1\ndrop n2->n1\n",
-                "my.txt:5: zab-paper uses connections, which never drop a message");
+                "protocol zab-complete\nnodes n1 n2\nelect n1 n1\nelect n2 n1\ndrop n2->n1\n",
+                "my.txt:5: zab-complete uses connections, which never drop a message");
     }
 
     @Test

@@ -34,7 +34,17 @@ class SimulateCommandTest {
         Path log = folder.resolve("log.ndjson");
         assertEnds(
                 0,
-                run("simulate", "zab", "--seed", "3", "--steps", "3000", "--reads", "quorum", "--log", log.toString()),
+                run(
+                        "simulate",
+                        "zab-complete",
+                        "--seed",
+                        "3",
+                        "--steps",
+                        "3000",
+                        "--reads",
+                        "quorum",
+                        "--log",
+                        log.toString()),
                 "runs");
         List<String> lines = Files.readAllLines(log);
         assertTrue(lines.stream().anyMatch(line -> line.contains("\"type\":\"Compact\"")), "a server compacts");
@@ -45,7 +55,7 @@ class SimulateCommandTest {
                 .orElseThrow();
         assertTrue(last.contains("\"history\":{\"#changes\":{\"transactions\":{\"#keep\":"), last);
         assertTrue(last.length() < 1000, last);
-        assertEnds(0, run("validate", "zab", log.toString(), "--specs", "../../specs"), "validate: 1 log");
+        assertEnds(0, run("validate", "zab-complete", log.toString(), "--specs", "../../specs"), "validate: 1 log");
     }
 
     @Test
@@ -69,7 +79,8 @@ class SimulateCommandTest {
         assertEnds(0, simulateReads("raft", "local", "--steps", "50000"), "sequentially consistent: ok");
         assertEnds(
                 1, simulateReads("raft", "local", "--steps", "50000", "--consistency", "linearizable"), "fits nowhere");
-        assertEnds(0, simulateReads("multi-paxos", "local", "--steps", "50000"), "sequentially consistent: ok");
+        assertEnds(
+                0, simulateReads("multi-paxos-complete", "local", "--steps", "50000"), "sequentially consistent: ok");
     }
 
     @Test
@@ -87,7 +98,7 @@ class SimulateCommandTest {
         // Few requests arrive. So a leader that is cut off may not notice, and still answers a sync.
         String[] idle = {
             "simulate",
-            "zab",
+            "zab-complete",
             "--seed",
             "5",
             "--reads",
@@ -112,12 +123,12 @@ class SimulateCommandTest {
 
     @Test
     void quorumReadsAreLinearizable() {
-        assertEnds(0, simulateReads("zab", "quorum", "--steps", "50000"), "linearizable: ok");
+        assertEnds(0, simulateReads("zab-complete", "quorum", "--steps", "50000"), "linearizable: ok");
     }
 
     @Test
     void readsBehindAWriteAreLinearizable() {
-        assertEnds(0, simulateReads("zab", "behind-write", "--steps", "50000"), "linearizable: ok");
+        assertEnds(0, simulateReads("zab-complete", "behind-write", "--steps", "50000"), "linearizable: ok");
     }
 
     private static Run simulateReads(String spec, String how, String... more) {

@@ -27,14 +27,14 @@ class MutationTest {
     /** A mutant survives if it is neither noticed nor explained, so a check that gets worse fails. */
     @Tag("full")
     @ParameterizedTest
-    @ValueSource(strings = {"basic-paxos", "zab-paper"})
+    @ValueSource(strings = {"basic-paxos", "zab"})
     void theStepsOfASpecNoticeMutantsOfTheCode(String spec) {
         Run.of("mutants", "--only", "code", spec).assertEnds(0, "0 survive  ok");
     }
 
     @Tag("full")
     @ParameterizedTest
-    @ValueSource(strings = {"raft", "paxos-log"})
+    @ValueSource(strings = {"raft", "multi-paxos"})
     void theModelsOfASpecNoticeItsMutants(String spec) {
         Run.of("mutants", "--only", "spec", spec).assertEnds(0, "0 survive  ok");
     }

@@ -31,9 +31,9 @@ public final class BuggyReplicas implements ServerBugs {
     private static final Map<String, String> PROTOCOLS = Map.of(
             "raft-complete",
             "raft",
+            "multi-paxos-complete",
             "multi-paxos",
-            "multi-paxos",
-            "zab",
+            "zab-complete",
             "zab",
             "zookeeper",
             "zab",

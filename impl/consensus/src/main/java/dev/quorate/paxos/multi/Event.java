@@ -12,40 +12,15 @@ public sealed interface Event {
     record Timeout(NodeId node) implements Event {}
 
     /** A client sends a command to the node. */
-    record ClientRequest(NodeId node, Command command) implements Event {
-        public ClientRequest {
-            if (command.equals(MultiPaxos.NO_OP)) {
-                throw new IllegalArgumentException(command + " is no command of a client");
-            }
-        }
-    }
-
-    /** A client asks the node for a linearizable read. */
-    record ReadIndex(NodeId node) implements Event {}
-
-    /** The leader asks a peer to accept its proposal in a slot, for the first time or again. */
-    record SendAccept(NodeId node, NodeId peer, long slot) implements Event {}
-
-    /** The leader sends a peer a heartbeat, which says which slots are chosen. */
-    record SendCommit(NodeId node, NodeId peer) implements Event {}
-
-    /** The node has applied the slots up to {@code index} and replaces them by a snapshot. */
-    record Compact(NodeId node, long index) implements Event {}
+    record ClientRequest(NodeId node, Command command) implements Event {}
 
     /** The node restarts with what it has on disk. */
     record Restart(NodeId node) implements Event {}
 
-    /**
-     * The node has lost its disk, and starts again with an empty one.
-     *
-     * @param ballot a higher ballot than any other node had seen when the disk was lost
-     */
-    record Replace(NodeId node, long ballot) implements Event {}
-
     /** The node receives a message. */
     record Receive(NodeId node, Message message) implements Event {
         public Receive {
-            if (!node.equals(message.to())) {
+            if (!message.to().contains(node)) {
                 throw new IllegalArgumentException(node + " receives a message to " + message.to());
             }
         }

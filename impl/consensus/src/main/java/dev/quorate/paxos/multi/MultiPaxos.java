@@ -3,6 +3,7 @@ package dev.quorate.paxos.multi;
 import static dev.quorate.core.Sets.minus;
 import static dev.quorate.core.Sets.plus;
 import static dev.quorate.paxos.multi.Role.CANDIDATE;
+import static dev.quorate.paxos.multi.Role.FOLLOWER;
 import static dev.quorate.paxos.multi.Role.LEADER;
 
 import dev.quorate.core.Command;
@@ -14,68 +15,48 @@ import dev.quorate.core.Step;
 import dev.quorate.paxos.Ballots;
 import dev.quorate.paxos.multi.Message.Accept;
 import dev.quorate.paxos.multi.Message.Accepted;
-import dev.quorate.paxos.multi.Message.CatchUp;
 import dev.quorate.paxos.multi.Message.Commit;
-import dev.quorate.paxos.multi.Message.CommitReply;
-import dev.quorate.paxos.multi.Message.InstallSnapshot;
 import dev.quorate.paxos.multi.Message.Prepare;
 import dev.quorate.paxos.multi.Message.Promise;
-import dev.quorate.paxos.multi.Message.Refusal;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 
 /**
- * Multi-Paxos: a replicated log in which Paxos chooses the command of every slot. A leader runs phase 1 once for all
- * open slots; after that, each command needs only phase 2.
+ * Multi-Paxos as in the textbook: a replicated log in which Paxos chooses the command of each slot. A leader runs phase
+ * 1 once, for all slots; after that, each command needs only phase 2.
  *
  * <p>Read it beside {@code specs/paxos/MultiPaxos.tla}: actions and helpers have the same names as in the spec, in the
  * same order. In each method, {@code n} is the node and {@code s} is its state.
  *
- * <p>Sources: L. Lamport, "Paxos Made Simple" (2001; cited as PMS) and "The Part-Time Parliament" (1998; PTP); T.
- * Chandra, R. Griesemer, J. Redstone, "Paxos Made Live" (2007; PML); R. van Renesse, D. Altinbuken, "Paxos Made
- * Moderately Complex" (2015). The spec's header lists the differences from the papers.
+ * <p>Source: L. Lamport, "Paxos Made Simple" (2001); § refers to its sections. The spec's header lists the differences
+ * from the paper.
  */
 public final class MultiPaxos implements Protocol<Node, Event, Message> {
     /** A command that changes nothing. A new leader fills gaps in the log with it; clients never send it. */
     public static final Command NO_OP = new Command("NoOp");
 
-    private static final int WINDOW = 1024;
-
     private final Set<NodeId> nodes;
-    private final int window;
     private final Ballots ballots;
-    private final UnaryOperator<List<Command>> condense;
 
-    /** A cluster of these nodes. Snapshots keep all commands, as in the spec. */
+    /** A cluster of these nodes, at least two. */
     public MultiPaxos(Set<NodeId> nodes) {
-        this(nodes, WINDOW, UnaryOperator.identity());
-    }
-
-    /**
-     * A cluster of these nodes.
-     *
-     * @param window the maximum number of slots in a log that its node does not know to be chosen. This also limits the
-     *     slots in a promise, and those that a leader sends at once to a follower that is catching up
-     * @param condense replaces the commands of a snapshot by fewer ones that lead to the same state
-     */
-    public MultiPaxos(Set<NodeId> nodes, int window, UnaryOperator<List<Command>> condense) {
-        if (window < 1) {
-            throw new IllegalArgumentException("expected a window of at least one slot, found " + window);
+        if (nodes.size() < 2) {
+            throw new IllegalArgumentException("expected at least two nodes, found " + nodes);
         }
         this.nodes = new TreeSet<>(nodes);
-        this.window = window;
-        this.condense = condense;
         ballots = new Ballots(nodes);
     }
 
     @Override
     public Node initial(NodeId node) {
-        return Node.INITIAL;
+        return new Node(0, Map.of(), FOLLOWER, Map.of(), Map.of(), List.of());
     }
 
     @Override
@@ -85,18 +66,8 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
             return timeout(n, s);
         } else if (event instanceof Event.ClientRequest request) {
             return clientRequest(n, s, request.command());
-        } else if (event instanceof Event.ReadIndex) {
-            return readIndex(n, s);
-        } else if (event instanceof Event.SendAccept send) {
-            return sendAccept(n, s, send.peer(), send.slot());
-        } else if (event instanceof Event.SendCommit send) {
-            return sendCommit(n, s, send.peer());
-        } else if (event instanceof Event.Compact compact) {
-            return compact(s, compact.index());
         } else if (event instanceof Event.Restart) {
             return restart(s);
-        } else if (event instanceof Event.Replace replace) {
-            return replace(replace.ballot());
         } else {
             return receive(n, s, ((Event.Receive) event).message());
         }
@@ -105,415 +76,166 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
     // ---------------------------------------------------------------------------------------------------------------
     // Helpers.
 
+    /** The last of these slots; 0 if there is none. */
+    private static int last(Set<Integer> slots) {
+        return slots.stream().mapToInt(slot -> slot).max().orElse(0);
+    }
+
+    /** The map f, but with the values of g wherever g has one. */
+    private static <K, V> Map<K, V> with(Map<K, V> f, Map<K, V> g) {
+        Map<K, V> both = new HashMap<>(f);
+        both.putAll(g);
+        return both;
+    }
+
+    private boolean isQuorum(Set<NodeId> members) {
+        return Quorum.isMajority(members, nodes);
+    }
+
     private Set<NodeId> peers(NodeId n) {
         return minus(nodes, n);
     }
 
-    /** The i-th proposal, counted from 1. After the end of the list there are only holes. */
-    private static Proposal elementAt(List<Proposal> proposals, int i) {
-        return i <= proposals.size() ? proposals.get(i - 1) : Proposal.HOLE;
-    }
-
-    /** The proposals of s after slot {@code index}. The slots after it must not be compacted. */
-    private static List<Proposal> logAfter(Node s, long index) {
-        long compacted = index - s.snapshot().lastIndex();
-        return PersistentList.from(s.log())
-                .after((int) Math.min(compacted, s.log().size()));
-    }
-
-    /**
-     * Stores a proposal in a slot, in place of any earlier one. Slots may be skipped. A compacted slot does not change,
-     * because its command is chosen.
-     */
-    private static Node put(Node s, long slot, Proposal proposal) {
-        long k = slot - s.snapshot().lastIndex();
-        if (k < 1) {
-            return s;
-        }
-        PersistentList<Proposal> log = PersistentList.from(s.log());
-        if (k <= log.size()) {
-            return s.withLog(log.with((int) k - 1, proposal));
-        }
-        return s.withLog(log.plusAll(Collections.nCopies(Math.toIntExact(k - 1 - log.size()), Proposal.HOLE))
-                .plus(proposal));
-    }
-
-    /** s after it has replaced all slots up to {@code index} by a snapshot. */
-    private Node compacted(Node s, long index) {
-        return s.withSnapshot(new Snapshot(index, condense.apply(s.commands(index))), logAfter(s, index));
-    }
-
     /** s as a follower, without the fields that only a candidate or a leader uses. */
     private static Node follower(Node s) {
-        return Node.INITIAL
-                .withBallot(s.ballot())
-                .withRecovering(s.recovering())
-                .withSnapshot(s.snapshot(), s.log())
-                .withCommitIndex(s.commitIndex());
+        return s.withRole(FOLLOWER).withPromises(Map.of()).withAcks(Map.of());
     }
 
-    /**
-     * Moves to {@code ballot} if it is higher. From then on the node takes part in no lower ballot, so it no longer
-     * leads in one (PMS, §2.2, P1a).
-     */
-    private static Node adopt(Node s, long ballot) {
+    /** Moves to {@code ballot} if it is higher. From then on, the node takes part in no lower ballot (§2.2, P1a). */
+    private static Node adopt(Node s, int ballot) {
         return ballot > s.ballot() ? follower(s).withBallot(ballot) : s;
     }
 
-    /** Whether s has promised a higher ballot than this one. */
-    private static boolean outdated(Node s, long ballot) {
-        return ballot < s.ballot();
-    }
-
-    /** Whether a snapshot covers slots that s does not yet know to be chosen. */
-    private static boolean isNews(Node s, Snapshot snapshot) {
-        return snapshot.lastIndex() > s.commitIndex();
-    }
-
-    /** s after it has installed a snapshot. Later slots stay, because others may rely on what s has accepted there. */
-    private static Node installed(Node s, Snapshot snapshot) {
-        return follower(s).withSnapshot(snapshot, logAfter(s, snapshot.lastIndex()));
+    /** The state after a restart. On disk are the ballot and the accepted proposals (§2.5). */
+    private static Node durable(Node s) {
+        return follower(s).withLog(List.of());
     }
 
     /**
-     * The state after a restart (PTP, §3.1). The commit index is not on disk. But it was at least this high, because
-     * the last slot would not be in the log otherwise.
+     * The command that a new leader proposes in a slot: the one with the highest ballot that the promises report or, if
+     * they report none, a no-op (§2.2, P2c; §3).
      */
-    private Node durable(Node s) {
-        return follower(s).withCommitIndex(Math.max(s.snapshot().lastIndex(), s.lastSlot() - window));
+    private static Command pick(Map<NodeId, Map<Integer, Proposal>> promises, int slot) {
+        return promises.values().stream()
+                .filter(accepted -> accepted.containsKey(slot))
+                .map(accepted -> accepted.get(slot))
+                .max(Comparator.comparingInt(Proposal::ballot))
+                .map(Proposal::command)
+                .orElse(NO_OP);
     }
 
-    /** Whether s still has its proposals from this slot on, so that it can report them. */
-    private static boolean canTell(Node s, long firstOpenSlot) {
-        return firstOpenSlot > s.snapshot().lastIndex();
-    }
-
-    /** Whether s may promise to a candidate whose first open slot this is. If not, the candidate lacks too much. */
-    private boolean mayPromise(Node s, long firstOpenSlot) {
-        return !s.recovering() && s.lastSlot() < firstOpenSlot + window;
-    }
-
-    /** The proposals that a promise reports: all from the candidate's first open slot on. */
-    private static List<Proposal> told(Node s, long firstOpenSlot) {
-        return logAfter(s, firstOpenSlot - 1);
-    }
-
-    /**
-     * Whether a promise reports the slots that candidate s has asked for. If its disk was replaced, it may have used
-     * this ballot before, and asked for others.
-     */
-    private static boolean answers(Node s, Promise m) {
-        return m.firstOpenSlot() == s.commitIndex() + 1;
-    }
-
-    /** The proposal with the higher ballot. A new leader must respect it, because it may be chosen (P2c). */
-    private static Proposal higher(Proposal p, Proposal q) {
-        return q.ballot() > p.ballot() ? q : p;
-    }
-
-    /** The proposals that a candidate knows of after one more promise, slot by slot. */
-    private static List<Proposal> merge(List<Proposal> adopted, List<Proposal> accepted) {
-        List<Proposal> merged = new ArrayList<>();
-        for (int i = 1; i <= Math.max(adopted.size(), accepted.size()); i++) {
-            merged.add(higher(elementAt(adopted, i), elementAt(accepted, i)));
+    /** A leader learns the commands that a quorum has accepted, in the order of the slots. */
+    private Node learn(Node s) {
+        PersistentList<Command> log = PersistentList.from(s.log());
+        while (isQuorum(s.acks().getOrDefault(log.size() + 1, Set.of()))) {
+            log = log.plus(s.accepted().get(log.size() + 1).command());
         }
-        return merged;
+        int known = log.size();
+        Map<Integer, Set<NodeId>> open = new HashMap<>(s.acks());
+        open.keySet().removeIf(slot -> slot <= known);
+        return s.withLog(log).withAcks(open);
     }
 
-    /**
-     * A new leader's proposal for a slot where it knows of p: the same command or, for a hole, a no-op, so that later
-     * slots can be applied.
-     */
-    private static Proposal proposed(long ballot, Proposal p) {
-        return new Proposal(ballot, p.command().orElse(NO_OP));
-    }
-
-    /** Commits slots in order, as long as a quorum has accepted the leader's proposal. */
-    private Node advanceCommitIndex(Node s) {
-        int chosen = 0;
-        while (chosen < s.acks().size() && Quorum.isMajority(s.acks().get(chosen), nodes)) {
-            chosen++;
-        }
-        if (chosen == 0) {
-            return s;
-        }
-        return s.withCommitIndex(s.commitIndex() + chosen)
-                .withAcks(PersistentList.from(s.acks()).after(chosen));
-    }
-
-    /** The last slot in which an earlier leader may have had a command chosen, if s has just become leader. */
-    private static long takenOver(Node s) {
-        return s.lastSlot();
-    }
-
-    /** A candidate leads once a quorum has promised its ballot. It makes new proposals for all open slots (PMS, §3). */
-    private Node lead(NodeId n, Node s) {
-        if (!Quorum.isMajority(s.promises(), nodes)) {
-            return s;
-        }
-        List<Proposal> proposals =
-                s.adopted().stream().map(p -> proposed(s.ballot(), p)).toList();
-        Node leader = s.withRole(LEADER)
-                .withLog(PersistentList.from(s.log())
-                        .first(Math.toIntExact(s.commitIndex() - s.snapshot().lastIndex()))
-                        .plusAll(proposals))
-                .withPromises(Set.of())
-                .withAdopted(List.of())
-                .withAcks(Collections.nCopies(proposals.size(), Set.of(n)));
-        return advanceCommitIndex(leader.withFloor(takenOver(leader)));
-    }
-
-    /**
-     * A follower's commit index after a heartbeat of this ballot. The leader proposes one command per slot, so a
-     * proposal that the follower has accepted in this ballot is the one that the leader knows to be chosen.
-     */
-    private static long learned(Node s, long ballot, long commitIndex) {
-        long k = s.commitIndex();
-        while (k < commitIndex && s.proposalAt(k + 1).ballot() == ballot) {
-            k++;
-        }
-        return k;
-    }
-
-    /** Leader n asks p to accept the command that n has in a slot, as a proposal of n's own ballot. */
-    private static Accept askToAccept(NodeId n, Node s, NodeId p, long slot) {
-        return new Accept(n, p, s.ballot(), slot, s.proposalAt(slot).command().orElseThrow());
-    }
-
-    /** The state of leader n after it has started one more round of reads. */
-    private Node begun(NodeId n, Node s) {
-        long round = s.reading().round();
-        return s.withReading(round == 0 ? Reading.first(peers(n)) : s.reading().withRound(round + 1));
-    }
-
-    /**
-     * Confirms the rounds of reads that a quorum has answered, if the leader has committed all that earlier leaders may
-     * have.
-     */
-    private Node confirm(NodeId n, Node s) {
-        Reading reading = s.reading();
-        if (s.commitIndex() < s.floor()) {
-            return s;
-        }
-        long answered = Quorum.reached(nodes.stream()
-                .mapToLong(p -> p.equals(n) ? reading.round() : reading.acked().getOrDefault(p, 0L))
-                .toArray());
-        return s.withReading(reading.withConfirmed(Math.max(reading.confirmed(), answered)));
+    /** The longer of two logs. One is always the beginning of the other. */
+    private static List<Command> longer(List<Command> log, List<Command> told) {
+        return told.size() > log.size() ? told : log;
     }
 
     // ---------------------------------------------------------------------------------------------------------------
     // The actions: one method for each event at a node.
 
-    /**
-     * Node n has not heard from a leader, and becomes a candidate in a new ballot: phase 1a for all slots (PMS, §3).
-     */
+    /** Node n has not heard from a leader, and becomes a candidate in a new ballot: phase 1a for all slots (§3). */
     private Step<Node, Message> timeout(NodeId n, Node s) {
-        if (s.role() == LEADER || s.recovering()) {
+        if (s.role() == LEADER) {
             return Step.to(s);
         }
-        long firstOpenSlot = s.commitIndex() + 1;
-        Node candidate = follower(s)
-                .withBallot(ballots.next(n, s.ballot()))
-                .withRole(CANDIDATE)
-                .withPromises(Set.of(n))
-                .withAdopted(logAfter(s, s.commitIndex()));
-        return Step.toEach(lead(n, candidate), peers(n), p -> new Prepare(n, p, candidate.ballot(), firstOpenSlot));
+        int b = ballots.next(n, s.ballot());
+        return Step.sending(
+                s.withBallot(b).withRole(CANDIDATE).withPromises(Map.of(n, s.accepted())), new Prepare(n, peers(n), b));
     }
 
-    /**
-     * A client sends a command to node n. If n leads or still believes that it does, and its window is not full, it
-     * appends the command to its log.
-     */
+    /** Leader n accepts a command in each of these slots, and asks its peers to do the same: phase 2a. */
+    private Step<Node, Message> propose(NodeId n, Node s, Map<Integer, Command> commands) {
+        Map<Integer, Proposal> proposals = new HashMap<>();
+        Map<Integer, Set<NodeId>> acks = new HashMap<>();
+        Set<Message> requests = new LinkedHashSet<>();
+        commands.forEach((slot, command) -> {
+            proposals.put(slot, new Proposal(s.ballot(), command));
+            acks.put(slot, Set.of(n));
+            requests.add(new Accept(n, peers(n), s.ballot(), slot, command));
+        });
+        return new Step<>(s.withAccepted(with(s.accepted(), proposals)).withAcks(with(s.acks(), acks)), requests);
+    }
+
+    /** A client sends a command to node n, which proposes it in the next slot if it leads (§3). */
     private Step<Node, Message> clientRequest(NodeId n, Node s, Command c) {
-        if (s.role() != LEADER || s.lastSlot() >= s.commitIndex() + window) {
-            return Step.to(s);
-        }
-        return Step.to(advanceCommitIndex(s.withLog(PersistentList.from(s.log()).plus(new Proposal(s.ballot(), c)))
-                .withAcks(PersistentList.from(s.acks()).plus(Set.of(n)))));
-    }
-
-    /** Leader n asks p to accept its proposal in a slot, for the first time or again: phase 2a. */
-    private static Step<Node, Message> sendAccept(NodeId n, Node s, NodeId p, long slot) {
-        if (s.role() != LEADER
-                || slot <= s.commitIndex()
-                || slot > s.lastSlot()
-                || s.acksOf(slot).contains(p)) {
-            return Step.to(s);
-        }
-        return Step.sending(s, askToAccept(n, s, p, slot));
-    }
-
-    /** A client asks leader n for a read, which starts a new round. */
-    private Step<Node, Message> readIndex(NodeId n, Node s) {
         if (s.role() != LEADER) {
             return Step.to(s);
         }
-        return Step.to(confirm(n, begun(n, s)));
-    }
-
-    /** Leader n tells p up to which slot the log is chosen. This is also the heartbeat. */
-    private static Step<Node, Message> sendCommit(NodeId n, Node s, NodeId p) {
-        if (s.role() != LEADER || p.equals(n)) {
-            return Step.to(s);
-        }
-        return Step.sending(
-                s,
-                new Commit(
-                        n,
-                        p,
-                        s.ballot(),
-                        s.commitIndex(),
-                        s.floor(),
-                        s.reading().round()));
-    }
-
-    /** The node has applied the slots up to {@code index} and replaces them by a snapshot (PML, §5.5). */
-    private Step<Node, Message> compact(Node s, long index) {
-        if (index <= s.snapshot().lastIndex() || index > s.commitIndex()) {
-            return Step.to(s);
-        }
-        return Step.to(compacted(s, index));
+        int next = Math.max(s.log().size(), last(s.acks().keySet())) + 1;
+        return propose(n, s, Map.of(next, c));
     }
 
     /** The node restarts with what it has on disk. */
-    private Step<Node, Message> restart(Node s) {
+    private static Step<Node, Message> restart(Node s) {
         return Step.to(durable(s));
     }
 
-    /**
-     * The node has lost its disk, and starts again with an empty one. Until it has learned all that may have been
-     * chosen before, it accepts proposals, but it makes no promises and does not become a candidate. The spec says why
-     * this is safe.
-     *
-     * @param ballot a higher ballot than any other node had seen when the disk was lost
-     */
-    private static Step<Node, Message> replace(long ballot) {
-        return Step.to(Node.INITIAL.withBallot(ballot).withRecovering(true));
-    }
-
-    // ---------------------------------------------------------------------------------------------------------------
-    // Message handlers.
-
-    /**
-     * An acceptor promises to take part in no lower ballot, and reports its accepted proposals: phase 1b. If it has
-     * compacted some of the open slots, it sends its snapshot instead. If the candidate lacks too many slots, it gets no
-     * answer, and another node will lead.
-     */
-    private Step<Node, Message> handlePrepare(NodeId n, Node old, Prepare m) {
+    /** An acceptor promises to take part in no lower ballot, and reports what it has accepted: phase 1b. */
+    private static Step<Node, Message> handlePrepare(NodeId n, Node old, Prepare m) {
         Node s = adopt(old, m.ballot());
-        if (outdated(s, m.ballot())) {
-            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
-        }
-        if (!canTell(s, m.firstOpenSlot())) {
-            return Step.sending(s, new InstallSnapshot(n, m.from(), m.ballot(), s.snapshot()));
-        }
-        if (!mayPromise(s, m.firstOpenSlot())) {
+        if (m.ballot() < s.ballot()) {
             return Step.to(s);
         }
-        return Step.sending(s, new Promise(n, m.from(), m.ballot(), m.firstOpenSlot(), told(s, m.firstOpenSlot())));
+        return Step.sending(s, new Promise(n, Set.of(m.from()), m.ballot(), s.accepted()));
     }
 
-    /** A candidate counts the promises of its current ballot. */
-    private Step<Node, Message> handlePromise(NodeId n, Node s, Promise m) {
-        boolean counts = m.ballot() == s.ballot() && s.role() == CANDIDATE && answers(s, m);
-        if (!counts) {
+    /** A candidate leads once a quorum has promised its ballot. It makes new proposals for all open slots (§3). */
+    private Step<Node, Message> handlePromise(NodeId n, Node old, Promise m) {
+        if (m.ballot() != old.ballot() || old.role() != CANDIDATE) {
+            return Step.to(old);
+        }
+        Node s = old.withPromises(with(old.promises(), Map.of(m.from(), m.accepted())));
+        if (!isQuorum(s.promises().keySet())) {
             return Step.to(s);
         }
-        return Step.to(
-                lead(n, s.withPromises(plus(s.promises(), m.from())).withAdopted(merge(s.adopted(), m.accepted()))));
+        Set<Integer> reported = new HashSet<>();
+        s.promises().values().forEach(accepted -> reported.addAll(accepted.keySet()));
+        Map<Integer, Command> commands = new TreeMap<>();
+        for (int slot = s.log().size() + 1; slot <= last(reported); slot++) {
+            commands.put(slot, pick(s.promises(), slot));
+        }
+        return propose(n, s.withRole(LEADER).withPromises(Map.of()), commands);
     }
 
-    /**
-     * An acceptor accepts a proposal unless it has promised a higher ballot, or must first learn what is chosen in
-     * earlier slots: phase 2b.
-     */
-    private Step<Node, Message> handleAccept(NodeId n, Node old, Accept m) {
+    /** An acceptor accepts a proposal unless it has promised a higher ballot: phase 2b. */
+    private static Step<Node, Message> handleAccept(NodeId n, Node old, Accept m) {
         Node s = adopt(old, m.ballot());
-        if (outdated(s, m.ballot())) {
-            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
-        }
-        if (m.slot() > s.commitIndex() + window) {
+        if (m.ballot() < s.ballot()) {
             return Step.to(s);
         }
+        Proposal proposal = new Proposal(m.ballot(), m.command());
         return Step.sending(
-                put(s, m.slot(), new Proposal(m.ballot(), m.command())),
-                new Accepted(n, m.from(), m.ballot(), m.slot()));
+                s.withAccepted(with(s.accepted(), Map.of(m.slot(), proposal))),
+                new Accepted(n, Set.of(m.from()), m.ballot(), m.slot()));
     }
 
-    /** A leader counts the nodes that have accepted its proposal. */
+    /** A leader counts the nodes that have accepted its proposal, and tells its peers when the log has grown. */
     private Step<Node, Message> handleAccepted(NodeId n, Node s, Accepted m) {
-        boolean counts = m.ballot() == s.ballot() && s.role() == LEADER && m.slot() > s.commitIndex();
-        if (!counts) {
+        if (m.ballot() != s.ballot() || !s.acks().containsKey(m.slot())) {
             return Step.to(s);
         }
-        int i = Math.toIntExact(m.slot() - s.commitIndex() - 1);
-        Set<NodeId> acks = plus(s.acks().get(i), m.from());
-        return Step.to(confirm(
-                n, advanceCommitIndex(s.withAcks(PersistentList.from(s.acks()).with(i, acks)))));
+        Set<NodeId> acks = plus(s.acks().get(m.slot()), m.from());
+        Node learned = learn(s.withAcks(with(s.acks(), Map.of(m.slot(), Set.copyOf(acks)))));
+        return learned.log().size() == s.log().size()
+                ? Step.to(learned)
+                : Step.sending(learned, new Commit(n, peers(n), s.ballot(), learned.log()));
     }
 
-    /**
-     * A follower learns which slots are chosen, and asks for the commands that it is missing (PML, §5.1). If its disk
-     * was replaced, it may vote again once it has everything that this leader took over.
-     */
-    private static Step<Node, Message> handleCommit(NodeId n, Node old, Commit m) {
+    /** A learner is told which commands are chosen (§2.3). */
+    private static Step<Node, Message> handleCommit(Node old, Commit m) {
         Node s = adopt(old, m.ballot());
-        long learned = learned(s, m.ballot(), m.commitIndex());
-        if (outdated(s, m.ballot())) {
-            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
-        }
-        Set<Message> answers = new LinkedHashSet<>();
-        if (learned < m.commitIndex()) {
-            answers.add(new CatchUp(n, m.from(), m.ballot(), learned + 1));
-        }
-        if (m.round() > 0) {
-            answers.add(new CommitReply(n, m.from(), m.ballot(), m.round()));
-        }
-        return new Step<>(s.withCommitIndex(learned).withRecovering(s.recovering() && learned < m.floor()), answers);
-    }
-
-    /** A leader counts the answers to a round of reads. An answer also counts for all earlier rounds. */
-    private Step<Node, Message> handleCommitReply(NodeId n, Node s, CommitReply m) {
-        boolean counts = m.ballot() == s.ballot() && s.role() == LEADER;
-        if (!counts) {
-            return Step.to(s);
-        }
-        long acked = Math.max(s.reading().acked().get(m.from()), m.round());
-        return Step.to(confirm(n, s.withReading(s.reading().withAcked(m.from(), acked))));
-    }
-
-    /**
-     * A leader sends chosen slots to a follower that is missing them: its snapshot if necessary, and the slots after it
-     * as proposals of its own ballot.
-     */
-    private Step<Node, Message> handleCatchUp(NodeId n, Node s, CatchUp m) {
-        boolean counts = m.ballot() == s.ballot() && s.role() == LEADER;
-        if (!counts) {
-            return Step.to(s);
-        }
-        Set<Message> chosen = new LinkedHashSet<>();
-        if (m.firstOpenSlot() <= s.snapshot().lastIndex()) {
-            chosen.add(new InstallSnapshot(n, m.from(), s.ballot(), s.snapshot()));
-        }
-        long first = Math.max(m.firstOpenSlot(), s.snapshot().lastIndex() + 1);
-        for (long i = first; i <= Math.min(s.commitIndex(), first + window - 1); i++) {
-            chosen.add(askToAccept(n, s, m.from(), i));
-        }
-        return new Step<>(s, chosen);
-    }
-
-    /** A node that needs compacted slots installs a snapshot. A candidate then gives up its ballot and starts again. */
-    private static Step<Node, Message> handleInstallSnapshot(NodeId n, Node old, InstallSnapshot m) {
-        Node s = adopt(old, m.ballot());
-        if (outdated(s, m.ballot())) {
-            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
-        }
-        return Step.to(s.role() != LEADER && isNews(s, m.snapshot()) ? installed(s, m.snapshot()) : s);
-    }
-
-    /** The node learns of a higher ballot and no longer leads. Its own next ballot will be higher still (PMS, §2.5). */
-    private static Step<Node, Message> handleRefusal(Node s, Refusal m) {
-        return Step.to(adopt(s, m.ballot()));
+        return Step.to(s.withLog(longer(s.log(), m.log())));
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
@@ -525,16 +247,8 @@ public final class MultiPaxos implements Protocol<Node, Event, Message> {
             return handleAccept(n, s, accept);
         } else if (m instanceof Accepted accepted) {
             return handleAccepted(n, s, accepted);
-        } else if (m instanceof Commit commit) {
-            return handleCommit(n, s, commit);
-        } else if (m instanceof CommitReply reply) {
-            return handleCommitReply(n, s, reply);
-        } else if (m instanceof CatchUp lagging) {
-            return handleCatchUp(n, s, lagging);
-        } else if (m instanceof InstallSnapshot install) {
-            return handleInstallSnapshot(n, s, install);
         } else {
-            return handleRefusal(s, (Refusal) m);
+            return handleCommit(s, (Commit) m);
         }
     }
 }

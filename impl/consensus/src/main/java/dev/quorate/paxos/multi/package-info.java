@@ -1,7 +1,6 @@
 /**
- * Multi-Paxos for production: a replicated log in which Paxos chooses each entry. A stable leader needs only one round of
- * messages for an entry. Read {@link dev.quorate.paxos.log}, the textbook version, first. Then read
+ * Multi-Paxos as in the textbook: a replicated log in which Paxos chooses each command. Read
  * {@link dev.quorate.paxos.multi.MultiPaxos} beside {@code specs/paxos/MultiPaxos.tla}; both have the same actions in the
- * same order.
+ * same order. For heartbeats, snapshots and fast reads, continue with {@link dev.quorate.paxos.complete}.
  */
 package dev.quorate.paxos.multi;

@@ -1,6 +1,6 @@
 package dev.quorate.zab.zookeeper;
 
-import dev.quorate.zab.broadcast.Message;
+import dev.quorate.zab.complete.Message;
 import java.util.Optional;
 
 /**

@@ -1,10 +1,10 @@
 package dev.quorate.zab.zookeeper;
 
 import dev.quorate.core.HeadStart;
-import dev.quorate.zab.broadcast.Event;
-import dev.quorate.zab.broadcast.Node;
-import dev.quorate.zab.broadcast.Phase;
-import dev.quorate.zab.broadcast.ZabHeadStart;
+import dev.quorate.zab.complete.Event;
+import dev.quorate.zab.complete.Node;
+import dev.quorate.zab.complete.Phase;
+import dev.quorate.zab.complete.ZabHeadStart;
 import dev.quorate.zab.election.State;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.quorate.zab.zookeeper;
 
 import dev.quorate.core.NodeId;
-import dev.quorate.zab.broadcast.Message;
+import dev.quorate.zab.complete.Message;
 import java.util.Set;
 
 /** The messages between ZooKeeper servers. The network may lose any of them. */

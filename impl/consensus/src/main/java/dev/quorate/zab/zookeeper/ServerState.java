@@ -1,8 +1,8 @@
 package dev.quorate.zab.zookeeper;
 
 import dev.quorate.core.NodeId;
-import dev.quorate.zab.broadcast.Node;
-import dev.quorate.zab.broadcast.Phase;
+import dev.quorate.zab.complete.Node;
+import dev.quorate.zab.complete.Phase;
 import java.util.Optional;
 
 /**

@@ -5,10 +5,10 @@ import dev.quorate.core.Protocol;
 import dev.quorate.core.ProtocolStep;
 import dev.quorate.core.Quorum;
 import dev.quorate.core.Step;
-import dev.quorate.zab.broadcast.Event;
-import dev.quorate.zab.broadcast.Message;
-import dev.quorate.zab.broadcast.Node;
-import dev.quorate.zab.broadcast.Phase;
+import dev.quorate.zab.complete.Event;
+import dev.quorate.zab.complete.Message;
+import dev.quorate.zab.complete.Node;
+import dev.quorate.zab.complete.Phase;
 import dev.quorate.zab.election.State;
 import dev.quorate.zab.zookeeper.ServerMessage.ElectionMessage;
 import dev.quorate.zab.zookeeper.ServerMessage.HangUp;
@@ -23,7 +23,7 @@ import java.util.Set;
 
 /** Computes one step of a ZooKeeper server, which may consist of several steps of Zab and of the election. */
 public final class ServerTransition {
-    public static final String ZAB = "zab";
+    public static final String ZAB = "zab-complete";
     public static final String ELECTION = "fast-leader-election";
 
     private final Set<NodeId> servers;

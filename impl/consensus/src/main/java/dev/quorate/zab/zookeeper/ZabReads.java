@@ -2,8 +2,8 @@ package dev.quorate.zab.zookeeper;
 
 import dev.quorate.core.LinearizableReads;
 import dev.quorate.core.NodeId;
-import dev.quorate.zab.broadcast.Event;
-import dev.quorate.zab.broadcast.Node;
+import dev.quorate.zab.complete.Event;
+import dev.quorate.zab.complete.Node;
 import java.util.Optional;
 
 /** Linearizable reads of Zab. They need no transaction: a quorum confirms them in rounds of pings. */

@@ -2,7 +2,7 @@ package dev.quorate.zab.zookeeper;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Timing;
-import dev.quorate.zab.broadcast.Phase;
+import dev.quorate.zab.complete.Phase;
 import dev.quorate.zab.zookeeper.ServerMessage.Heartbeat;
 import dev.quorate.zab.zookeeper.ServerMessage.ZabMessage;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
 import dev.quorate.core.ProtocolStep;
 import dev.quorate.core.Step;
-import dev.quorate.zab.broadcast.Zab;
+import dev.quorate.zab.complete.ZabComplete;
 import dev.quorate.zab.election.FastLeaderElection;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  */
 public final class ZooKeeper implements Protocol<ServerState, ServerEvent, ServerMessage> {
     private final Set<NodeId> servers;
-    private final Zab zab;
+    private final ZabComplete zab;
     private final FastLeaderElection election;
 
     /**
@@ -32,7 +32,7 @@ public final class ZooKeeper implements Protocol<ServerState, ServerEvent, Serve
      */
     public ZooKeeper(Set<NodeId> servers, int maxBatch, UnaryOperator<List<Command>> condense) {
         this.servers = Set.copyOf(servers);
-        zab = new Zab(servers, Set.of(), maxBatch, condense);
+        zab = new ZabComplete(servers, Set.of(), maxBatch, condense);
         election = new FastLeaderElection(servers);
     }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Step;
-import dev.quorate.zab.broadcast.Phase;
+import dev.quorate.zab.complete.Phase;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

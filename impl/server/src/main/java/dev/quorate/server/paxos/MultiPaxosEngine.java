@@ -7,14 +7,14 @@ import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
 import dev.quorate.core.Timing;
 import dev.quorate.paxos.Ballots;
-import dev.quorate.paxos.multi.Event;
-import dev.quorate.paxos.multi.Message;
-import dev.quorate.paxos.multi.MultiPaxos;
-import dev.quorate.paxos.multi.MultiPaxosHeadStart;
-import dev.quorate.paxos.multi.MultiPaxosReads;
-import dev.quorate.paxos.multi.MultiPaxosTiming;
-import dev.quorate.paxos.multi.Node;
-import dev.quorate.paxos.multi.Role;
+import dev.quorate.paxos.complete.Event;
+import dev.quorate.paxos.complete.Message;
+import dev.quorate.paxos.complete.MultiPaxosComplete;
+import dev.quorate.paxos.complete.MultiPaxosHeadStart;
+import dev.quorate.paxos.complete.MultiPaxosReads;
+import dev.quorate.paxos.complete.MultiPaxosTiming;
+import dev.quorate.paxos.complete.Node;
+import dev.quorate.paxos.complete.Role;
 import dev.quorate.server.replica.Engine;
 import dev.quorate.server.replica.ProtocolCodec;
 import java.util.List;
@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
  */
 public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
     private final int window;
-    private final MultiPaxos paxos;
+    private final MultiPaxosComplete paxos;
     private final Ballots ballots;
     private final MultiPaxosHeadStart headStart;
     private final MultiPaxosTiming timing;
@@ -51,7 +51,7 @@ public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
      */
     public MultiPaxosEngine(Set<NodeId> nodes, int window, UnaryOperator<List<Command>> condense) {
         this.window = window;
-        paxos = new MultiPaxos(nodes, window, condense);
+        paxos = new MultiPaxosComplete(nodes, window, condense);
         ballots = new Ballots(nodes);
         headStart = new MultiPaxosHeadStart(Set.copyOf(nodes));
         timing = new MultiPaxosTiming(nodes);
@@ -61,6 +61,11 @@ public final class MultiPaxosEngine implements Engine<Node, Event, Message> {
     @Override
     public String name() {
         return "multi-paxos";
+    }
+
+    @Override
+    public String spec() {
+        return "multi-paxos-complete";
     }
 
     @Override

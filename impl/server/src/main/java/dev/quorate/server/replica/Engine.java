@@ -35,9 +35,7 @@ public interface Engine<S, E, M> {
     Protocol<S, E, M> protocol();
 
     /** The name of the TLA+ spec that the protocol's steps are checked against. If there are several, the first. */
-    default String spec() {
-        return name();
-    }
+    String spec();
 
     /** The numeric constants of that spec, as this engine uses them. */
     default Map<String, Integer> constants() {

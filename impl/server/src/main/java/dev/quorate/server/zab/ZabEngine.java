@@ -9,7 +9,7 @@ import dev.quorate.core.ProtocolStep;
 import dev.quorate.core.Timing;
 import dev.quorate.server.replica.Engine;
 import dev.quorate.server.replica.ProtocolCodec;
-import dev.quorate.zab.broadcast.Phase;
+import dev.quorate.zab.complete.Phase;
 import dev.quorate.zab.zookeeper.ConnectionId;
 import dev.quorate.zab.zookeeper.ServerEvent;
 import dev.quorate.zab.zookeeper.ServerHeadStart;
@@ -59,6 +59,11 @@ public final class ZabEngine implements Engine<ServerState, ServerEvent, ServerM
     @Override
     public String name() {
         return "zab";
+    }
+
+    @Override
+    public String spec() {
+        return "zab-complete";
     }
 
     @Override

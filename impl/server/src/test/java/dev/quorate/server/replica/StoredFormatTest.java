@@ -39,7 +39,7 @@ class StoredFormatTest {
     void allMessagesHaveTheSameBytesAsBefore() throws IOException {
         List<String> lines = new ArrayList<>();
         add(TestEngines.RAFT, dev.quorate.raft.complete.Message.class, lines);
-        add(TestEngines.MULTI_PAXOS, dev.quorate.paxos.multi.Message.class, lines);
+        add(TestEngines.MULTI_PAXOS, dev.quorate.paxos.complete.Message.class, lines);
         add(TestEngines.ZAB, dev.quorate.zab.zookeeper.ServerMessage.class, lines);
         for (Request request : Samples.of(Request.class)) {
             byte[] bytes = Wire.write(request);

@@ -1,0 +1,25 @@
+package dev.quorate.paxos.complete;
+
+import dev.quorate.core.HeadStart;
+import dev.quorate.core.NodeId;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Starts Multi-Paxos at large ballots, slots and rounds. */
+public record MultiPaxosHeadStart(Set<NodeId> nodes) implements HeadStart<Node, Event> {
+    @Override
+    public Node initial(Node s, long number) {
+        return s.withBallot(number).withSnapshot(new Snapshot(number, List.of()), List.of());
+    }
+
+    @Override
+    public Node before(Node s, Event event, long number) {
+        if (!(event instanceof Event.ReadIndex) || s.reading().round() > 0) {
+            return s;
+        }
+        Set<NodeId> peers = new TreeSet<>(nodes);
+        peers.remove(event.node());
+        return s.withReading(Reading.first(peers).withRound(number));
+    }
+}

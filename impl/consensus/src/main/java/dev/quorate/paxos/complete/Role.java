@@ -1,0 +1,8 @@
+package dev.quorate.paxos.complete;
+
+/** The role of a node in the ballot that it has promised. */
+public enum Role {
+    FOLLOWER,
+    CANDIDATE,
+    LEADER
+}

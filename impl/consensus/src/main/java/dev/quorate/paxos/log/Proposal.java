@@ -1,6 +1,0 @@
-package dev.quorate.paxos.log;
-
-import dev.quorate.core.Command;
-
-/** A command that the leader of a ballot has proposed in a slot of the log. */
-public record Proposal(int ballot, Command command) {}

@@ -1,0 +1,586 @@
+package dev.quorate.zab.complete;
+
+import static dev.quorate.core.Sets.difference;
+import static dev.quorate.core.Sets.except;
+import static dev.quorate.core.Sets.filter;
+import static dev.quorate.core.Sets.intersection;
+import static dev.quorate.core.Sets.plus;
+import static dev.quorate.zab.complete.Phase.BROADCAST;
+import static dev.quorate.zab.complete.Phase.DISCOVERY;
+import static dev.quorate.zab.complete.Phase.ELECTION;
+import static dev.quorate.zab.complete.Phase.SYNCHRONIZATION;
+import static dev.quorate.zab.complete.Stage.ACCEPTED;
+import static dev.quorate.zab.complete.Stage.ACTIVE;
+import static dev.quorate.zab.complete.Stage.ANSWERED;
+import static dev.quorate.zab.complete.Stage.CONNECTED;
+import static dev.quorate.zab.complete.Stage.SYNCHRONIZED;
+import static dev.quorate.zab.complete.Stage.SYNCHRONIZING;
+
+import dev.quorate.core.Command;
+import dev.quorate.core.NodeId;
+import dev.quorate.core.Protocol;
+import dev.quorate.core.Quorum;
+import dev.quorate.core.Step;
+import dev.quorate.zab.Zxid;
+import dev.quorate.zab.complete.Message.Ack;
+import dev.quorate.zab.complete.Message.AckEpoch;
+import dev.quorate.zab.complete.Message.AckLeader;
+import dev.quorate.zab.complete.Message.CEpoch;
+import dev.quorate.zab.complete.Message.Commit;
+import dev.quorate.zab.complete.Message.CommitLeader;
+import dev.quorate.zab.complete.Message.Continue;
+import dev.quorate.zab.complete.Message.Diff;
+import dev.quorate.zab.complete.Message.NewEpoch;
+import dev.quorate.zab.complete.Message.NewLeader;
+import dev.quorate.zab.complete.Message.Ping;
+import dev.quorate.zab.complete.Message.PingReply;
+import dev.quorate.zab.complete.Message.Propose;
+import dev.quorate.zab.complete.Message.Snap;
+import dev.quorate.zab.complete.Message.Trunc;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * Zab after the election: a new leader brings its followers up to date, then broadcasts transactions, which all servers
+ * deliver in the same order.
+ *
+ * <p>Read it beside {@code specs/zab/ZabComplete.tla}: actions and helpers have the same names as in the spec, in the same
+ * order. In each method, {@code n} is the server and {@code s} is its state.
+ *
+ * <p>Source: F. Junqueira, B. Reed, M. Serafini, "Zab: High-performance broadcast for primary-backup systems" (DSN
+ * 2011). Comments refer to the steps of its algorithms. The spec's header lists the differences from the paper.
+ */
+public final class ZabComplete implements Protocol<Node, Event, Message> {
+    /** A command of this many bytes is large. So a batch of 32 has less than 2 MiB before its last command. */
+    public static final int LARGE = 1 << 16;
+
+    private final Set<NodeId> voters;
+    private final Set<NodeId> observers;
+    private final int maxBatch;
+    private final Predicate<Command> isLarge;
+    private final UnaryOperator<List<Command>> condense;
+
+    /** A cluster of these servers. Snapshots keep all commands, as in the spec. */
+    public ZabComplete(Set<NodeId> nodes, Set<NodeId> observers, int maxBatch) {
+        this(nodes, observers, maxBatch, UnaryOperator.identity());
+    }
+
+    /** A cluster in which commands of {@link #LARGE} bytes are large. */
+    public ZabComplete(Set<NodeId> nodes, Set<NodeId> observers, int maxBatch, UnaryOperator<List<Command>> condense) {
+        this(nodes, observers, maxBatch, command -> command.name().length() >= LARGE, condense);
+    }
+
+    /**
+     * A cluster of these servers.
+     *
+     * @param observers the servers among them that follow but count in no quorum
+     * @param maxBatch maximum number of transactions in a message
+     * @param isLarge whether a command ends a batch
+     * @param condense replaces the commands of a snapshot by fewer ones that lead to the same state
+     */
+    public ZabComplete(
+            Set<NodeId> nodes,
+            Set<NodeId> observers,
+            int maxBatch,
+            Predicate<Command> isLarge,
+            UnaryOperator<List<Command>> condense) {
+        this.observers = Set.copyOf(observers);
+        this.maxBatch = maxBatch;
+        this.isLarge = isLarge;
+        this.condense = condense;
+        voters = difference(nodes, observers);
+    }
+
+    @Override
+    public Node initial(NodeId node) {
+        return Node.onDisk(0, 0, History.EMPTY, false);
+    }
+
+    @Override
+    public Step<Node, Message> step(Node s, Event event) {
+        NodeId n = event.node();
+        if (event instanceof Event.Elect election) {
+            return elect(n, s, election.leader());
+        } else if (event instanceof Event.Timeout) {
+            return timeout(s);
+        } else if (event instanceof Event.ClientRequest request) {
+            return clientRequest(n, s, request.command());
+        } else if (event instanceof Event.ReadIndex) {
+            return readIndex(n, s);
+        } else if (event instanceof Event.Compact compaction) {
+            return compact(s, compaction.index());
+        } else if (event instanceof Event.Restart) {
+            return restart(s);
+        } else if (event instanceof Event.Replace replacement) {
+            return replace(replacement.epoch());
+        } else {
+            return receive(n, s, ((Event.Receive) event).message());
+        }
+    }
+
+    // ---------------------------------------------------------------------------------------------------------------
+    // Helpers.
+
+    private boolean isQuorum(Set<NodeId> members) {
+        return Quorum.isMajority(intersection(members, voters), voters);
+    }
+
+    /**
+     * Whether a history is later than another: by its server's current epoch, then by its last zxid (Phase 1, step
+     * l.1.2).
+     */
+    private static boolean isLater(long epoch, Zxid zxid, long otherEpoch, Zxid otherZxid) {
+        return epoch > otherEpoch || (epoch == otherEpoch && otherZxid.precedes(zxid));
+    }
+
+    /** s during an election, without the fields that only a follower or a leader uses. */
+    private static Node looking(Node s) {
+        return Node.onDisk(s.acceptedEpoch(), s.currentEpoch(), s.history(), s.replaced())
+                .withLastCommitted(s.lastCommitted());
+    }
+
+    /**
+     * The state after a restart. On disk are the epochs and the history. Compacted transactions have been delivered.
+     */
+    private static Node durable(Node s) {
+        return looking(s).withLastCommitted(s.history().snapshot().lastIndex());
+    }
+
+    /** s with another history. The compacted transactions in it have been delivered. */
+    private static Node holding(Node s, History history) {
+        return s.withHistory(history)
+                .withLastCommitted(
+                        Math.max(s.lastCommitted(), history.snapshot().lastIndex()));
+    }
+
+    /** A leader's followers after p has reached a stage. */
+    private static Map<NodeId, Learner> with(Map<NodeId, Learner> learners, NodeId p, Stage stage, Zxid zxid) {
+        return except(learners, p, new Learner(stage, zxid));
+    }
+
+    /** The followers that are in this stage. */
+    private static Set<NodeId> at(Node s, Stage stage) {
+        return filter(s.learners().keySet(), p -> s.learners().get(p).stage() == stage);
+    }
+
+    /** Whether leader s has chosen its epoch. */
+    private static boolean hasChosen(Node s) {
+        return s.acceptedEpoch() == s.newEpoch();
+    }
+
+    /** A leader that knows which epochs a quorum has accepted chooses one later than all of them (step l.1.1). */
+    private Node chooseEpoch(NodeId n, Node s) {
+        return isQuorum(plus(s.learners().keySet(), n)) ? s.withAcceptedEpoch(s.newEpoch()) : s;
+    }
+
+    /**
+     * The servers that have accepted leader n's epoch. A server with a replaced disk does not count, because it has
+     * forgotten what it accepted before.
+     */
+    private static Set<NodeId> accepting(NodeId n, Node s) {
+        return s.replaced() ? at(s, ACCEPTED) : plus(at(s, ACCEPTED), n);
+    }
+
+    /**
+     * Once a quorum has accepted a leader's epoch, the leader's history is the initial history of the epoch (step
+     * l.1.2). No server of this quorum has a later one.
+     */
+    private Node takeOver(NodeId n, Node s) {
+        return hasChosen(s) && isQuorum(accepting(n, s))
+                ? s.withPhase(SYNCHRONIZATION).withCurrentEpoch(s.newEpoch()).withReplaced(false)
+                : s;
+    }
+
+    /** A leader delivers its initial history and starts to broadcast, once a quorum has it on disk (step l.2.2). */
+    private Node establish(NodeId n, Node s) {
+        return s.phase() == SYNCHRONIZATION && isQuorum(plus(at(s, ACTIVE), n))
+                ? s.withPhase(BROADCAST).withLastCommitted(s.history().length())
+                : s;
+    }
+
+    /** A leader delivers the transactions that a quorum has on disk (step l.3.2). */
+    private Node deliver(NodeId n, Node s) {
+        Map<NodeId, Long> holders = new HashMap<>();
+        at(s, ACTIVE)
+                .forEach(p ->
+                        holders.put(p, s.history().countUpTo(s.learners().get(p).zxid())));
+        long held = quorumHas(n, s.history().length(), holders);
+        return s.withLastCommitted(Math.max(s.lastCommitted(), held));
+    }
+
+    /** The highest number that a quorum has reached, where n has reached {@code own} and others as in {@code known}. */
+    private long quorumHas(NodeId n, long own, Map<NodeId, Long> known) {
+        return Quorum.reached(voters.stream()
+                .mapToLong(p -> p.equals(n) ? own : known.getOrDefault(p, 0L))
+                .toArray());
+    }
+
+    /**
+     * Whether a follower counts towards the quorum that accepts an epoch. It does once for each epoch, unless its disk
+     * was replaced: then it has forgotten what it accepted before.
+     */
+    private static boolean accepts(Node s, long epoch) {
+        return epoch > s.acceptedEpoch() && !s.replaced();
+    }
+
+    /** The history that a leader passes on to its followers. */
+    private static History known(Node s) {
+        return s.history();
+    }
+
+    /**
+     * The transactions after the first ones, as many as one message holds. A batch ends with its first large command.
+     * Suppose that n3 lacks 32 commands of 1 MB, and its link carries 6 MB a second. As one message, they would take longer
+     * than n3 waits for its leader. It would start again, and never catch up.
+     */
+    private List<Transaction> batch(History history, long first) {
+        List<Transaction> most = history.between(first, Math.min(first + maxBatch, history.length()));
+        long small = most.stream().takeWhile(t -> !isLarge.test(t.command())).count();
+        return most.subList(0, (int) Math.min(small + 1, most.size()));
+    }
+
+    /**
+     * The next message on the way to make p's history equal to the leader's (step l.2.1). {@code zxid} is the last one
+     * in p's history. If p is missing compacted transactions, it gets the snapshot. If p has transactions that the
+     * leader does not have, it must drop them. Then it gets what it is missing, in batches.
+     */
+    private Message missing(NodeId n, Node s, NodeId p, Zxid zxid) {
+        History history = known(s);
+        if (!history.reachesBack(zxid)) {
+            return new Snap(n, p, history.snapshot());
+        }
+        long common = history.countUpTo(zxid);
+        Zxid last = history.zxidAt(common);
+        if (!last.equals(zxid)) {
+            return new Trunc(n, p, last);
+        }
+        return common == history.length() ? new NewLeader(n, p, s.newEpoch()) : new Diff(n, p, batch(history, common));
+    }
+
+    /** The followers that get the initial history once their leader has one: also those that it did not count. */
+    private static Set<NodeId> waiting(Node s) {
+        Set<NodeId> waiting = at(s, ANSWERED);
+        waiting.addAll(at(s, ACCEPTED));
+        return waiting;
+    }
+
+    /** The followers that get new proposals: all that have been sent the earlier transactions. */
+    private static Set<NodeId> proposees(Node s) {
+        Set<NodeId> proposees = at(s, SYNCHRONIZED);
+        proposees.addAll(at(s, ACTIVE));
+        return proposees;
+    }
+
+    /** The number of transactions that a follower may deliver, if its leader has delivered those up to {@code zxid}. */
+    private static long deliverable(Node s, Zxid zxid) {
+        return s.history().countUpTo(zxid);
+    }
+
+    /** A follower takes over the initial history of an epoch. On disk, the history must come before the epoch. */
+    private static Node adopt(Node s, long epoch) {
+        return holding(s, s.initialHistory())
+                .withInitialHistory(History.EMPTY)
+                .withCurrentEpoch(epoch)
+                .withReplaced(false);
+    }
+
+    /**
+     * Whether a server may compact its first {@code index} transactions. It must have delivered them. It must not be
+     * receiving an initial history, because that starts with its own uncompacted one.
+     */
+    private static boolean mayCompact(Node s, long index) {
+        return s.initialHistory().length() == 0
+                && index > s.history().snapshot().lastIndex()
+                && index <= s.lastCommitted();
+    }
+
+    /** A leader confirms the rounds of reads that a quorum has answered. */
+    private Node confirm(NodeId n, Node s) {
+        long answered = quorumHas(n, s.round(), s.acked());
+        return s.withConfirmed(Math.max(s.confirmed(), answered));
+    }
+
+    /** A server with an empty disk, in place of one that had accepted no later epoch than this. */
+    private static Node blank(long epoch) {
+        return Node.onDisk(epoch, 0, History.EMPTY, true);
+    }
+
+    /** One message for each of these servers. */
+    private static Set<Message> toEach(Set<NodeId> servers, Function<NodeId, Message> message) {
+        Set<Message> messages = new LinkedHashSet<>();
+        servers.forEach(p -> messages.add(message.apply(p)));
+        return messages;
+    }
+
+    // ---------------------------------------------------------------------------------------------------------------
+    // The actions: one method for each event at a server.
+
+    /** The election tells server n to lead or to follow p (Phase 0). Safety does not depend on its result. */
+    private Step<Node, Message> elect(NodeId n, Node s, NodeId p) {
+        if (s.phase() != ELECTION || observers.contains(p)) {
+            return Step.to(s);
+        }
+        Node elected = s.withPhase(DISCOVERY).withLeader(Optional.of(p));
+        if (!p.equals(n)) {
+            return Step.sending(elected, new CEpoch(n, p, s.acceptedEpoch()));
+        }
+        Node leading = elected.withNewEpoch(s.acceptedEpoch() + 1);
+        return Step.to(establish(n, takeOver(n, chooseEpoch(n, leading))));
+    }
+
+    /** For too long, the server has not heard from its leader or, if it leads, from a quorum of followers. */
+    private static Step<Node, Message> timeout(Node s) {
+        return Step.to(s.phase() == ELECTION ? s : looking(s));
+    }
+
+    /** A client sends a command to leader n, which broadcasts it (step l.3.1). */
+    private Step<Node, Message> clientRequest(NodeId n, Node s, Command c) {
+        if (!leads(n, s) || s.phase() != BROADCAST) {
+            return Step.to(s);
+        }
+        Zxid last = s.history().lastZxid();
+        long counter = last.epoch() == s.newEpoch() ? last.counter() + 1 : 1;
+        Transaction transaction = new Transaction(new Zxid(s.newEpoch(), counter), c);
+        return Step.toEach(
+                deliver(n, s.withHistory(s.history().extended(List.of(transaction)))),
+                proposees(s),
+                p -> new Propose(n, p, transaction));
+    }
+
+    /** Leader n starts a round of reads: it asks its followers whether they still follow it. */
+    private Step<Node, Message> readIndex(NodeId n, Node s) {
+        if (!leads(n, s) || s.phase() != BROADCAST) {
+            return Step.to(s);
+        }
+        long round = s.round() + 1;
+        return Step.toEach(confirm(n, s.withRound(round)), at(s, ACTIVE), p -> new Ping(n, p, round));
+    }
+
+    /** The server replaces its first {@code index} transactions by a snapshot. */
+    private Step<Node, Message> compact(Node s, long index) {
+        return Step.to(mayCompact(s, index) ? s.withHistory(s.history().compacted(index, condense)) : s);
+    }
+
+    /** The server restarts with what it has on disk. */
+    private static Step<Node, Message> restart(Node s) {
+        return Step.to(durable(s));
+    }
+
+    /** The server has lost its disk, and starts again with an empty one. No other server has accepted a later epoch. */
+    private static Step<Node, Message> replace(long epoch) {
+        return Step.to(blank(epoch));
+    }
+
+    // ---------------------------------------------------------------------------------------------------------------
+    // Message handlers. They do not check whether a message can arrive in the current phase: the spec's InPlace says
+    // which messages can.
+
+    /**
+     * Leader n learns which epoch a new follower has accepted, and sends its own once it has chosen one (step l.1.1).
+     */
+    private Step<Node, Message> handleCEpoch(NodeId n, Node s, CEpoch m) {
+        if (!leads(n, s)) {
+            return Step.to(s);
+        }
+        Node connected = s.withLearners(with(s.learners(), m.from(), CONNECTED, Zxid.NONE));
+        if (hasChosen(s)) {
+            return Step.sending(connected, new NewEpoch(n, m.from(), s.newEpoch()));
+        }
+        Node t = chooseEpoch(n, connected.withNewEpoch(Math.max(s.newEpoch(), m.acceptedEpoch() + 1)));
+        Set<NodeId> invited = hasChosen(t) ? new TreeSet<>(t.learners().keySet()) : Set.of();
+        return Step.toEach(t, invited, p -> new NewEpoch(n, p, t.newEpoch()));
+    }
+
+    /**
+     * A follower accepts its leader's epoch and tells how late its history is. If it has accepted a later epoch, it
+     * returns to the election (step f.1.2).
+     */
+    private static Step<Node, Message> handleNewEpoch(NodeId n, Node s, NewEpoch m) {
+        if (s.phase() != DISCOVERY) {
+            return Step.to(s);
+        } else if (m.epoch() < s.acceptedEpoch()) {
+            return Step.to(looking(s));
+        }
+        Zxid last = s.history().lastZxid();
+        return Step.sending(
+                s.withAcceptedEpoch(m.epoch()).withPhase(SYNCHRONIZATION).withInitialHistory(s.history()),
+                new AckEpoch(n, m.from(), accepts(s, m.epoch()), s.currentEpoch(), last));
+    }
+
+    /** Leader n sends some followers what each is missing next. {@code ends} has the last zxid of their histories. */
+    private Step<Node, Message> synchronize(NodeId n, Node s, Map<NodeId, Zxid> ends) {
+        Map<NodeId, Learner> learners = new HashMap<>(s.learners());
+        Set<Message> messages = new LinkedHashSet<>();
+        ends.forEach((p, zxid) -> {
+            Message next = missing(n, s, p, zxid);
+            messages.add(next);
+            learners.put(p, new Learner(next instanceof NewLeader ? SYNCHRONIZED : SYNCHRONIZING, Zxid.NONE));
+        });
+        return new Step<>(s.withLearners(learners), messages);
+    }
+
+    /**
+     * Leader n learns that a follower has accepted its epoch, and how late the follower's history is. Once a quorum
+     * without a later history has accepted, n brings all followers to its own history. Later ones get it at once (steps
+     * l.1.2 and l.2.1).
+     */
+    private Step<Node, Message> handleAckEpoch(NodeId n, Node s, AckEpoch m) {
+        if (s.phase() != DISCOVERY) {
+            return synchronize(n, s, Map.of(m.from(), m.zxid()));
+        }
+        boolean counts = m.accepts()
+                && !isLater(
+                        m.currentEpoch(),
+                        m.zxid(),
+                        s.currentEpoch(),
+                        s.history().lastZxid());
+        Node t = takeOver(n, s.withLearners(with(s.learners(), m.from(), counts ? ACCEPTED : ANSWERED, m.zxid())));
+        if (t.phase() == DISCOVERY) {
+            return Step.to(t);
+        }
+        Map<NodeId, Zxid> ends = new TreeMap<>();
+        waiting(t).forEach(p -> ends.put(p, t.learners().get(p).zxid()));
+        return synchronize(n, t, ends);
+    }
+
+    /** A follower keeps the initial history in memory until it has all of it, and asks for what comes next. */
+    private static Step<Node, Message> keep(Node s, Message m, History history) {
+        return Step.sending(s.withInitialHistory(history), new Continue(m.to(), m.from(), history.lastZxid()));
+    }
+
+    /** A follower receives transactions that it is missing from the initial history. */
+    private static Step<Node, Message> handleDiff(Node s, Diff m) {
+        return keep(s, m, s.initialHistory().extended(m.transactions()));
+    }
+
+    /** A follower drops the transactions that are not part of the initial history. */
+    private static Step<Node, Message> handleTrunc(Node s, Trunc m) {
+        History history = s.initialHistory();
+        return keep(s, m, history.upTo(history.countUpTo(m.zxid())));
+    }
+
+    /** A follower receives the snapshot with which the initial history starts. */
+    private static Step<Node, Message> handleSnap(Node s, Snap m) {
+        return keep(s, m, new History(m.snapshot(), List.of()));
+    }
+
+    /** Leader n learns how much of the initial history a follower has received, and sends what comes next. */
+    private Step<Node, Message> handleContinue(NodeId n, Node s, Continue m) {
+        return synchronize(n, s, Map.of(m.from(), m.zxid()));
+    }
+
+    /** A follower has received the whole initial history, writes it to disk and acknowledges it (step f.2.1). */
+    private static Step<Node, Message> handleNewLeader(NodeId n, Node s, NewLeader m) {
+        Node t = adopt(s, m.epoch());
+        return Step.sending(t, new AckLeader(n, m.from(), t.history().lastZxid()));
+    }
+
+    /**
+     * Leader n learns that a follower has the initial history on disk. Once a quorum has it, n is established and these
+     * followers may deliver the history. Later followers are told at once how far to deliver (step l.2.2).
+     */
+    private Step<Node, Message> handleAckLeader(NodeId n, Node s, AckLeader m) {
+        Node active = s.withLearners(with(s.learners(), m.from(), ACTIVE, m.zxid()));
+        Node t = s.phase() == BROADCAST ? deliver(n, active) : establish(n, active);
+        if (t.phase() != BROADCAST) {
+            return Step.to(t);
+        }
+        Zxid zxid = lastDelivered(t);
+        Set<NodeId> told = s.phase() == BROADCAST ? Set.of(m.from()) : at(t, ACTIVE);
+        Set<Message> messages = toEach(told, p -> new CommitLeader(n, p, zxid));
+        if (t.lastCommitted() > s.lastCommitted()) {
+            Set<NodeId> others = at(t, ACTIVE);
+            others.removeAll(told);
+            messages.addAll(toEach(others, p -> new Commit(n, p, zxid)));
+        }
+        return new Step<>(t, messages);
+    }
+
+    /** A follower delivers what its leader has delivered, and enters the broadcast phase (step f.2.2). */
+    private static Step<Node, Message> handleCommitLeader(Node s, CommitLeader m) {
+        return Step.to(s.withPhase(BROADCAST).withLastCommitted(deliverable(s, m.zxid())));
+    }
+
+    /** A follower writes the leader's proposal to disk and acknowledges it (step f.3.1). */
+    private static Step<Node, Message> handlePropose(NodeId n, Node s, Propose m) {
+        return Step.sending(
+                s.withHistory(s.history().extended(List.of(m.transaction()))),
+                new Ack(n, m.from(), m.transaction().zxid()));
+    }
+
+    /** Leader n learns that a follower has a transaction on disk, and delivers it once a quorum has it (step l.3.2). */
+    private Step<Node, Message> handleAck(NodeId n, Node s, Ack m) {
+        Node t = deliver(n, s.withLearners(with(s.learners(), m.from(), ACTIVE, m.zxid())));
+        return new Step<>(
+                t,
+                t.lastCommitted() > s.lastCommitted()
+                        ? toEach(at(t, ACTIVE), p -> new Commit(n, p, lastDelivered(t)))
+                        : Set.of());
+    }
+
+    /** A follower delivers what its leader has delivered (step f.3.2). */
+    private static Step<Node, Message> handleCommit(Node s, Commit m) {
+        return Step.to(s.withLastCommitted(deliverable(s, m.zxid())));
+    }
+
+    /** A follower confirms that it still follows its leader. */
+    private static Step<Node, Message> handlePing(NodeId n, Node s, Ping m) {
+        return Step.sending(s, new PingReply(n, m.from(), m.round()));
+    }
+
+    /** Leader n learns that a follower was still following it when it answered this round. */
+    private Step<Node, Message> handlePingReply(NodeId n, Node s, PingReply m) {
+        return Step.to(confirm(n, s.withAcked(except(s.acked(), m.from(), m.round()))));
+    }
+
+    private Step<Node, Message> receive(NodeId n, Node s, Message m) {
+        if (m instanceof CEpoch cEpoch) {
+            return handleCEpoch(n, s, cEpoch);
+        } else if (m instanceof NewEpoch newEpoch) {
+            return handleNewEpoch(n, s, newEpoch);
+        } else if (m instanceof AckEpoch ackEpoch) {
+            return handleAckEpoch(n, s, ackEpoch);
+        } else if (m instanceof Diff diff) {
+            return handleDiff(s, diff);
+        } else if (m instanceof Trunc trunc) {
+            return handleTrunc(s, trunc);
+        } else if (m instanceof Snap snap) {
+            return handleSnap(s, snap);
+        } else if (m instanceof Continue next) {
+            return handleContinue(n, s, next);
+        } else if (m instanceof NewLeader newLeader) {
+            return handleNewLeader(n, s, newLeader);
+        } else if (m instanceof AckLeader ackLeader) {
+            return handleAckLeader(n, s, ackLeader);
+        } else if (m instanceof CommitLeader commitLeader) {
+            return handleCommitLeader(s, commitLeader);
+        } else if (m instanceof Propose propose) {
+            return handlePropose(n, s, propose);
+        } else if (m instanceof Ack ack) {
+            return handleAck(n, s, ack);
+        } else if (m instanceof Commit commit) {
+            return handleCommit(s, commit);
+        } else if (m instanceof Ping ping) {
+            return handlePing(n, s, ping);
+        } else {
+            return handlePingReply(n, s, (PingReply) m);
+        }
+    }
+
+    private static boolean leads(NodeId n, Node s) {
+        return s.leader().equals(Optional.of(n));
+    }
+
+    private static Zxid lastDelivered(Node s) {
+        return s.history().zxidAt(s.lastCommitted());
+    }
+}
