@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Zab as a bounded model: bounds, symmetry, and the name of each step.    *)
 (* MCZabCompleteFaults has planted faults, and situations that must be     *)
-(* reachable. The models are models/zab-*.cfg.                             *)
+(* reachable. The models are models/zab-complete-*.cfg.                    *)
 (*                                                                         *)
 (* State counts under symmetry depend on the order of the variables.  TLC  *)
 (* orders them by the place of their names in a hash table, and its size   *)
