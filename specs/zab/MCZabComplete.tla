@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Zab as a bounded model: bounds, symmetry, and the name of each step.    *)
 (* MCZabCompleteFaults has planted faults, and situations that must be     *)
-(* reachable. The models are models/zab-complete-*.cfg.                    *)
+(* reachable. The models are in models/.                                   *)
 (*                                                                         *)
 (* State counts under symmetry depend on the order of the variables.  TLC  *)
 (* orders them by the place of their names in a hash table, and its size   *)
@@ -27,10 +27,6 @@ mcVars == <<nodes, network, committed, primaries, reads, event>>
 View == <<nodes, network, committed, primaries, reads>>
 
 Symmetry == Permutations(Node)
-
-\* For IsLarge.  A model may name its large commands.
-Large == {}
-IsInLarge(command) == command \in Large
 
 RECURSIVE InFlight(_)
 InFlight(channels) ==

@@ -6,6 +6,10 @@
 (***************************************************************************)
 EXTENDS MCZabComplete
 
+\* For IsLarge.  A model may name its large commands.
+Large == {}
+IsInLarge(command) == command \in Large
+
 \* For a small model: the observers and the next leader follow one server.
 FewFollow ==
     event'.type = "Elect" /\ event'.leader # event'.node =>

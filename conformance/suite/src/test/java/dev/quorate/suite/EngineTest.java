@@ -136,15 +136,15 @@ class EngineTest {
     /** A bug in the engine changes the result of a model. So the model's expected result reveals the bug. */
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "lostStep, Relation, steps, specs/abstract/models/atomic-register-small.cfg",
-        "firstEntry, Memo, on, specs/abstract/models/atomic-register-small.cfg",
-        "oneRenaming, Symmetry, rename, specs/raft/models/split-vote.cfg",
-        "uncheckedInvariant, StateRules, stillHold, specs/abstract/models/atomic-register-stale-state.cfg",
-        "uncheckedStep, Formula, holds, specs/paxos/models/fast-paxos-own-value.cfg",
+        "lostStep, Relation, steps, atomic-register/small",
+        "firstEntry, Memo, on, atomic-register/small",
+        "oneRenaming, Symmetry, rename, raft/split-vote",
+        "uncheckedInvariant, StateRules, stillHold, atomic-register/stale-state",
+        "uncheckedStep, Formula, holds, fast-paxos/own-value",
         "unassignedVariable, Relation, move, conformance/suite/src/test/resources/specs/counters/models/forgetful.cfg"
     })
     void aPlantedBugIsNoticed(String bug, String type, String method, String model) {
-        String cfg = Repository.ROOT.resolve(model).toString();
+        String cfg = model.endsWith(".cfg") ? Repository.ROOT.resolve(model).toString() : model;
         Object found =
                 EngineBugs.plant(type, method, bug).call("dev.quorate.", Value.class, EngineTest.class, "find", cfg);
         assertNotEquals(find(cfg), found);
@@ -166,9 +166,9 @@ class EngineTest {
         return outcome.status() + " " + outcome.problems();
     }
 
-    /** Checks a model and returns the result. */
+    /** Checks a model and returns the result. It is given by its file or its name. */
     public static String find(String cfg) {
-        Model model = ModelFile.read(Path.of(cfg));
+        Model model = cfg.endsWith(".cfg") ? ModelFile.read(Path.of(cfg)) : Repository.model(cfg);
         List<Path> library = new ArrayList<>(Repository.CATALOG.library());
         library.add(model.module().getParent());
         ModelOutcome outcome = new Checks(

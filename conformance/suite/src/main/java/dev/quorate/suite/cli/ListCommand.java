@@ -1,6 +1,7 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.conformance.check.Checks;
+import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.Size;
@@ -13,6 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 
 /** Lists specs, models and traces. */
 @Command(
@@ -23,6 +25,9 @@ import picocli.CommandLine.Model.CommandSpec;
 final class ListCommand implements Callable<Integer> {
     @Mixin
     private Inputs inputs;
+
+    @Option(names = "--cfg", description = "Print the configuration of one model, as plain TLC reads it.")
+    private boolean isConfiguration;
 
     static final class Options implements IModelTransformer {
         @Override
@@ -45,6 +50,14 @@ final class ListCommand implements Callable<Integer> {
         Catalog catalog = inputs.catalog();
         Console console = new Console();
         List<Model> models = catalog.select(inputs.selectors(), Size.LARGE);
+        if (isConfiguration) {
+            if (models.size() != 1) {
+                throw new BadInputException(
+                        "--cfg: expected one model, such as raft/forget-vote; found " + models.size());
+            }
+            models.get(0).text().lines().forEach(console::text);
+            return 0;
+        }
         console.line("Models (* = `quorate conform` checks the Java code against every transition)");
         for (Model model : models) {
             console.line(

@@ -72,7 +72,8 @@ public final class ResultCache {
      * @param judge the class that compares the result with it
      */
     public ModelOutcome of(Model model, String expected, Class<?> judge, Supplier<ModelOutcome> check) {
-        String key = hash.add(expected + " " + search)
+        String key = hash.add(expected + " " + search + " "
+                        + model.configuration().derived().orElse(""))
                 .add(jars)
                 .add(model.file())
                 .addModules(model.module())

@@ -194,7 +194,7 @@ public record LogCheck(
                 new Expectation(Optional.empty(), OptionalLong.empty(), OptionalInt.empty()),
                 Optional.empty(),
                 false,
-                new Model.Configuration(Map.of(), List.of(), List.of(), List.of(), List.of(), false));
+                Model.Configuration.UNREAD);
     }
 
     private static String write(Job job) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * All specs and models in a folder. A spec is {@code FOLDER/MODULE.tla}; its models are
- * {@code FOLDER/models/MODEL.cfg}.
+ * {@code FOLDER/models/MODEL.cfg}, and the entries of {@code FOLDER/models/faults.yaml}.
  *
  * @param root the folder that contains the folders of the specs
  * @param models all models, sorted by spec, size and name
@@ -36,10 +36,13 @@ public record Catalog(Path root, List<Model> models) {
         for (Path folder : folders(root)) {
             Path files = folder.resolve("models");
             if (Files.isDirectory(files)) {
-                for (Path file : list(files)) {
-                    if (file.toString().endsWith(".cfg")) {
-                        models.add(ModelFile.read(file, modules));
-                    }
+                List<Model> plain = list(files).stream()
+                        .filter(file -> file.toString().endsWith(".cfg"))
+                        .map(file -> ModelFile.read(file, modules))
+                        .toList();
+                models.addAll(plain);
+                if (Files.exists(files.resolve(FaultsFile.NAME))) {
+                    models.addAll(FaultsFile.read(files.resolve(FaultsFile.NAME), plain, modules));
                 }
             }
         }

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param name the name of the model within the spec, such as {@code small}
  * @param description what the model covers: the first comment in the file
  * @param module the TLA+ file of the root module
- * @param file the configuration file
+ * @param file the configuration file, or the {@code faults.yaml} that has the model
  * @param size how long the check takes
  * @param workers the number of TLC workers; 0 for one per core
  * @param expectation the expected result
@@ -45,6 +45,7 @@ public record Model(
      * @param invariants the names after INVARIANT
      * @param constraints the names after CONSTRAINT and ACTION_CONSTRAINT
      * @param mergesStates whether there is a VIEW or a SYMMETRY, with which one state stands for others
+     * @param derived the text for TLC, if the model is written as a difference from another one
      */
     public record Configuration(
             Map<String, Value> constants,
@@ -52,11 +53,21 @@ public record Model(
             List<String> properties,
             List<String> invariants,
             List<String> constraints,
-            boolean mergesStates) {}
+            boolean mergesStates,
+            Optional<String> derived) {
+        /** A configuration of which nothing needs to be known. */
+        public static final Configuration UNREAD =
+                new Configuration(Map.of(), List.of(), List.of(), List.of(), List.of(), false, Optional.empty());
+    }
 
     /** The name on the command line: {@code spec/name}. */
     public String id() {
         return spec + "/" + name;
+    }
+
+    /** The configuration as plain TLC reads it. */
+    public String text() {
+        return configuration.derived().orElseGet(() -> ModelFile.readText(file));
     }
 
     /** TLC names a property of another module by its location. Returns the name under PROPERTY instead. */

@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -85,6 +86,11 @@ public final class ModelFile {
     private final List<String> description = new ArrayList<>();
     private final Map<String, String> sections = new TreeMap<>();
 
+    /** Empty if the model is the whole file. */
+    private Optional<Entry> entry = Optional.empty();
+
+    private record Entry(String id, String text) {}
+
     private ModelFile(Path file, boolean isPlain) {
         this.file = file;
         this.isPlain = isPlain;
@@ -100,11 +106,36 @@ public final class ModelFile {
     }
 
     static Model read(Path file, ModuleWords modules) {
-        String text = readText(file);
+        return new ModelFile(file, false).model(readText(file), modules);
+    }
+
+    /** Reads the configuration that an entry of a {@link FaultsFile} stands for. */
+    static Model read(Path file, String id, String text, ModuleWords modules) {
         ModelFile reader = new ModelFile(file, false);
-        reader.readComments(text);
+        reader.entry = Optional.of(new Entry(id, text));
+        return reader.model(text, modules);
+    }
+
+    /** The text of each section of a configuration, without comments. */
+    static Map<String, String> sections(Path file, String text) {
+        ModelFile reader = new ModelFile(file, false);
         reader.readSections(text);
-        return reader.model(modules);
+        return reader.sections;
+    }
+
+    /** The assignments of the section CONSTANT, by the name of their constant. */
+    static Map<String, String> assignments(String body) {
+        Map<String, String> assignments = new LinkedHashMap<>();
+        List<MatchResult> starts =
+                ASSIGNMENT.matcher(withoutStrings(body)).results().toList();
+        for (int i = 0; i < starts.size(); i++) {
+            int end = i + 1 < starts.size() ? starts.get(i + 1).start() : body.length();
+            assignments.merge(
+                    starts.get(i).group(1),
+                    body.substring(starts.get(i).start(), end).strip(),
+                    (one, other) -> one + " " + other);
+        }
+        return assignments;
     }
 
     /**
@@ -275,7 +306,9 @@ public final class ModelFile {
         sections.merge(key, body, (one, other) -> one + " " + other);
     }
 
-    private Model model(ModuleWords modules) {
+    private Model model(String text, ModuleWords modules) {
+        readComments(text);
+        readSections(text);
         if (!tags.containsKey("module") && !tags.containsKey("expect")) {
             throw wrong("this configuration does not say what to expect. To check it as it is, run  quorate check "
                     + file.toAbsolutePath().getParent() + "  or add comment lines such as  \\* @module MCRaft  and"
@@ -289,7 +322,9 @@ public final class ModelFile {
         }
         String spec = tags.getOrDefault("spec", folder.getFileName().toString());
         String name = file.getFileName().toString().replaceFirst("\\.cfg$", "");
-        if (name.startsWith(spec + "-")) {
+        if (entry.isPresent()) {
+            name = entry.get().id().substring(spec.length() + 1);
+        } else if (name.startsWith(spec + "-")) {
             name = name.substring(spec.length() + 1);
         }
         Expectation expectation = expectation();
@@ -334,7 +369,8 @@ public final class ModelFile {
                 Stream.of("CONSTRAINT", "ACTION_CONSTRAINT")
                         .flatMap(section -> names(section).stream())
                         .toList(),
-                sections.containsKey("VIEW") || sections.containsKey("SYMMETRY"));
+                sections.containsKey("VIEW") || sections.containsKey("SYMMETRY"),
+                entry.map(Entry::text));
     }
 
     private Expectation expectation() {
@@ -456,6 +492,7 @@ public final class ModelFile {
     }
 
     private BadInputException wrong(String problem) {
-        return new BadInputException(file + ": " + problem);
+        return new BadInputException(
+                file + ": " + entry.map(each -> each.id() + ": ").orElse("") + problem);
     }
 }

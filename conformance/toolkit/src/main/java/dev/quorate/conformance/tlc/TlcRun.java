@@ -131,7 +131,7 @@ public final class TlcRun {
         }
     }
 
-    private List<String> command(String classpath, Path folder) {
+    private List<String> command(String classpath, Path folder) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         options.memory().ifPresent(memory -> command.add("-Xmx" + memory));
@@ -156,7 +156,10 @@ public final class TlcRun {
         OptionalInt workers = workers();
         command.addAll(List.of("-tool", "-metadir", folder.resolve("states").toString(), "-workers"));
         command.add(workers.isPresent() ? Integer.toString(workers.getAsInt()) : "auto");
-        command.addAll(List.of("-config", model.file().toAbsolutePath().toString()));
+        Path configuration = model.configuration().derived().isPresent()
+                ? Files.writeString(folder.resolve(model.name() + ".cfg"), model.text())
+                : model.file();
+        command.addAll(List.of("-config", configuration.toAbsolutePath().toString()));
         // Without these, TLC chooses a random polynomial and random states, and the counterexample to a liveness
         // property varies.
         command.addAll(List.of("-fp", "0", "-seed", "0"));

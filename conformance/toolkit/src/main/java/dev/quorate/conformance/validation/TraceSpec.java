@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -50,6 +49,6 @@ final class TraceSpec {
                 new Expectation(Optional.empty(), OptionalLong.empty(), OptionalInt.empty()),
                 Optional.empty(),
                 false,
-                new Model.Configuration(Map.of(), List.of(), List.of(), List.of(), List.of(), false));
+                Model.Configuration.UNREAD);
     }
 }

@@ -33,7 +33,19 @@ final class Specs {
      * @throws RuntimeException if TLC rejects them
      */
     static Tool read(Model model, List<Path> library) {
-        return read(model.module(), model.file(), library);
+        if (model.configuration().derived().isEmpty()) {
+            return read(model.module(), model.file(), library);
+        }
+        try {
+            Path file = Files.createTempFile("quorate-", ".cfg");
+            try {
+                return read(model.module(), Files.writeString(file, model.text()), library);
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("no temporary file for the configuration of " + model, e);
+        }
     }
 
     /**

@@ -1,0 +1,82 @@
+# Models that must violate a property, each as its difference from a verified one. See specs/MODELS.md.
+
+etcd/forgotten-keys:
+  about: >-
+    Planted bug: a lease ends, but its keys stay.
+  like: leases
+  with: Revoke <- ForgetKeys  INVARIANT LeasesHaveEnded
+  violates: LeasesHaveEnded
+  distinct: 23
+  depth: 4
+
+etcd/lost-deletion:
+  about: >-
+    Planted bug: a compaction forgets a deletion of its own revision (etcd #18089). A watch that starts there misses it.
+  like: history
+  with: Kept <- WithoutDeletion  INVARIANT EventsAreKept
+  violates: EventsAreKept
+  distinct: 31
+  depth: 5
+
+etcd/old-keeper:
+  about: >-
+    Planted bug: an old leader ends a lease that the new one has kept alive (etcd #15247).
+  like: leases
+  with: IsKeeper <- Anybody  PROPERTY OnlyTheKeeperExpires
+  violates: OnlyTheKeeperExpires
+  distinct: 10
+  depth: 3
+
+etcd/overtaken:
+  about: >-
+    Planted bug: a request may overtake an earlier one, and be executed twice.
+  like: submissions
+  with: MaxRevision = 4  IsNext <- Always  INVARIANT ClientOrder
+  violates: ClientOrder
+  distinct: 13
+  depth: 4
+
+etcd/seen-changes:
+  about: >-
+    Planted bug: a condition inside of a transaction sees what the transaction has done so far.
+  like: transactions
+  with: Holds <- SeesChanges  PROPERTY AsDecided
+  violates: AsDecided
+  distinct: 2
+  depth: 2
+
+etcd-watches/back-in-time:
+  about: >-
+    Planted bug: a watch that falls behind sends old events again (etcd #15271).
+  like: one-server
+  with: Keys = 1  MaxRevision = 3  Compacts = {}  Reached <- Forgotten  INVARIANT Unique
+  violates: Unique
+  distinct: 24
+  depth: 6
+
+etcd-watches/future:
+  about: >-
+    Planted bug: a client that waits for a future revision goes back to the present one (etcd #20221).
+  like: small
+  with: MaxRevision = 3  Compacts = {}  Progress <- EvenIfEarly  INVARIANT Reliable
+  violates: Reliable
+  distinct: 133
+  depth: 7
+
+etcd-watches/lost-deletion:
+  about: >-
+    Planted bug: a compaction forgets a deletion of its own revision (etcd #18089).
+  like: small
+  with: Server = {s1}  Kept <- WithoutDeletion  INVARIANT Reliable
+  violates: Reliable
+  distinct: 109
+  depth: 8
+
+etcd-watches/progress:
+  about: >-
+    Planted bug: a progress notification is ahead of the events (etcd #15220).
+  like: one-server
+  with: Keys = 1  MaxRevision = 3  Compacts = {}  Progress <- EvenIfBehind  INVARIANT Reliable
+  violates: Reliable
+  distinct: 20
+  depth: 5

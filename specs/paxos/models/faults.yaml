@@ -1,0 +1,808 @@
+# Models that must violate a property, each as its difference from a verified one. See specs/MODELS.md.
+
+basic-paxos/adopted:
+  about: >-
+    Witness: a second proposer adopts the value of the first instead of its own.
+  like: small
+  with: Acceptor = {a1, a2}  INVARIANT NeverAdopted
+  violates: NeverAdopted
+  distinct: 3391
+  depth: 17
+  trace: second-proposer-adopts-a-value
+
+basic-paxos/fickle-learner:
+  about: >-
+    Planted fault: a learner forgets the value that it has learned, without a restart.
+  like: one-acceptor
+  with: ProposerSet = {p1}  Learners = {}  MaxBallot = 1  Learn <- FickleLearn  PROPERTY Stability
+  violates: Stability
+  distinct: 62
+  depth: 10
+
+basic-paxos/first-round:
+  about: >-
+    Witness: the first round is successful, as in the textbooks: Request, Prepare, a Promise from each acceptor, Accept,
+    an Accepted from each, Response.
+  like: medium
+  with: ProposerSet = {p1}  MaxBallot = 1  MaxInFlight = 9  ACTION_CONSTRAINT NoFault  INVARIANT NeverFirstRound
+  violates: NeverFirstRound
+  distinct: 281
+  depth: 15
+  trace: first-round-is-successful
+
+basic-paxos/forget-ballot:
+  about: >-
+    Planted fault: a restarted proposer forgets its ballot and uses it again for a second value.
+  like: small
+  with: ProposerSet = {p1}  Durable <- ForgetBallot  INVARIANT OneValuePerBallot
+  violates: OneValuePerBallot
+  distinct: 7785
+  depth: 23
+
+basic-paxos/forget-promise:
+  about: >-
+    Planted fault: a restarted acceptor forgets its promise and votes in a lower ballot. Two values are chosen.
+  like: one-acceptor
+  with: Learners = {}  MaxInFlight = 3  Durable <- ForgetPromise  INVARIANT Agreement
+  violates: Agreement
+  distinct: 10183
+  depth: 16
+
+basic-paxos/forget-promise-monotonic:
+  about: >-
+    Planted fault: as in `forget-promise`, a restarted acceptor forgets its promise. Its promised ballot goes back.
+  like: one-acceptor
+  with: Learners = {}  Durable <- ForgetPromise  PROPERTY BallotMonotonic
+  violates: BallotMonotonic
+  distinct: 43
+  depth: 5
+
+basic-paxos/half-quorum:
+  about: >-
+    Planted fault: half of the acceptors form a quorum. Two halves choose two values.
+  like: small
+  with: Acceptor = {a1, a2}  IsQuorum <- HalfIsQuorum  INVARIANT Agreement
+  violates: Agreement
+  distinct: 4687
+  depth: 16
+
+basic-paxos/ill-typed:
+  about: >-
+    Planted fault: an acceptor records the ballot of its vote but not the value.
+  like: one-acceptor
+  with: ProposerSet = {p1}  Learners = {}  MaxBallot = 1  Vote <- VoteForNothing  INVARIANT TypeOK
+  violates: TypeOK
+  distinct: 35
+  depth: 7
+
+basic-paxos/invented-value:
+  about: >-
+    Planted fault: a proposer proposes a value that no client asked for.
+  like: one-acceptor
+  with: ProposerSet = {p1}  Learners = {}  MaxBallot = 1  Pick <- InventedValue  INVARIANT Nontriviality
+  violates: Nontriviality
+  symmetry: Acceptor
+  distinct: 35
+  depth: 7
+
+basic-paxos/livelock:
+  about: >-
+    Two proposers duel forever: each starts a higher ballot before the acceptors can vote in the other's. No message is
+    lost and no node stops.
+  like: stable-proposer
+  with: Acceptor = {a1, a2, a3}  MaxBallot = 4  SPECIFICATION DuelSpec
+  violates: ValueLearned
+  distinct: 183
+
+basic-paxos/no-quorum:
+  about: >-
+    Planted fault: there is never a quorum, so no value is learned.
+  like: stable-proposer
+  with: Acceptor = {a1}  MaxBallot = 0  IsQuorum <- NoQuorum
+  violates: ValueLearned
+  distinct: 15
+
+basic-paxos/own-value:
+  about: >-
+    Planted fault: a proposer keeps its own value although a promise reports a vote for another. Two values are chosen.
+  like: one-acceptor
+  with: Learners = {}  Pick <- OwnValue  INVARIANT Agreement
+  violates: Agreement
+  distinct: 1772
+  depth: 16
+
+basic-paxos/own-value-refinement:
+  about: >-
+    Planted fault: as in `own-value`, a proposer ignores the vote that a promise reports. The acceptor then votes for an
+    unsafe value, which Voting forbids.
+  like: one-acceptor
+  with: Learners = {}  Pick <- OwnValue  PROPERTY RefinesVoting
+  violates: RefinesVoting
+  distinct: 1772
+  depth: 16
+
+basic-paxos/shared-ballot:
+  about: >-
+    Planted fault: both proposers use ballot 1, so there are votes for two values in one ballot.
+  like: one-acceptor
+  with: Learners = {}  MaxBallot = 1  MaxInFlight = 3  NextOwn <- SharedBallot  INVARIANT OneValuePerBallot
+  violates: OneValuePerBallot
+  distinct: 4600
+  depth: 15
+
+basic-paxos/vote-without-promise:
+  about: >-
+    Planted fault: an acceptor votes in a ballot without promising it, so it may still vote in a lower one.
+  like: small
+  with: MaxBallot = 1  Vote <- VoteWithoutPromise  PROPERTY RefinesVoting
+  violates: RefinesVoting
+  distinct: 217
+  depth: 10
+
+basic-paxos-induction/ballot-again:
+  about: A weaker invariant, in which a proposer may use a ballot twice, is not inductive.
+  like: small
+  with: BallotsAreUsedOnce <- Unknown
+  violates: Inductive
+  distinct: 165
+
+fast-paxos/any-voted-value:
+  about: >-
+    Planted fault: recovery picks any value that has a vote, although another one may have been chosen.
+  like: four-acceptors
+  with: MaxInFlight = 13  MaxRequests = 4  Pick <- AnyVoted  ACTION_CONSTRAINT NoFault AnyFirst  INVARIANT Agreement
+  violates: Agreement
+  distinct: 2825
+  depth: 22
+
+fast-paxos/collision:
+  about: >-
+    Witness: the values of two clients collide, and the coordinator recovers. It asks for votes for one of them in the
+    next ballot, without a new Prepare.
+  like: majority
+  with: MaxInFlight = 9  MaxRequests = 2  ACTION_CONSTRAINT NoFault AnyFirst  INVARIANT NeverResolved
+  violates: NeverResolved
+  distinct: 239
+  depth: 17
+
+fast-paxos/fickle-learner:
+  about: >-
+    Planted fault: a learner forgets the value that it has learned, without a restart.
+  like: small
+  with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  Learn <- FickleLearn  PROPERTY Stability
+  violates: Stability
+  distinct: 295
+  depth: 10
+
+fast-paxos/forget-ballot:
+  about: >-
+    Planted fault: a restarted coordinator forgets its ballot and uses it again for a second value.
+  like: two-coordinators
+  with: |
+    CoordinatorSet = {p1}  Value = {v1, v2}  MaxBallot = 2  Durable <- ForgetBallot  INVARIANT OneValuePerClassicBallot
+  violates: OneValuePerClassicBallot
+  distinct: 3192
+  depth: 13
+
+fast-paxos/forget-promise:
+  about: >-
+    Planted fault: a restarted acceptor forgets its promise, so its promised ballot goes back.
+  like: small
+  with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  Durable <- ForgetPromise  PROPERTY BallotMonotonic
+  violates: BallotMonotonic
+  distinct: 28
+  depth: 4
+
+fast-paxos/forget-vote:
+  about: >-
+    Planted fault: a restarted acceptor forgets its vote and votes again in the same fast ballot.
+  like: small
+  with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  Durable <- ForgetVote  INVARIANT OneVotePerBallot
+  violates: OneVotePerBallot
+  distinct: 387
+  depth: 11
+
+fast-paxos/ill-typed:
+  about: >-
+    Planted fault: an acceptor records the ballot of its vote but not the value.
+  like: small
+  with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  Vote <- VoteForNothing  INVARIANT TypeOK
+  violates: TypeOK
+  distinct: 144
+  depth: 7
+
+fast-paxos/invented-value:
+  about: >-
+    Planted fault: a coordinator proposes a value that no client asked for.
+  like: small
+  with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  Pick <- InventedValue  INVARIANT Nontriviality
+  violates: Nontriviality
+  symmetry: Acceptor
+  distinct: 110
+  depth: 6
+
+fast-paxos/no-quorum:
+  about: >-
+    Planted fault: there is never a quorum, so no value is learned.
+  like: stable-coordinator
+  with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  MaxBallot = 0  IsClassicQuorum <- NoQuorum
+  violates: ValueLearned
+  distinct: 106
+
+fast-paxos/own-value:
+  about: >-
+    Planted fault: a coordinator ignores the votes that promises report and keeps its own value. A second value is
+    chosen.
+  like: small
+  with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  Pick <- OwnValue  PROPERTY RefinesConsensus
+  violates: RefinesConsensus
+  distinct: 734
+  depth: 17
+
+fast-paxos/small-fast-quorum:
+  about: >-
+    Planted fault: a fast quorum is one acceptor too small. After a collision, the coordinator cannot tell which of two
+    values was chosen.
+  like: majority
+  with: |
+    MaxInFlight = 10  MaxRequests = 3  IsFastQuorum <- OneTooSmall  ACTION_CONSTRAINT NoFault AnyFirst
+    INVARIANT Agreement
+  violates: Agreement
+  distinct: 694
+  depth: 16
+
+fast-paxos/two-delays:
+  about: >-
+    Witness: a value is learned two message delays after a client has sent it: a Request to each acceptor, an Accepted
+    from each. The coordinator did its part before.
+  like: majority
+  with: |
+    Learners = {l1}  MaxBallot = 1  MaxInFlight = 8  MaxRequests = 3  ACTION_CONSTRAINT NoFault AnyFirst
+    INVARIANT NeverTwoDelays
+  violates: NeverTwoDelays
+  distinct: 1006
+  depth: 15
+
+multi-paxos/first-commit:
+  about: >-
+    Witness: a leader is elected, a command is chosen, and every node learns it.
+  like: refinement
+  with: MaxBallot = 1  INVARIANT NeverCommittedEverywhere
+  violates: NeverCommittedEverywhere
+  distinct: 170
+  depth: 12
+
+multi-paxos/forget-accepted:
+  about: >-
+    Planted fault: a node that restarts forgets what it has accepted. A new leader does not hear of a command that is
+    chosen, and another one is chosen in its slot.
+  like: refinement
+  with: Command = {a, b}  Durable <- ForgetAccepted
+  violates: RefinesReplicatedLog
+  distinct: 8712
+  depth: 21
+
+multi-paxos/forget-ballot:
+  about: >-
+    Planted fault: a node that restarts forgets what it has promised. Its ballot goes back to 0.
+  like: four-nodes
+  with: Node = {n1, n2}  MaxAccepted = 2  Durable <- ForgetPromise  PROPERTY BallotMonotonic
+  violates: BallotMonotonic
+  distinct: 3
+  depth: 3
+
+multi-paxos/gap-filled:
+  about: >-
+    Witness: a leader's second proposal arrives, but not its first. The next leader fills the gap with a no-op.
+  like: small
+  with: MaxAccepted = 5  INVARIANT NeverFilled
+  violates: NeverFilled
+  distinct: 2920
+  depth: 15
+
+multi-paxos/half-quorum:
+  about: >-
+    Planted fault: half of the nodes form a quorum. Two leaders have a quorum each, and commit different commands in the
+    same slot.
+  like: four-nodes
+  with: Command = {a, b}  MaxBallot = 2  IsQuorum <- HalfIsQuorum  INVARIANT Consistency
+  violates: Consistency
+  distinct: 38937
+  depth: 20
+
+multi-paxos/ill-typed:
+  about: >-
+    Planted fault: as in `forget-ballot`. Here the type invariant finds it: the node has accepted a proposal of a ballot
+    above its own.
+  like: four-nodes
+  with: Node = {n1, n2}  MaxAccepted = 2  Durable <- ForgetPromise  INVARIANT TypeOK
+  violates: TypeOK
+  distinct: 29
+  depth: 7
+
+multi-paxos/invented-command:
+  about: >-
+    Planted fault: a new leader ignores what promises report, and proposes a command that no client has sent.
+  like: refinement
+  with: Node = {n1, n2}  Command = {a, b}  MaxAccepted = 2  Pick <- Invented  PROPERTY Nontriviality
+  violates: Nontriviality
+  distinct: 243
+  depth: 11
+
+multi-paxos/last-word:
+  about: >-
+    Planted fault: a node believes the last Commit that arrives. An old one takes a command from its log.
+  like: two-nodes
+  with: MaxBallot = 1  MaxInFlight = 3  Longer <- LastWord  PROPERTY LogMonotonic
+  violates: LogMonotonic
+  distinct: 808
+  depth: 17
+
+multi-paxos/own-command:
+  about: >-
+    Planted fault: a new leader ignores what promises report. It proposes a no-op in a slot where a command is chosen.
+  like: refinement
+  with: Pick <- OwnWay  INVARIANT ChosenStays
+  violates: ChosenStays
+  distinct: 961
+  depth: 13
+
+multi-paxos/shared-ballots:
+  about: >-
+    Planted fault: a candidate takes the next ballot, whoever it belongs to. Two nodes lead in the same ballot, and
+    propose different commands in the same slot.
+  like: refinement
+  with: Command = {a, b}  MaxBallot = 1  NextBallot <- NextNumber  INVARIANT OneProposalPerBallot
+  violates: OneProposalPerBallot
+  distinct: 2833
+  depth: 12
+
+multi-paxos-complete/accept-late:
+  about: >-
+    Planted fault: an acceptor accepts a proposal although it has promised a higher ballot. The proposal is chosen, and
+    the newer leader does not know.
+  like: gaps
+  with: Command = {a, b}  MaxSlot = 1  MaxSlots = 3  Outdated <- NeverOutdated  INVARIANT ChosenStays
+  violates: ChosenStays
+  size: medium
+  distinct: 543
+  depth: 16
+
+multi-paxos-complete/adopted:
+  about: >-
+    Witness: a new leader finds a command in a promise and proposes it again in its own ballot.
+  like: gaps
+  with: MaxSlot = 1  MaxSlots = 3  INVARIANT NeverAdopted
+  violates: NeverAdopted
+  size: medium
+  distinct: 171
+  depth: 13
+
+multi-paxos-complete/any-promise:
+  about: >-
+    Planted fault: a candidate counts a promise that tells of other slots than it has asked for. It proposes an old
+    command in a slot where another one is chosen.
+  like: late-promise
+  with: Answers <- AnyPromise  INVARIANT ChosenStays
+  violates: ChosenStays
+  distinct: 12
+  depth: 5
+
+multi-paxos-complete/any-proposal:
+  about: >-
+    Planted fault: a follower takes a proposal of an old ballot for the chosen one. A later leader has had another
+    command chosen.
+  like: small
+  with: Command = {a, b}  Learned <- AnyProposal  ACTION_CONSTRAINT NoRestart  INVARIANT Consistency
+  violates: Consistency
+  distinct: 5949
+  depth: 21
+
+multi-paxos-complete/caught-up:
+  about: >-
+    Witness: a lagging node receives a command that was chosen before the current leader led, and learns that it is
+    chosen.
+  like: small
+  with: ACTION_CONSTRAINT NoRestart  INVARIANT NeverCaughtUp
+  violates: NeverCaughtUp
+  size: medium
+  distinct: 1655
+  depth: 17
+
+multi-paxos-complete/committed-after-timeout:
+  about: >-
+    Witness: a client times out, and its command is committed later.
+  like: small
+  module: MCMultiPaxosCompleteClients
+  with: MaxBallot = 1  TheCommand = a  SPECIFICATION ClientSpec  VIEW ClientView  PROPERTY NeverCommittedAfterTimeout
+  violates: NeverCommittedAfterTimeout
+  distinct: 378
+  depth: 12
+  trace: client-timeout-then-committed
+
+multi-paxos-complete/compact-unchosen:
+  about: >-
+    Planted fault: a node compacts slots that it has accepted but that are not chosen yet. Two nodes end up with
+    different commands in the same slot.
+  like: compaction-medium
+  with: Command = {a, b}  Compact <- CompactAny  ACTION_CONSTRAINT NoHeartbeat Apart  INVARIANT Consistency
+  violates: Consistency
+  distinct: 2090
+  depth: 17
+
+multi-paxos-complete/compacted-as-empty:
+  about: >-
+    Planted fault: a promise reports compacted slots as empty. The new leader proposes a no-op where a command was
+    chosen.
+  like: compaction-three-nodes
+  with: MaxSlots = 3  CanTell <- AlwaysTells  Told <- CompactedAsEmpty  INVARIANT CompactedStays
+  violates: CompactedStays
+  distinct: 2391
+  depth: 18
+
+multi-paxos-complete/early-read:
+  about: >-
+    Planted fault: a new leader answers reads before it knows which of the slots that it took over are chosen. It misses
+    what the previous leader committed.
+  like: reads-medium
+  with: Node = {n1, n2}  TakenOver <- NothingBefore  PROPERTY ReadsLinearizable
+  violates: ReadsLinearizable
+  distinct: 834
+  depth: 21
+
+multi-paxos-complete/emptied-disk:
+  about: >-
+    Planted fault: a node whose disk was emptied takes part as if it were new. It votes for a leader that does not know
+    of a chosen command, and another one is chosen in its place.
+  like: replaced
+  with: Command = {a, b}  Replace <- Rejoin  ACTION_CONSTRAINT Informed NoHeartbeat Apart  PROPERTY RefinesReplicatedLog
+  violates: RefinesReplicatedLog
+  distinct: 2137
+  depth: 22
+
+multi-paxos-complete/first-commit:
+  about: >-
+    Witness: a leader is elected, a command is chosen, and every node learns it.
+  like: small
+  with: MaxBallot = 1  INVARIANT NeverCommittedEverywhere
+  violates: NeverCommittedEverywhere
+  size: medium
+  distinct: 919
+  depth: 21
+
+multi-paxos-complete/forget-accepted:
+  about: >-
+    Planted fault: a restarted acceptor forgets what it has accepted. A later leader does not see a chosen command, and
+    another one is chosen in its place.
+  like: small
+  with: Command = {a, b}  Durable <- ForgetAccepted  ACTION_CONSTRAINT NoHeartbeat Apart  PROPERTY RefinesReplicatedLog
+  violates: RefinesReplicatedLog
+  distinct: 3131
+  depth: 22
+
+multi-paxos-complete/forget-ballot:
+  about: >-
+    Planted fault: a restarted node forgets its ballot and goes back to a lower one.
+  like: batches
+  with: Window = 2  MaxSlot = 0  MaxSlots = 0  Durable <- ForgetPromise  PROPERTY BallotMonotonic
+  violates: BallotMonotonic
+  distinct: 3
+  depth: 3
+
+multi-paxos-complete/forget-promise:
+  about: >-
+    Planted fault: a restarted acceptor forgets its promise and accepts a proposal of an older ballot. The proposal is
+    chosen, and the newer leader does not know.
+  like: small
+  with: Command = {a, b}  Durable <- ForgetPromise  ACTION_CONSTRAINT NoHeartbeat Apart  INVARIANT ChosenStays
+  violates: ChosenStays
+  size: medium
+  distinct: 3097
+  depth: 17
+
+multi-paxos-complete/forget-snapshot:
+  about: >-
+    Planted fault: a node cuts its log before the snapshot is on disk. After a restart a chosen command is lost, and
+    another one is chosen in its place.
+  like: compaction-medium
+  with: Command = {a, b}  Durable <- ForgetSnapshot  ACTION_CONSTRAINT NoHeartbeat  INVARIANT Consistency
+  violates: Consistency
+  distinct: 9996
+  depth: 25
+
+multi-paxos-complete/gap-filled:
+  about: >-
+    Witness: a new leader finds a gap before a command and fills it with a no-op. Both are committed.
+  like: gaps
+  with: MaxSlots = 6  INVARIANT NeverFilled
+  violates: NeverFilled
+  distinct: 4886
+  depth: 27
+
+multi-paxos-complete/half-quorum:
+  about: >-
+    Planted fault: half of the nodes form a quorum. Each of two nodes leads alone, and two commands are chosen in the
+    same slot.
+  like: small
+  with: Node = {n1, n2}  Command = {a, b}  MaxSlots = 2  IsQuorum <- HalfIsQuorum  INVARIANT ChosenStays
+  violates: ChosenStays
+  distinct: 72
+  depth: 5
+
+multi-paxos-complete/hole:
+  about: >-
+    Planted fault: a new leader does not fill gaps. The commands after a gap are never committed.
+  like: after-crash
+  with: Proposed <- LeftOpen
+  violates: SurvivorsCommit
+  distinct: 3779
+
+multi-paxos-complete/ill-typed:
+  about: >-
+    Planted fault: a follower believes the leader's commit index without checking its own log. It marks slots as
+    committed that it does not have.
+  like: small
+  with: MaxBallot = 1  Learned <- Believed  INVARIANT TypeOK
+  violates: TypeOK
+  distinct: 406
+  depth: 14
+
+multi-paxos-complete/installed:
+  about: >-
+    Witness: a node lags so far behind that the others have compacted what it lacks. It receives a snapshot and installs
+    it.
+  like: compaction-three-nodes
+  with: MaxBallot = 1  MaxSlots = 3  PROPERTY NeverInstalled
+  violates: NeverInstalled
+  distinct: 750
+  depth: 19
+
+multi-paxos-complete/invented-command:
+  about: >-
+    Planted fault: a new leader fills a gap with a command that no client has sent.
+  like: gaps
+  with: Command = {a, b}  Proposed <- Invented  PROPERTY Nontriviality
+  violates: Nontriviality
+  distinct: 2660
+  depth: 17
+
+multi-paxos-complete/last-word:
+  about: >-
+    Planted fault: a follower believes every commit index that it hears, even an old one. Its own commit index goes
+    back.
+  like: two-nodes
+  with: MaxBallot = 1  MaxInFlight = 3  Learned <- LastWord  PROPERTY CommitIndexMonotonic
+  violates: CommitIndexMonotonic
+  distinct: 2128
+  depth: 21
+
+multi-paxos-complete/late-answer:
+  about: >-
+    Planted fault: a leader counts an answer to an earlier round of reads for the latest round. The read is stale,
+    because the node that answered has promised a higher ballot since.
+  like: reads-two-rounds
+  with: Answered <- AnyAnswer  PROPERTY ReadsLinearizable
+  violates: ReadsLinearizable
+  distinct: 6083
+  depth: 23
+
+multi-paxos-complete/late-snapshot:
+  about: >-
+    Planted fault: a node installs every snapshot, however old. It forgets the later slots that it knew to be chosen.
+  like: compaction
+  with: MaxBallot = 1  MaxInFlight = 3  IsNews <- AnySnapshot  Installed <- WholeLog  PROPERTY CommitIndexMonotonic
+  violates: CommitIndexMonotonic
+  distinct: 8301
+  depth: 24
+
+multi-paxos-complete/lost-after-timeout:
+  about: >-
+    Witness: a client times out, and its command is lost: another command is chosen in its place.
+  like: small
+  module: MCMultiPaxosCompleteClients
+  with: |
+    Command = {a, b}  TheCommand = a  SPECIFICATION ClientSpec  VIEW ClientView  ACTION_CONSTRAINT NoRestart NoHeartbeat
+    INVARIANT NeverLostAfterTimeout
+  violates: NeverLostAfterTimeout
+  distinct: 2263
+  depth: 19
+  trace: client-timeout-then-lost
+
+multi-paxos-complete/no-catch-up:
+  about: >-
+    Planted fault: a leader ignores a lagging node that asks for the slots it lacks. The node never learns them.
+  like: compaction-liveness
+  with: Without = {"Compact", "ReadIndex", "Replace"}  HandleCatchUp <- Deaf  PROPERTY AllCatchUp
+  violates: AllCatchUp
+  distinct: 109
+
+multi-paxos-complete/no-promise:
+  about: >-
+    Planted fault: an acceptor promises only if it has nothing to report. After the crash of a leader, two nodes that
+    have accepted its proposal do not elect another one.
+  like: lagging-candidate
+  with: MayPromise <- NothingToReport  PROPERTY SurvivorsLead
+  violates: SurvivorsLead
+  distinct: 2916
+
+multi-paxos-complete/no-quorum:
+  about: >-
+    Planted fault: no number of promises is enough. Even a stable cluster never gets a leader.
+  like: compaction-liveness
+  with: Node = {n1, n2}  Without = {"Compact", "ReadIndex", "Replace"}  IsQuorum <- NoQuorum  PROPERTY LeaderElected
+  violates: LeaderElected
+  distinct: 48
+
+multi-paxos-complete/no-snapshot:
+  about: >-
+    Planted fault: a leader sends a lagging node only the slots that it still has, and no snapshot. The node never
+    learns the compacted slots.
+  like: compaction-liveness
+  with: HandleCatchUp <- NoSnapshots  PROPERTY AllCatchUp
+  violates: AllCatchUp
+  distinct: 586
+
+multi-paxos-complete/off-course:
+  about: >-
+    Planted fault: a leader ignores requests for missing slots, so the course cannot go on. No course can miss its
+    situation unnoticed.
+  like: five-nodes
+  with: Node = {n1, n2, n3}  Played = {"reads, snapshots"}  HandleCatchUp <- Ignore  INVARIANT ReachesSituation
+  violates: ReachesSituation
+  distinct: 25
+
+multi-paxos-complete/old-acceptance:
+  about: >-
+    Planted fault: a node that leads again counts an acceptance of its earlier ballot.
+  like: five-nodes
+  with: |
+    Node = {n1, n2, n3}  Played = {"restarts, re-election"}  HandleAccepted <- CountAnyBallot
+    INVARIANT CommitsAreAccepted
+  violates: CommitsAreAccepted
+  distinct: 20
+
+multi-paxos-complete/old-proposal:
+  about: >-
+    Planted fault: a new leader adopts the proposal of the lowest ballot instead of the highest. The highest one was
+    chosen.
+  like: gaps
+  with: Command = {a, b}  MaxBallot = 3  MaxSlot = 1  MaxSlots = 3  Higher <- Lower  INVARIANT Consistency
+  violates: Consistency
+  size: medium
+  distinct: 7705
+  depth: 27
+
+multi-paxos-complete/old-round:
+  about: >-
+    Planted fault: a node answers a heartbeat of an old ballot with its new ballot. The same leader would count the
+    answer for reads that have not begun.
+  like: five-nodes
+  with: Node = {n1, n2, n3}  Played = {"reads, re-election"}  HandleCommit <- RefuseWithRound  INVARIANT RoundsHaveBegun
+  violates: RoundsHaveBegun
+  distinct: 24
+
+multi-paxos-complete/own-command:
+  about: >-
+    Planted fault: a new leader ignores the proposals that promises report. It proposes its own command where another
+    may be chosen.
+  like: gaps
+  with: Command = {a, b}  MaxSlot = 1  MaxSlots = 3  Merge <- OwnWay  INVARIANT ChosenStays
+  violates: ChosenStays
+  distinct: 535
+  depth: 17
+
+multi-paxos-complete/read-in-the-past:
+  about: >-
+    Witness: a leader confirms a read although another node has already promised a higher ballot.
+  like: reads-medium
+  with: PROPERTY NeverReadInThePast
+  violates: NeverReadInThePast
+  distinct: 1791
+  depth: 14
+
+multi-paxos-complete/replaced-in-no-ballot:
+  about: >-
+    Planted fault: a node with a new disk begins with a lower ballot than others have promised.
+  like: replaced
+  with: |
+    Command = {a, b}  Blank <- WithoutBallot  ACTION_CONSTRAINT Informed HeartbeatToRecover Calm Apart
+    PROPERTY GoesBackWithDisk
+  violates: GoesBackWithDisk
+  distinct: 6
+  depth: 2
+
+multi-paxos-complete/replaced-too-soon:
+  about: >-
+    Planted fault: a leader tells a node with a new disk that it lacks nothing, although the leader knows of a command
+    that was chosen before. The node votes too early, and the command is lost.
+  like: replaced
+  with: |
+    Command = {a, b}  MaxBallot = 3  TakenOver <- NothingBefore
+    ACTION_CONSTRAINT Informed HeartbeatToRecover OneDisk Calm  PROPERTY RefinesReplicatedLog
+  violates: RefinesReplicatedLog
+  distinct: 10874
+  depth: 33
+
+multi-paxos-complete/replaced-votes-early:
+  about: >-
+    Planted fault: a node with a new disk has promised a high ballot, but it votes before it knows which commands were
+    chosen. A chosen command is lost.
+  like: replaced
+  with: |
+    Command = {a, b}  Blank <- VotesEarly  ACTION_CONSTRAINT Informed NoHeartbeat Apart  PROPERTY RefinesReplicatedLog
+  violates: RefinesReplicatedLog
+  distinct: 1894
+  depth: 22
+
+multi-paxos-complete/replaced-without-ballot:
+  about: >-
+    Planted fault: a node with a new disk has not promised a ballot. It believes a leader that was elected before its
+    disk was lost, and votes too early.
+  like: replaced
+  with: |
+    Command = {a, b}  Replace <- ReplaceWithoutBallot  ACTION_CONSTRAINT Informed HeartbeatToRecover Calm Apart
+    PROPERTY RefinesReplicatedLog
+  violates: RefinesReplicatedLog
+  distinct: 1455
+  depth: 27
+
+multi-paxos-complete/shared-ballots:
+  about: >-
+    Planted fault: a node takes the next ballot number even if it belongs to another node. Two leaders propose different
+    commands in the same ballot and slot.
+  like: three-in-flight
+  with: |
+    Node = {n1, n2}  Command = {a, b}  MaxBallot = 1  MaxSlots = 2  NextBallot <- NextNumber
+    INVARIANT OneProposalPerBallot
+  violates: OneProposalPerBallot
+  distinct: 756
+  depth: 10
+
+multi-paxos-complete/two-disks:
+  about: >-
+    Planted fault: a candidate loses its disk, and then a node that has promised its ballot. The promise may still
+    arrive, and the candidate may reach that ballot again.
+  like: pairs
+  with: |
+    MaxSlot = 1  NewBallots = {1, 3}  Played = {"two disks"}  KnowsBallots <- AskPeersOnly  INVARIANT PromisesAreTrue
+  violates: PromisesAreTrue
+  distinct: 34
+
+multi-paxos-complete/two-leaders:
+  about: >-
+    Witness: two nodes lead at the same time, in different ballots. The older leader does not know yet that it is
+    deposed.
+  like: three-in-flight
+  with: MaxSlot = 0  MaxSlots = 0  INVARIANT NeverTwoLeaders
+  violates: NeverTwoLeaders
+  distinct: 1158
+  depth: 10
+
+multi-paxos-complete/unasked-read:
+  about: >-
+    Planted fault: a leader answers reads without asking anybody whether it still leads. It misses what the next leader
+    has committed.
+  like: reads-two-leaders
+  with: Heard <- Everybody  PROPERTY ReadsLinearizable
+  violates: ReadsLinearizable
+  distinct: 363
+  depth: 18
+
+multi-paxos-complete/uncovered-slot:
+  about: >-
+    Planted fault: phase 1 covers only one slot, but the leader proposes in the next one, too. Another command was
+    chosen there.
+  like: gaps
+  with: Command = {a, b}  MaxSlots = 5  Told <- FirstSlotOnly  INVARIANT ChosenStays
+  violates: ChosenStays
+  distinct: 3712
+  depth: 18
+
+multi-paxos-complete/whole-log:
+  about: >-
+    Planted fault: a snapshot replaces the whole log. The node forgets what it has accepted after the snapshot.
+  like: compaction
+  with: MaxBallot = 1  MaxInFlight = 3  Installed <- WholeLog  PROPERTY AcceptedMonotonic
+  violates: AcceptedMonotonic
+  distinct: 2661
+  depth: 18

@@ -1,0 +1,853 @@
+# Models that must violate a property, each as its difference from a verified one. See specs/MODELS.md.
+
+raft/any-entry-agrees:
+  about: >-
+    Planted fault: a follower appends entries after any previous entry, even if the leader has another one there. Two
+    logs agree on an entry and differ before it.
+  like: exercise-three-terms
+  with: MaxEntries = 6  Agrees <- AnyEntry  INVARIANT LogMatching
+  violates: LogMatching
+  distinct: 38565
+  depth: 27
+
+raft/any-log-wins:
+  about: >-
+    Planted fault: a node votes without comparing logs. A candidate that lacks a committed entry becomes leader.
+  like: refinement
+  with: UpToDate <- AnyLog  INVARIANT LeaderCompleteness
+  violates: LeaderCompleteness
+  distinct: 4079
+  depth: 17
+
+raft/applied-twice:
+  about: Without sessions, a client that times out sends its command again, and the command is applied twice.
+  like: small
+  module: MCRaftClients
+  with: MaxTerm = 1  TheCommand = a  SPECIFICATION RetrySpec  VIEW ClientView  INVARIANT NeverAppliedTwice
+  violates: NeverAppliedTwice
+  distinct: 713
+  depth: 13
+
+raft/commit-by-counting:
+  about: >-
+    Planted fault: a leader commits an entry of an older term because a quorum holds it. A later leader overwrites the
+    entry (Figure 8).
+  like: exercise-three-terms
+  with: MaxTerm = 4  MaxLog = 1  MayCommit <- CommitByCounting  INVARIANT StateMachineSafety
+  violates: StateMachineSafety
+  distinct: 70900
+  depth: 51
+  trace: figure-8
+
+raft/committed-after-timeout:
+  about: >-
+    Witness: a client times out, and its command is committed later.
+  like: exercise-restarts
+  module: MCRaftClients
+  with: MaxInFlight = 3  TheCommand = a  SPECIFICATION ClientSpec  VIEW ClientView  PROPERTY NeverCommittedAfterTimeout
+  violates: NeverCommittedAfterTimeout
+  distinct: 1398
+  depth: 11
+  trace: client-timeout-then-committed
+
+raft/completeness-by-entry-term:
+  about: >-
+    Leader Completeness, compared by the term of an entry instead of the term in which it was committed. A leader that
+    was deposed lacks an entry of an earlier term that was committed since.
+  like: exercise-three-terms
+  with: MaxEntries = 4  INVARIANT CompletenessByEntryTerm
+  violates: CompletenessByEntryTerm
+  distinct: 67170
+
+raft/count-old-votes:
+  about: >-
+    Planted fault: a candidate also counts votes of earlier terms. Two nodes lead in the same term.
+  like: exercise-elections
+  module: MCRaftVotes
+  with: HandleRequestVoteReply <- CountOldVotes  ACTION_CONSTRAINT NoRestart  INVARIANT ElectionSafety
+  violates: ElectionSafety
+  distinct: 3195
+  depth: 13
+
+raft/cut-off-minority:
+  about: A partition cuts the leader off from the two other nodes. Its clients are never answered.
+  like: cut-off-majority
+  with: PartitionedTimeout <- NoTimeout  PROPERTY MinorityAnswered
+  violates: MinorityAnswered
+  distinct: 26
+
+raft/earlier-term-wins:
+  about: >-
+    Planted fault: a longer log wins a vote even if its last term is earlier. A candidate with many old entries lacks a
+    committed one.
+  like: exercise-three-terms
+  module: MCRaftVotes
+  with: MaxEntries = 4  UpToDate <- EarlierTermMayWin  INVARIANT LeaderCompleteness
+  violates: LeaderCompleteness
+  distinct: 34044
+  depth: 28
+
+raft/endless-split-vote:
+  about: >-
+    Without randomised timeouts, two candidates can split the vote forever: both time out together, and each votes for
+    itself.
+  like: liveness
+  with: Node = {n1, n2}  MaxTerm = 2  MaxLog = 0  MaxEntries = 0  SPECIFICATION LockstepSpec  PROPERTY LeaderElected
+  violates: LeaderElected
+  distinct: 862
+
+raft/first-commit:
+  about: >-
+    Witness: a leader is elected, an entry is committed, and every node learns it.
+  like: exercise-restarts
+  with: MaxInFlight = 4  INVARIANT NeverCommittedEverywhere
+  violates: NeverCommittedEverywhere
+  distinct: 16796
+  depth: 15
+
+raft/flapping:
+  about: Without PreVote, a node whose link comes and goes deposes one leader after the other, forever.
+  like: cut-off-majority
+  module: MCRaftFlapping
+  with: MaxTerm = 4  One = n1  Three = n3  SPECIFICATION FlappingSpec  PROPERTY LeaderForGood
+  violates: LeaderForGood
+  distinct: 87
+
+raft/forget-term:
+  about: >-
+    Planted fault: a restarted node forgets its term and goes back to an older one.
+  like: five-nodes
+  with: Node = {n1, n2, n3}  Durable <- ForgetTerm  PROPERTY TermMonotonic
+  violates: TermMonotonic
+  distinct: 3
+  depth: 3
+
+raft/forget-vote:
+  about: >-
+    Planted fault: a restarted node forgets its vote and votes twice in a term. Two leaders are elected in the same
+    term.
+  like: five-nodes
+  with: Node = {n1, n2, n3}  Durable <- ForgetVote  INVARIANT ElectionSafety
+  violates: ElectionSafety
+  distinct: 2595
+  depth: 10
+
+raft/half-quorum:
+  about: >-
+    Planted fault: half of the nodes form a quorum. Each half of a four-node cluster elects a leader in the same term.
+  like: five-nodes
+  with: Node = {n1, n2, n3, n4}  IsQuorum <- HalfIsQuorum  INVARIANT ElectionSafety
+  violates: ElectionSafety
+  distinct: 2210
+  depth: 11
+
+raft/ill-typed:
+  about: >-
+    Planted fault: as in `stale-truncation`, a follower drops a committed entry. Here the type invariant finds it: the
+    log is shorter than the commit index.
+  like: exercise-restarts
+  with: MaxInFlight = 3  Merge <- TruncateAlways  INVARIANT TypeOK
+  violates: TypeOK
+  distinct: 6545
+  depth: 16
+
+raft/last-word:
+  about: >-
+    Planted fault: a follower believes every commit index that it hears, even an old one. Its own commit index goes
+    back.
+  like: exercise-restarts
+  with: MaxInFlight = 3  Max <- LastWord  PROPERTY CommitIndexMonotonic
+  violates: CommitIndexMonotonic
+  distinct: 4380
+  depth: 15
+
+raft/lead-on:
+  about: >-
+    Planted fault: a leader that hears from a newer leader does not step down. It lets the newer leader overwrite its
+    log.
+  like: refinement
+  with: Follower <- LeadOn  PROPERTY LeaderAppendOnly
+  violates: LeaderAppendOnly
+  distinct: 1563
+  depth: 16
+
+raft/lost-suffix:
+  about: >-
+    Witness: a leader crashes with an uncommitted entry, and a later leader commits another entry in its place.
+  like: refinement
+  with: INVARIANT NeverLostSuffix
+  violates: NeverLostSuffix
+  distinct: 6715
+  depth: 19
+  trace: leader-crash-with-uncommitted-suffix
+
+raft/never-truncate:
+  about: >-
+    Planted fault: a follower keeps an entry that conflicts with the leader's. It applies a different command than the
+    committed one.
+  like: refinement
+  with: Command = {a, b}  Merge <- NeverTruncate
+  violates: RefinesReplicatedLog
+  distinct: 21523
+  depth: 21
+
+raft/no-commit:
+  about: >-
+    Planted fault: a leader never commits, so requests wait forever.
+  like: liveness
+  with: Node = {n1, n2}  MaxEntries = 2  MayCommit <- NoCommit  PROPERTY RequestCommitted
+  violates: RequestCommitted
+  distinct: 673
+
+raft/no-quorum:
+  about: >-
+    Planted fault: no number of votes is enough. Even a stable cluster never gets a leader.
+  like: liveness
+  with: Node = {n1, n2}  MaxEntries = 2  IsQuorum <- NoQuorum  PROPERTY LeaderElected
+  violates: LeaderElected
+  distinct: 339
+
+raft/overwritten:
+  about: >-
+    Witness: a leader overwrites the end of a follower's log, which conflicts with its own.
+  like: refinement
+  with: Command = {a, b}  PROPERTY NeverOverwritten
+  violates: NeverOverwritten
+  distinct: 4701
+  depth: 16
+  trace: conflicting-suffix-overwritten
+
+raft/overwritten-after-timeout:
+  about: >-
+    Witness: a client times out, and its command is overwritten and never committed.
+  like: refinement
+  module: MCRaftClients
+  with: |
+    Command = {a, b}  TheCommand = a  SPECIFICATION ClientSpec  VIEW ClientView  INVARIANT NeverOverwrittenAfterTimeout
+  violates: NeverOverwrittenAfterTimeout
+  distinct: 16872
+  depth: 19
+  trace: client-timeout-then-overwritten
+
+raft/primary-integrity:
+  about: >-
+    Where Raft and Zab differ: a Raft leader may accept a client's command before the entries of older terms are
+    committed. A Zab leader delivers its initial history first.
+  like: exercise-three-terms
+  with: MaxTerm = 2  MaxEntries = 4  INVARIANT PrimaryIntegrity
+  violates: PrimaryIntegrity
+  distinct: 7883
+  depth: 22
+
+raft/shorter-log-wins:
+  about: >-
+    Planted fault: a vote depends only on the last terms of the logs. A candidate with a shorter log lacks a committed
+    entry.
+  like: exercise-replication
+  module: MCRaftVotes
+  with: MaxEntries = 5  UpToDate <- ShorterLogMayWin  INVARIANT LeaderCompleteness
+  violates: LeaderCompleteness
+  distinct: 11050
+  depth: 22
+
+raft/split-vote:
+  about: >-
+    Witness: every node is a candidate in the same term and is refused by another, so nobody leads.
+  like: exercise-elections
+  with: MaxTerm = 1  MaxInFlight = 9  INVARIANT NeverSplitVote
+  without: ACTION_CONSTRAINT
+  violates: NeverSplitVote
+  distinct: 360
+  depth: 7
+
+raft/stale-truncation:
+  about: >-
+    Planted fault: a follower drops everything that follows the entries of an AppendEntries. An old message removes an
+    entry that is already committed.
+  like: exercise-restarts
+  with: MaxInFlight = 3  Merge <- TruncateAlways  INVARIANT StateMachineSafety
+  violates: StateMachineSafety
+  distinct: 6545
+  depth: 16
+
+raft/two-leaders:
+  about: >-
+    Witness: two nodes lead at the same time, in different terms. The older leader does not know yet that it is deposed.
+  like: exercise-elections
+  with: INVARIANT NeverTwoLeaders
+  without: ACTION_CONSTRAINT
+  violates: NeverTwoLeaders
+  distinct: 1166
+  depth: 10
+
+raft-complete/any-clock:
+  about: Without the assumption that clocks run at about the same rate, a leader answers a stale read from its lease.
+  like: lease
+  with: ClocksAgree <- AnyClock  INVARIANT LeaseReadsLinearizable
+  violates: LeaseReadsLinearizable
+  distinct: 1302
+  depth: 42
+  trace: any-clock
+
+raft-complete/any-entry:
+  about: >-
+    Planted fault: a follower appends entries after any previous entry, even if the leader has another one there. Two
+    logs agree on an entry and differ before it.
+  like: lease
+  with: |
+    MaxRound = 0  Without = {"Compact", "ChangeMembership", "TransferLeadership", "AbortTransfer", "ReadIndex",
+    "LeaseExpires", "CheckQuorum", "Restart", "Removed", "Learner"}  Agrees <- AnyEntry  Arrives <- FirstInVain
+    ClocksAgree <- AnyClock  INVARIANT LogMatching
+  violates: LogMatching
+  distinct: 120
+  depth: 28
+  trace: any-entry
+
+raft-complete/any-log:
+  about: >-
+    Planted fault: a node votes without comparing logs. A candidate that lacks a committed entry becomes leader.
+  like: lease
+  with: |
+    MaxLog = 1  MaxEntries = 3  MaxRound = 0  Without = {"Compact", "ChangeMembership", "TransferLeadership",
+    "AbortTransfer", "ReadIndex", "LeaseExpires", "CheckQuorum", "Restart", "ClientRequest", "Removed", "Learner"}
+    UpToDate <- AnyLog  Arrives <- FirstWithThird  Turn <- AllButFirst  ClocksAgree <- AnyClock
+    INVARIANT LeaderCompleteness
+  violates: LeaderCompleteness
+  distinct: 1843
+  depth: 35
+  trace: any-log
+
+raft-complete/back-before-committed:
+  about: >-
+    Planted fault: an emptied server comes back before its removal is committed.
+  like: replaced-three-nodes
+  with: MaxLog = 2  MaxEntries = 9  MayReplace <- BeforeCommitted
+  violates: StateMachineSafety
+  distinct: 2021
+
+raft-complete/change-at-once:
+  about: >-
+    Planted fault: a leader changes the members before it has committed an entry. This is the cause of `two-majorities`.
+  like: pairs
+  with: Chosen = {}  IsEstablished <- AtOnce  INVARIANT OneChangeAtATime
+  violates: OneChangeAtATime
+  distinct: 15
+
+raft-complete/compact-all:
+  about: >-
+    Planted fault: a snapshot contains every command in the log, even those after the snapshot's last entry.
+  like: membership-restart
+  module: MCRaftCompleteFaults
+  with: |
+    MaxTerm = 1  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer", "ReadIndex", "LeaseExpires",
+    "CheckQuorum", "Restart", "Removed", "Learner"}  Compacted <- CompactAll  INVARIANT StateMachineSafety
+  violates: StateMachineSafety
+  distinct: 386
+  depth: 15
+  trace: compact-all
+
+raft-complete/drop-the-rest:
+  about: >-
+    Planted fault: compaction also drops the entries that are not committed yet.
+  like: membership-restart
+  module: MCRaftCompleteFaults
+  with: |
+    MaxTerm = 1  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer", "ReadIndex", "LeaseExpires",
+    "CheckQuorum", "Restart", "Removed", "Learner"}  Compacted <- DropTheRest  PROPERTY LeaderAppendOnly
+  violates: LeaderAppendOnly
+  distinct: 386
+  depth: 15
+  trace: drop-the-rest
+
+raft-complete/drop-what-follows:
+  about: >-
+    Planted fault: a follower that installs a snapshot drops the entries after it, although it has acknowledged them.
+  like: reads-left-behind
+  with: |
+    MaxTerm = 1  MaxRound = 0  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer", "ReadIndex",
+    "LeaseExpires", "CheckQuorum", "Restart", "Removed", "Learner"}  Arrives <- ThirdLags  IsSlow <- WholeLog
+    Installed <- DropWhatFollows  INVARIANT MatchedIsHeld
+  violates: MatchedIsHeld
+  distinct: 31287
+  depth: 31
+  trace: drop-what-follows
+
+raft-complete/elected-by-learner:
+  about: >-
+    Witness: a node does not know yet that it is a voter, because it lacks the entry that made it one. It votes all the
+    same, and its vote elects the leader.
+  like: lease
+  with: |
+    InitialVoters = {n1, n2}  MaxRound = 0  Without = {"Compact", "TransferLeadership", "AbortTransfer", "ReadIndex",
+    "LeaseExpires", "CheckQuorum", "ClientRequest", "Removed", "Learner"}  ClocksAgree <- AnyClock
+    INVARIANT NeverElectedByLearner
+  without: Arrives
+  violates: NeverElectedByLearner
+  distinct: 859
+  depth: 29
+  trace: elected-by-learner
+
+raft-complete/emptied:
+  about: >-
+    A server loses its disk, and comes back at once under its old id. It votes for a leader that lacks a committed
+    entry, which is lost.
+  like: replaced-three-nodes
+  with: |
+    MaxLog = 2  MaxEntries = 9  Without = {"Compact", "ChangeMembership", "TransferLeadership", "AbortTransfer",
+    "ReadIndex", "LeaseExpires", "CheckQuorum", "Restart", "ClientRequest"}  MayReplace <- StillMember
+  violates: StateMachineSafety
+  distinct: 8095
+
+raft-complete/empty-voter:
+  about: >-
+    Planted fault: a node becomes a voter before it has caught up. A leader may need it for a quorum, and then commits
+    nothing until it has the log.
+  like: learners
+  module: MCRaftReplaced
+  with: HasCaughtUp <- AnyNode  PROPERTY VotersHaveCaughtUp
+  violates: VotersHaveCaughtUp
+  distinct: 7
+
+raft-complete/forget-term:
+  about: >-
+    Planted fault: a restarted node forgets its term and goes back to an older one.
+  like: earlier-entries
+  module: MCRaftCompleteFaults
+  with: MaxBatch = 2  Window = 2  MaxTerm = 1  MaxEntries = 4  Durable <- ForgetTerm  PROPERTY TermMonotonic
+  violates: TermMonotonic
+  distinct: 34
+  depth: 6
+  trace: forget-term
+
+raft-complete/forget-vote:
+  about: >-
+    Planted fault: a restarted node forgets a vote that can still count.
+  like: pairs
+  with: Chosen = {}  Durable <- ForgetVote  INVARIANT VotesAreRemembered
+  violates: VotesAreRemembered
+  distinct: 13
+
+raft-complete/go-along:
+  about: >-
+    Planted fault: a node that grants a pre-vote also moves to the candidate's next term. A pre-vote must change
+    nothing.
+  like: stale-candidates
+  module: MCRaftCompleteFaults
+  with: MaxTerm = 1  MaxInFlight = 2  HandlePreVote <- GoAlong  PROPERTY GrantsBindNobody
+  violates: GrantsBindNobody
+  distinct: 4
+  depth: 3
+  trace: go-along
+
+raft-complete/half-quorum:
+  about: >-
+    Planted fault: half of the voters form a quorum. Each of two nodes becomes leader in the same term.
+  like: stale-candidates
+  module: MCRaftCompleteFaults
+  with: MaxTerm = 1  MaxInFlight = 2  IsQuorum <- HalfIsQuorum  INVARIANT ElectionSafety
+  violates: ElectionSafety
+  distinct: 3
+  depth: 3
+  trace: half-quorum
+
+raft-complete/half-quorum-log:
+  about: >-
+    Planted fault: half of the voters form a quorum. Two different logs are committed.
+  like: pipeline
+  module: MCRaftCompleteFaults
+  with: |
+    Command = {a, b}  MaxBatch = 2  MaxLog = 2  MaxEntries = 4  IsQuorum <- HalfIsQuorum  PROPERTY RefinesReplicatedLog
+  violates: RefinesReplicatedLog
+  distinct: 33
+  depth: 5
+  trace: half-quorum-refinement
+
+raft-complete/ill-typed:
+  about: >-
+    Planted fault: a restarted node sets its commit index to 0, which is below the last entry of its snapshot.
+  like: snapshots-restart
+  module: MCRaftCompleteFaults
+  with: |
+    Node = {n1}  MaxLog = 1  MaxEntries = 1  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer",
+    "ReadIndex", "LeaseExpires", "CheckQuorum", "ClientRequest", "Removed", "Learner"}  Durable <- ForgetSnapshot
+    INVARIANT TypeOK
+  violates: TypeOK
+  distinct: 5
+  depth: 4
+  trace: forget-snapshot
+
+raft-complete/last-word:
+  about: >-
+    Planted fault: a leader believes every answer of a follower, even an old one. Its match index for the follower goes
+    back.
+  like: pipeline
+  module: MCRaftCompleteFaults
+  with: MaxBatch = 2  MaxLog = 2  MaxEntries = 4  MaxInFlight = 3  Matched <- LastWord  PROPERTY MatchIndexMonotonic
+  violates: MatchIndexMonotonic
+  distinct: 8110
+  depth: 18
+  trace: last-word
+
+raft-complete/late-answer:
+  about: >-
+    Planted fault: a late answer to an earlier message confirms a newer read. The read is stale.
+  like: reads-left-behind
+  with: Answered <- LateAnswer
+  violates: ReadsLinearizable
+  distinct: 9628
+  depth: 39
+  trace: late-answer
+
+raft-complete/late-refusal:
+  about: >-
+    Planted fault, which this spec once had: a follower adopts the term of a late refusal. It leaves a leader whose
+    lease relies on it.
+  like: pairs-late
+  with: Chosen = {"LeaseAndCandidate"}  Delayed = {}  Informed <- LateRefusal  PROPERTY ContactIsKept
+  violates: ContactIsKept
+  distinct: 62
+
+raft-complete/late-snapshot:
+  about: >-
+    Planted fault: a follower installs an old snapshot over a newer log. Its commit index goes back.
+  like: snapshots
+  module: MCRaftCompleteFaults
+  with: MaxTerm = 1  MaxInFlight = 3  IsLate <- NeverLate  Installed <- DropWhatFollows  PROPERTY CommitIndexMonotonic
+  violates: CommitIndexMonotonic
+  distinct: 3162
+  depth: 15
+  trace: late-snapshot
+
+raft-complete/learner-refuses:
+  about: >-
+    Planted fault: a node refuses to vote because it does not know yet that it is a voter. The cluster never gets a new
+    leader.
+  like: learner-votes
+  with: Encourages <- OnlyVotersVote
+  violates: AnotherLeads
+  distinct: 7
+  trace: learner-refuses
+
+raft-complete/learners-count:
+  about: >-
+    Planted fault: learners count towards a quorum. The next leader lacks a committed entry.
+  like: lease
+  with: |
+    Node = {n1, n2, n3, n4}  MaxEntries = 8  MaxRound = 0  Without = {"Compact", "TransferLeadership", "AbortTransfer",
+    "ReadIndex", "LeaseExpires", "CheckQuorum", "Restart", "ClientRequest", "Removed"}  Fourth = n4
+    IsQuorum <- LearnersCount  MayBecome <- FirstAddsLearner  Arrives <- ToLearner  ClocksAgree <- AnyClock
+    INVARIANT LeaderCompleteness
+  violates: LeaderCompleteness
+  distinct: 984
+  depth: 37
+  trace: learners-count
+
+raft-complete/lease-through-transfer:
+  about: >-
+    Planted fault: a leader still reads by lease after it has asked another node to take over. The read is stale.
+  like: lease-transfer
+  with: HoldsLease <- LeaseThroughTransfer  INVARIANT LeaseReadsLinearizable
+  violates: LeaseReadsLinearizable
+  distinct: 10448
+  depth: 39
+  trace: lease-through-transfer
+
+raft-complete/matched-by-index:
+  about: >-
+    Planted fault: a follower accepts any entry before the new ones. The leader counts an entry that the follower does
+    not have.
+  like: pairs-late
+  with: Chosen = {"LeaderSkips"}  Delayed = {}  Agrees <- AnyEntry  INVARIANT MatchedAgrees
+  violates: MatchedAgrees
+  distinct: 91
+
+raft-complete/never-further-back:
+  about: >-
+    Planted fault: a leader never goes back behind what a follower has acknowledged. If the follower has lost an entry,
+    it refuses all messages forever.
+  like: lost-end
+  with: NextAfterRefusal <- NeverFurtherBack
+  violates: CatchesUp
+  distinct: 6
+
+raft-complete/never-leave:
+  about: >-
+    Planted fault: a leader keeps leading after its own removal is committed.
+  like: membership
+  module: MCRaftCompleteFaults
+  with: Node = {n1, n2}  MaxEntries = 4  AdvanceCommitIndex <- NeverLeave  INVARIANT LeadersAreVoters
+  violates: LeadersAreVoters
+  distinct: 514
+  depth: 19
+  trace: never-leave
+
+raft-complete/no-check-quorum:
+  about: >-
+    Planted fault: a leader keeps leading although no quorum answers it.
+  like: cut-off
+  with: CheckQuorum <- NeverCheck
+  violates: StepsDown
+  distinct: 3
+  trace: no-check-quorum
+
+raft-complete/no-flow-control:
+  about: >-
+    Planted fault: a leader ignores the limit on entries in flight.
+  like: batches
+  module: MCRaftCompleteFaults
+  with: MaxEntries = 6  Batch <- AllThereIs  INVARIANT FlowControl
+  violates: FlowControl
+  distinct: 826
+  depth: 18
+  trace: no-flow-control
+
+raft-complete/nobody-is-asked:
+  about: >-
+    Planted fault: a leader answers a read without asking a quorum. The read is stale.
+  like: reads-left-behind
+  with: MaxInFlight = 12  Answerers <- NobodyIsAsked
+  without: IsSlow
+  violates: ReadsLinearizable
+  distinct: 838
+  depth: 39
+  trace: nobody-is-asked
+
+raft-complete/old-messages-count:
+  about: >-
+    Planted fault: an answer of the old server still arrives. The leader believes that the new one has entries which it
+    lacks.
+  like: replaced
+  with: MayReplace <- OldMessagesCount  PROPERTY AnswersAreTrue
+  violates: AnswersAreTrue
+  distinct: 538
+
+raft-complete/old-round:
+  about: >-
+    Planted fault, which this spec once had: a refusal repeats the round of a message from an earlier term. The same
+    node leads again, and has an answer to a round that has not begun.
+  like: pairs-late
+  with: Chosen = {"ReadsReelection"}  Delayed = {"ReadsReelection"}  Outdated <- OldRound  INVARIANT AnswersFollowRounds
+  violates: AnswersFollowRounds
+  distinct: 381
+
+raft-complete/old-round-of-snapshot:
+  about: The planted fault of `old-round`, with a late snapshot. It shows before anybody leads again.
+  like: pairs-late
+  with: |
+    Chosen = {"ReadsSnapshots"}  Delayed = {"ReadsSnapshots"}  Outdated <- OldRoundOfSnapshot  PROPERTY RoundsStayInTerm
+  violates: RoundsStayInTerm
+  distinct: 230
+
+raft-complete/only-voters-stand:
+  about: >-
+    Planted fault: a node stands for election only if its latest configuration lists it as a voter. No other node can be
+    elected, so the cluster never gets a leader.
+  like: demoted
+  with: MayStand <- OnlyVotersStand
+  violates: SomebodyLeads
+  distinct: 5
+  trace: only-voters-stand
+
+raft-complete/pipelined:
+  about: >-
+    Witness: a leader sends a batch while the previous one is still in flight.
+  like: pipeline
+  module: MCRaftCompleteFaults
+  with: MaxEntries = 6  MaxInFlight = 3  INVARIANT NeverPipelined
+  violates: NeverPipelined
+  distinct: 675
+  depth: 11
+  trace: pipelined
+
+raft-complete/read-early:
+  about: >-
+    Planted fault: a new leader answers reads before it has committed an entry of its own. It misses what an earlier
+    leader committed.
+  like: reads-transfer
+  module: MCRaftCompleteFaults
+  with: |
+    Without = {"Compact", "ChangeMembership", "TransferLeadership", "AbortTransfer", "LeaseExpires", "CheckQuorum",
+    "ClientRequest", "Removed", "Learner"}  MayRead <- ReadEarly  PROPERTY ReadsLinearizable
+  violates: ReadsLinearizable
+  distinct: 13265
+  depth: 31
+  trace: read-early
+
+raft-complete/regards:
+  about: >-
+    Planted fault: a node that has a leader still answers the vote requests of other candidates. A candidate deposes the
+    leader.
+  like: stale-candidates
+  module: MCRaftCompleteFaults
+  with: Disregards <- Regards  PROPERTY CandidatesDeposeNobody
+  violates: CandidatesDeposeNobody
+  distinct: 2179
+  depth: 14
+  trace: regards
+
+raft-complete/replaced-by-snapshot:
+  about: >-
+    Witness: a snapshot replaces entries in a follower's log.
+  like: lease
+  with: |
+    MaxRound = 0  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer", "ReadIndex", "LeaseExpires",
+    "CheckQuorum", "ClientRequest", "Removed", "Learner"}  ClocksAgree <- AnyClock  PROPERTY NeverReplacedBySnapshot
+  without: Arrives
+  violates: NeverReplacedBySnapshot
+  distinct: 8548
+  depth: 31
+  trace: replaced-by-snapshot
+
+raft-complete/replaced-in-earlier-term:
+  about: >-
+    Planted fault: a server with an empty disk begins in an earlier term than that in which it was removed.
+  like: replaced
+  with: Blank <- InNoTerm  PROPERTY TermGoesWithDisk
+  violates: TermGoesWithDisk
+  distinct: 507
+
+raft-complete/replaced-in-no-term:
+  about: >-
+    Planted fault: a replaced server begins in term 0. It obeys an earlier leader, which does not know that the cluster
+    has removed both. Together they commit another entry.
+  like: replaced-three-nodes
+  with: |
+    MaxLog = 3  MaxEntries = 9  Without = {"Compact", "Learner", "Voter", "TransferLeadership", "AbortTransfer",
+    "ReadIndex", "LeaseExpires", "CheckQuorum", "Restart", "ClientRequest"}  Blank <- InNoTerm
+  violates: StateMachineSafety
+  distinct: 3665
+
+raft-complete/replaced-while-counted:
+  about: >-
+    Planted fault: a leader has begun to add a removed server again, and counts its answers. Then the server loses its
+    disk, and the leader commits an entry that only two of five servers have.
+  like: replaced-while-added
+  with: IsAddedAgain <- NobodyLooks
+  violates: LeaderCompleteness
+  distinct: 6417
+
+raft-complete/send-and-believe:
+  about: >-
+    Planted fault: a leader that pipelines batches assumes that a follower holds everything it was sent.
+  like: stale-candidates
+  module: MCRaftCompleteFaults
+  with: MaxTerm = 1  MaxInFlight = 2  SendAppendEntries <- SendAndBelieve  INVARIANT MatchedIsHeld
+  violates: MatchedIsHeld
+  distinct: 52
+  depth: 9
+  trace: send-and-believe
+
+raft-complete/slow-backtracking:
+  about: >-
+    Planted fault, which this spec once had: after a refusal, the leader goes back by one entry only.
+  like: pairs-late
+  with: Chosen = {"LeaderSkips"}  Delayed = {}  AgreesAtMost <- OneByOne  INVARIANT IsAsExpected
+  violates: IsAsExpected
+  distinct: 92
+
+raft-complete/stands-at-once:
+  about: >-
+    Without PreVote, and if nodes that have a leader still answer other candidates, a node whose link comes and goes
+    deposes the leader.
+  like: flapping
+  with: Timeout <- StandAtOnce  Disregards <- Regards
+  violates: UndisturbedLeader
+  distinct: 15
+  trace: stands-at-once
+
+raft-complete/stands-by-committed:
+  about: >-
+    Planted fault: a node stands for election only if its latest configuration, or the last one that it knows to be
+    committed, lists it as a voter. After a restart it knows too little, and the cluster never gets a leader.
+  like: demoted
+  with: MayStand <- ByCommitted
+  violates: SomebodyLeads
+  distinct: 5
+  trace: stands-by-committed
+
+raft-complete/stays-in-contact:
+  about: >-
+    Planted fault: a node that may not stand for election never notices that its leader is gone, and so refuses to vote.
+    The cluster never gets a new leader.
+  like: learner-votes
+  with: Timeout <- StayInContact
+  violates: AnotherLeads
+  distinct: 2
+
+raft-complete/stepped-down:
+  about: >-
+    Witness: a leader steps down because no quorum answers it.
+  like: stale-candidates
+  module: MCRaftCompleteFaults
+  with: |
+    MaxTerm = 1  MaxInFlight = 2  Without = {"Compact", "ChangeMembership", "TransferLeadership", "AbortTransfer",
+    "ReadIndex", "LeaseExpires", "Restart", "ClientRequest", "Removed", "Learner"}  PROPERTY NeverSteppedDown
+  violates: NeverSteppedDown
+  distinct: 384
+  depth: 15
+  trace: stepped-down
+
+raft-complete/term-zero:
+  about: >-
+    Planted fault: missing entries and compacted entries both count as term 0, so they match. A follower marks an entry
+    as committed that it does not have.
+  like: whole-medium
+  module: MCRaftCompleteFaults
+  with: |
+    MaxRound = 0  Without = {"TransferLeadership", "AbortTransfer", "ReadIndex", "LeaseExpires", "CheckQuorum",
+    "Restart", "ClientRequest", "Removed"}  TermAt <- TermOrZero  Agrees <- SameTerm  IsCompacted <- NeverCompacted
+    EntriesBetween <- HeldBetween  INVARIANT StateMachineSafety
+  violates: StateMachineSafety
+  distinct: 41
+  depth: 6
+  trace: term-zero
+
+raft-complete/transferred:
+  about: >-
+    Witness: a leader transfers leadership to the other node.
+  like: stale-candidates
+  module: MCRaftCompleteFaults
+  with: |
+    Without = {"Compact", "ChangeMembership", "ReadIndex", "LeaseExpires", "CheckQuorum", "Restart", "ClientRequest",
+    "Removed", "Learner"}  INVARIANT NeverTransferred
+  violates: NeverTransferred
+  distinct: 15725
+  depth: 19
+  trace: transfer
+
+raft-complete/two-majorities:
+  about: >-
+    Without the fix of 2015, two leaders may each change the membership before they have committed an entry of their
+    own. Quorums of the two configurations do not overlap, and two logs are committed.
+  like: membership-restart
+  module: MCRaftFocus
+  with: |
+    Node = {n1, n2, n3, n4, n5}  InitialVoters = {n1, n2, n3, n4}  MaxTerm = 3  MaxLog = 4  MaxEntries = 20
+    MaxInFlight = 20  First = n1  Second = n2  Third = n3  Fourth = n4  Fifth = n5  IsEstablished <- AtOnce
+    MayBecome <- OneAddsOneRemoves  Turn <- TwoLeaders  Arrives <- InThreeTerms  ClocksAgree <- AnyClock
+    SPECIFICATION FocusSpec  VIEW LeaseView  INVARIANT StateMachineSafety
+  without: SYMMETRY
+  violates: StateMachineSafety
+  distinct: 42626
+  depth: 104
+  trace: two-majorities
+
+raft-complete/without-configuration:
+  about: >-
+    Planted fault: a snapshot leaves out the latest change of membership.
+  like: whole-medium
+  module: MCRaftCompleteFaults
+  with: |
+    MaxRound = 0  Without = {"TransferLeadership", "AbortTransfer", "ReadIndex", "LeaseExpires", "CheckQuorum",
+    "Restart", "ClientRequest", "Removed"}  Compacted <- WithoutConfiguration  INVARIANT StateMachineSafety
+  violates: StateMachineSafety
+  distinct: 10
+  depth: 4
+  trace: without-configuration
+
+raft-induction/forgotten-votes:
+  about: A weaker invariant, in which a node may have forgotten its vote, is not inductive.
+  like: small
+  with: NodesRememberVotes <- Unknown
+  violates: Inductive
+  distinct: 93

@@ -1,0 +1,1031 @@
+# Models that must violate a property, each as its difference from a verified one. See specs/MODELS.md.
+
+fast-leader-election/all-lead:
+  about: >-
+    Planted fault: a server leads as soon as a quorum agrees with its vote, even if that vote is for another server.
+  like: two-nodes
+  with: NewEpoch = {}  Restarting = {}  MaxRound = 1  MaxRounds = 2  Elected <- AllLead  INVARIANT LeadersLead
+  violates: LeadersLead
+  distinct: 11
+  depth: 6
+
+fast-leader-election/any-round:
+  about: >-
+    Planted fault: a server switches to any other round that it hears of, even an earlier one.
+  like: two-nodes
+  with: NewEpoch = {}  IsAhead <- IsOther  IsStale <- NeverStale  PROPERTY RoundMonotonic
+  violates: RoundMonotonic
+  distinct: 86
+  depth: 9
+
+fast-leader-election/elected:
+  about: >-
+    Witness: the server with the latest history leads, and all others follow it.
+  like: medium
+  with: NewEpoch = {}  Restarting = {}  MaxInFlight = 7  ACTION_CONSTRAINT NoFault  INVARIANT NeverElected
+  violates: NeverElected
+  distinct: 620
+  depth: 10
+  trace: all-follow-the-latest-history
+
+fast-leader-election/half-quorum:
+  about: >-
+    Planted fault: half of the servers form a quorum, so a server elects itself.
+  like: two-nodes
+  with: NewEpoch = {}  Restarting = {}  MaxRound = 1  MaxRounds = 2  IsQuorum <- HalfIsQuorum  INVARIANT QuorumSupport
+  violates: QuorumSupport
+  distinct: 4
+  depth: 3
+
+fast-leader-election/highest-id:
+  about: >-
+    Planted fault: the server with the highest id wins, whatever its history.
+  like: two-nodes
+  with: |
+    NewEpoch = {}  Longer = {n1}  Restarting = {}  MaxRound = 1  MaxRounds = 2  Better <- HigherId
+    INVARIANT LatestHistory
+  violates: LatestHistory
+  distinct: 6
+  depth: 3
+
+fast-leader-election/ill-typed:
+  about: >-
+    Planted fault: a server keeps everything that it has heard from another one, not only the latest message.
+  like: two-nodes
+  with: NewEpoch = {}  MaxRounds = 4  Latest <- AddTo  INVARIANT TypeOK
+  violates: TypeOK
+  distinct: 2551
+  depth: 19
+
+fast-leader-election/joined:
+  about: >-
+    Witness: a late server joins a leader whose history is older than its own.
+  like: medium
+  with: NewEpoch = {}  Longer = {n3}  Restarting = {}  MaxInFlight = 7  ACTION_CONSTRAINT NoFault  INVARIANT NeverJoined
+  violates: NeverJoined
+  distinct: 1179
+  depth: 12
+  trace: a-late-server-joins
+
+fast-leader-election/never-settles:
+  about: >-
+    Planted fault: as in `order-not-total`, each of two votes is better than the other. Two servers take over each
+    other's vote forever.
+  like: liveness-hasty
+  with: ServerSet = {n1, n2}  Longer = {}  Ahead = {n1, n2}  MaxRound = 1  MaxRounds = 2  Better <- EpochOrZxidOrId
+  without: Arriving IsFirst
+  violates: LeaderFollowed
+  distinct: 281
+
+fast-leader-election/no-leader-check:
+  about: >-
+    Planted fault: a server joins a leader because others say that they follow it, although that leader has never led.
+  like: deserted
+  with: MaxRound = 2  MaxRounds = 10  LeaderSays <- OthersSay  PROPERTY JoinsALeader
+  without: IsFirst MayDecide
+  violates: JoinsALeader
+  distinct: 1708
+
+fast-leader-election/order-not-total:
+  about: >-
+    Planted fault: of two votes with the same zxid, the higher id wins even if its epoch is earlier (ZOOKEEPER-1419).
+    Each of two votes may be better than the other.
+  like: two-nodes
+  with: Restarting = {}  MaxRound = 1  MaxRounds = 2  Better <- EpochOrZxidOrId  INVARIANT VoteOrderIsTotal
+  violates: VoteOrderIsTotal
+  distinct: 4
+  depth: 3
+
+fast-leader-election/shut-out:
+  about: >-
+    Planted fault: servers only agree on a leader if they have elected it in the same round. If they have not, a server
+    that restarts can never join them (ZOOKEEPER-1732).
+  like: late
+  with: WithLeaderOf <- WithVoteOf
+  violates: LeaderFollowed
+  distinct: 15
+
+fast-leader-election/stale-votes:
+  about: >-
+    Planted fault: a server counts votes of an earlier round.
+  like: two-nodes
+  with: NewEpoch = {}  IsStale <- NeverStale  INVARIANT QuorumSupport
+  violates: QuorumSupport
+  distinct: 225
+  depth: 11
+
+fast-leader-election/take-any:
+  about: >-
+    Planted fault: a server takes over every vote that arrives, even a worse one.
+  like: two-nodes
+  with: NewEpoch = {}  Restarting = {}  MaxRound = 1  MaxRounds = 2  BetterOf <- TakeAny  PROPERTY VoteMonotonic
+  violates: VoteMonotonic
+  distinct: 6
+  depth: 3
+
+fast-leader-election/take-leader-only:
+  about: >-
+    Planted fault: a server takes over the leader of a better vote, but keeps its own epoch and zxid.
+  like: two-nodes
+  with: |
+    NewEpoch = {}  Longer = {n2}  Restarting = {}  MaxRound = 1  MaxRounds = 2  BetterOf <- TakeLeaderOnly
+    INVARIANT Validity
+  violates: Validity
+  distinct: 7
+  depth: 4
+
+fast-leader-election/two-leaders:
+  about: >-
+    Witness: two servers lead in the same round, although no server has restarted. A supporter of the first switched to
+    the second before it decided.
+  like: medium
+  with: |
+    NewEpoch = {}  Longer = {}  Restarting = {}  MaxInFlight = 7  ACTION_CONSTRAINT NoFault  INVARIANT NeverTwoLeaders
+  violates: NeverTwoLeaders
+  distinct: 445
+  depth: 10
+
+fast-leader-election/won-again:
+  about: >-
+    Witness: a server follows a leader that has won again in a later round. From such a state, `late` and `shut-out`
+    begin.
+  like: small
+  with: NewEpoch = {}  Longer = {}  Ahead = {n1, n3}  MaxRounds = 5  INVARIANT NeverWonAgain
+  violates: NeverWonAgain
+  distinct: 4110
+  depth: 16
+  trace: a-leader-wins-again
+
+fast-leader-election/won-back:
+  about: >-
+    Planted fault: as in `no-leader-check`, servers rely on what others say. Those that have noticed that the leader is
+    gone are won back by those that have not, forever.
+  like: deserted
+  with: MaxRound = 2  MaxRounds = 10  LeaderSays <- OthersSay
+  violates: LeaderFollowed
+  distinct: 73
+
+zab/delivered-everywhere:
+  about: Every server delivers a transaction.
+  like: late-follower
+  with: MaxHistory = 1  ACTION_CONSTRAINT NoRestart Calm  INVARIANT NeverDeliveredEverywhere
+  violates: NeverDeliveredEverywhere
+  distinct: 265
+  depth: 20
+
+zab/half-quorum:
+  about: >-
+    Planted fault: half of the servers form a quorum. Each half of a cluster of four has a leader in the same epoch.
+  like: discovery
+  with: |
+    Node = {n1, n2, n3, n4}  MaxEpoch = 1  IsQuorum <- HalfIsQuorum  ACTION_CONSTRAINT NoRestart Calm
+    INVARIANT OneLeaderPerEpoch
+  violates: OneLeaderPerEpoch
+  distinct: 122
+  depth: 16
+
+zab/ill-typed:
+  about: >-
+    Planted fault: after a restart, a server knows how many transactions it has delivered, but not which.
+  like: two-nodes
+  with: MaxEpoch = 1  MaxHistory = 1  Durable <- ForgetHistory  INVARIANT TypeOK
+  violates: TypeOK
+  distinct: 176
+  depth: 13
+
+zab/in-front:
+  about: >-
+    Planted fault: a follower puts a new transaction before the others.
+  like: two-nodes
+  with: MaxEpoch = 1  HandlePropose <- InFront  ACTION_CONSTRAINT NoRestart  INVARIANT LocalPrimaryOrder
+  violates: LocalPrimaryOrder
+  distinct: 257
+  depth: 15
+
+zab/in-front-refinement:
+  about: >-
+    Planted fault: a follower puts a new transaction before the others. It does not apply a prefix of the log.
+  like: refinement
+  with: Command = {a, b}  MaxEpoch = 1  HandlePropose <- InFront  SYMMETRY Symmetry  ACTION_CONSTRAINT NoRestart
+  violates: RefinesReplicatedLog
+  distinct: 513
+  depth: 15
+
+zab/keep-own:
+  about: >-
+    Planted fault: a follower keeps the transactions that its leader does not have, and puts them after the others.
+  like: late-follower
+  with: |
+    MaxEpoch = 2  HandleNewLeader <- KeepOwn  CONSTRAINT Bounds LeadersStay OneEach  ACTION_CONSTRAINT NoRestart Calm
+    INVARIANT GlobalPrimaryOrder
+  violates: GlobalPrimaryOrder
+  distinct: 2937
+  depth: 29
+
+zab/leave-out:
+  about: >-
+    Planted fault, from step l.3.4 of the paper: a follower gets no proposals until it has acknowledged the history of
+    its leader. It misses what is proposed in between.
+  like: late-follower
+  with: MaxInFlight = 3  Proposees <- Acknowledged  ACTION_CONSTRAINT NoRestart FollowLeaders  INVARIANT TotalOrder
+  violates: TotalOrder
+  distinct: 6505
+  depth: 21
+
+zab/like-raft:
+  about: >-
+    Planted fault: as in Raft, a leader delivers old transactions together with the first of its own. So it broadcasts
+    before it has delivered them.
+  like: two-nodes
+  with: MaxInFlight = 1  Deliver <- DeliverLikeRaft  ACTION_CONSTRAINT NoRestart  INVARIANT PrimaryIntegrity
+  violates: PrimaryIntegrity
+  distinct: 1556
+  depth: 22
+
+zab/own-history:
+  about: >-
+    Planted fault: a new leader keeps its own history, and not the latest one of a quorum. What was delivered is lost.
+  like: discovery
+  with: |
+    MaxHistory = 1  InitialHistory <- OwnHistory  Delivered <- StillDelivered  ACTION_CONSTRAINT NoRestart Calm
+    INVARIANT Agreement
+  violates: Agreement
+  distinct: 1483
+  depth: 25
+
+zab/renumbered:
+  about: >-
+    Planted fault: a new leader gives old transactions its own epoch, as Multi-Paxos gives them its ballot. Then nobody
+    has broadcast what is delivered.
+  like: small
+  with: Node = {n1, n2}  InitialHistory <- Renumbered  CONSTRAINT Bounds  INVARIANT Integrity
+  violates: Integrity
+  distinct: 659
+  depth: 18
+
+zab/truncated:
+  about: A follower drops a transaction that only it and its old leader had, or that leader does.
+  like: discovery
+  with: MaxHistory = 1  ACTION_CONSTRAINT NoRestart Calm  PROPERTY NeverTruncated
+  violates: NeverTruncated
+  distinct: 1069
+  depth: 24
+
+zab/wiped:
+  about: >-
+    Planted fault: a server restarts with an empty disk. It accepts an epoch that already has a leader.
+  like: discovery
+  with: MaxEpoch = 1  Durable <- Wiped  ACTION_CONSTRAINT Calm  INVARIANT OneLeaderPerEpoch
+  violates: OneLeaderPerEpoch
+  distinct: 130
+  depth: 17
+
+zab-complete/accept-again:
+  about: >-
+    Planted fault: a server accepts an epoch as often as it is asked to. Two servers lead the same epoch.
+  like: medium
+  module: MCZabCompleteFaults
+  with: |
+    MaxEpoch = 1  MaxHistory = 0  Accepts <- AcceptAgain  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders
+    INVARIANT OneLeaderPerEpoch
+  violates: OneLeaderPerEpoch
+  distinct: 3196
+  depth: 24
+
+zab-complete/accept-earlier:
+  about: >-
+    Planted fault: a server accepts an epoch after it has accepted a later one. A transaction of the earlier leader is
+    delivered, and the later leader does not have it.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: |
+    Command = {a}  HandleNewEpoch <- AcceptEarlier  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 2628
+  depth: 28
+
+zab-complete/ack-early:
+  about: >-
+    Planted fault: a follower acknowledges the initial history before it is on disk (ZOOKEEPER-3911, ZOOKEEPER-4646).
+  like: refinement
+  module: MCZabCompleteFaults
+  with: |
+    Command = {a}  HandleNewLeader <- AckEarly  HandlePropose <- KeepInMemory  HandleCommitLeader <- WriteLate
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 3478
+  depth: 28
+
+zab-complete/ahead:
+  about: >-
+    A server has accepted a later epoch than the others know of, and their leader does not choose a higher one. The
+    server can never follow it.
+  like: liveness-ahead
+  with: Ahead <- Careless  PROPERTY AllFollow
+  violates: AllFollow
+  distinct: 2184
+
+zab-complete/answered-early:
+  about: >-
+    Planted fault: a server answers a write as soon as the write is on its own disk. Two leaders acknowledge different
+    writes in the same place of the log.
+  like: read-behind-write
+  with: |
+    MaxHistory = 1  Writer = {c1, c2}  Reader = {}  Kinds = {}  IsWritten <- InHistory
+    ACTION_CONSTRAINT NoGiveUp CalmClients NoDisconnect NoRestart FollowLeaders  INVARIANT WritesLinearizable
+  violates: WritesLinearizable
+  distinct: 2431
+  depth: 22
+
+zab-complete/any-server:
+  about: >-
+    Planted fault: a client goes on at a server that has delivered less than the client has seen.
+  like: local-reads
+  with: |
+    Kinds = {"Read"}  Knows <- AnyServer  ACTION_CONSTRAINT NoGiveUp CalmClients NoDisconnect NoRestart FollowLeaders
+    PROPERTY SequentiallyConsistent
+  violates: SequentiallyConsistent
+  distinct: 159
+  depth: 14
+
+zab-complete/by-zxid:
+  about: >-
+    Planted fault: a new leader compares histories by their last zxid only, and ignores the epochs. A transaction that
+    an earlier epoch lost comes back and is delivered.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: |
+    Command = {a}  MaxEpoch = 3  IsLater <- ByZxid
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 14832
+  depth: 34
+
+zab-complete/cut-snapshot:
+  about: >-
+    Planted fault: a snapshot includes transactions that are logged but not delivered (ZOOKEEPER-1549). They are lost
+    with their leader, and the server is told to cut them off, which it cannot do.
+  like: compaction-refinement
+  with: |
+    MaxHistory = 1  MayCompact <- CompactLogged
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT SnapshotsKept
+  violates: SnapshotsKept
+  distinct: 2799
+  depth: 22
+
+zab-complete/deaf:
+  about: >-
+    Planted fault: a follower ignores the leader's Commit messages, so it never delivers a request.
+  like: liveness-ahead
+  with: Node = {n1, n2}  MaxEpoch = 0  HandleCommit <- Deaf  PROPERTY RequestDelivered
+  without: OnDisk
+  violates: RequestDelivered
+  distinct: 14
+
+zab-complete/deliver-again:
+  about: >-
+    Planted fault: a follower that takes over an initial history delivers its old transactions again.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: Command = {a}  Adopt <- DeliverAgain  SYMMETRY Symmetry  CONSTRAINT Bounds  PROPERTY LastCommittedMonotonic
+  violates: LastCommittedMonotonic
+  distinct: 605
+  depth: 19
+
+zab-complete/deliver-later:
+  about: >-
+    Planted fault: a leader broadcasts before it has delivered the initial history.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: Command = {a}  Establish <- DeliverLater  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT PrimaryIntegrity
+  violates: PrimaryIntegrity
+  distinct: 1160
+  depth: 22
+
+zab-complete/deliver-nothing:
+  about: >-
+    Planted fault: a follower that installs a snapshot does not count its transactions as delivered.
+  like: compaction
+  module: MCZabCompleteCompaction
+  with: MaxEpoch = 1  MaxHistory = 1  Holding <- DeliverNothing  INVARIANT TypeOK
+  violates: TypeOK
+  distinct: 172
+  depth: 11
+
+zab-complete/deliver-uncommitted:
+  about: >-
+    Planted fault: a follower that is told to deliver the initial history delivers everything it has (ZOOKEEPER-4394).
+    An observer delivers a transaction that no quorum has, and the next leader lacks it.
+  like: observer
+  module: MCZabCompleteFaults
+  with: |
+    Node = {n1, n2, n3, o1}  MaxEpoch = 2  Deliverable <- DeliverAll  CONSTRAINT Bounds InTurns
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads FewFollow CalmElections  INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 8626
+  depth: 27
+
+zab-complete/delivered-everywhere:
+  about: >-
+    Witness: every server delivers a transaction.
+  like: medium
+  module: MCZabCompleteFaults
+  with: |
+    MaxEpoch = 1  MaxInFlight = 4  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmElections
+    INVARIANT NeverDeliveredEverywhere
+  violates: NeverDeliveredEverywhere
+  distinct: 1081
+  depth: 21
+
+zab-complete/delivered-later:
+  about: >-
+    Witness: a transaction is delivered by a later leader, and not by the one that broadcast it.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: |
+    Command = {a}  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmButForTimeouts
+    INVARIANT NeverDeliveredLater
+  violates: NeverDeliveredLater
+  distinct: 9638
+  depth: 21
+
+zab-complete/diff-across-gap:
+  about: >-
+    Planted fault: a leader has compacted transactions that a follower lacks, and sends only the ones after them.
+  like: compaction-refinement
+  with: |
+    MaxEpoch = 1  Missing <- SkipCompacted  SYMMETRY Symmetry  CONSTRAINT Bounds
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders Calm  INVARIANT LocalPrimaryOrder
+  violates: LocalPrimaryOrder
+  distinct: 1294
+  depth: 25
+
+zab-complete/epoch-first:
+  about: >-
+    Planted fault: a follower writes the new epoch to disk before the initial history (ZOOKEEPER-4643). Between the two,
+    its old history looks like the latest.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: |
+    Command = {a}  MaxEpoch = 3  Keep <- EpochFirst
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 18498
+  depth: 35
+
+zab-complete/forget-accepted:
+  about: >-
+    Planted fault: a restarted server forgets the epoch that it has accepted.
+  like: medium
+  module: MCZabCompleteFaults
+  with: |
+    MaxEpoch = 1  MaxHistory = 0  Durable <- ForgetAccepted  ACTION_CONSTRAINT NoDisconnect FollowLeaders Calm
+    PROPERTY EpochsMonotonic
+  violates: EpochsMonotonic
+  distinct: 9
+  depth: 4
+
+zab-complete/forget-older:
+  about: >-
+    Planted fault: a new snapshot leaves out what was in the previous one.
+  like: compaction
+  module: MCZabCompleteCompaction
+  with: Node = {n1}  Observer = {}  MaxEpoch = 1  Compacted <- ForgetOlder  INVARIANT SnapshotsDelivered
+  violates: SnapshotsDelivered
+  distinct: 17
+  depth: 6
+
+zab-complete/forget-snapshot:
+  about: >-
+    Planted fault: a restarted server reads its log but not its snapshot. Delivered transactions are lost.
+  like: compaction-refinement
+  with: |
+    MaxHistory = 1  Durable <- ForgetSnapshot  ACTION_CONSTRAINT NoDisconnect FollowLeaders OneLeads Calm
+    INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 916
+  depth: 23
+
+zab-complete/forgotten:
+  about: >-
+    Planted fault: a server has already accepted the epoch that its leader chooses, so the leader does not count it, and
+    does not send it the initial history either. The server never follows.
+  like: liveness-ahead
+  with: MaxEpoch = 1  Waiting <- OnlyCounted  PROPERTY AllFollow
+  violates: AllFollow
+  distinct: 1013
+
+zab-complete/half-quorum:
+  about: >-
+    Planted fault: half of the servers form a quorum. Each of two servers leads the same epoch.
+  like: two-nodes
+  module: MCZabCompleteFaults
+  with: |
+    MaxBatch = 1  MaxEpoch = 1  MaxHistory = 0  IsQuorum <- HalfIsQuorum
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders Calm  INVARIANT OneLeaderPerEpoch
+  violates: OneLeaderPerEpoch
+  distinct: 4
+  depth: 3
+
+zab-complete/half-quorum-refinement:
+  about: >-
+    Planted fault: half of the servers form a quorum. Two leaders of the same epoch deliver different commands, so there
+    is no longer a single log.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: Node = {n1, n2}  MaxEpoch = 1  IsQuorum <- HalfIsQuorum  CONSTRAINT Bounds
+  violates: RefinesReplicatedLog
+  distinct: 39
+  depth: 5
+
+zab-complete/ill-typed:
+  about: >-
+    Planted fault: a restarted server remembers how many transactions it has delivered, but not which.
+  like: medium
+  module: MCZabCompleteFaults
+  with: MaxEpoch = 1  Durable <- ForgetHistory  ACTION_CONSTRAINT NoDisconnect FollowLeaders Calm  INVARIANT TypeOK
+  violates: TypeOK
+  distinct: 80
+  depth: 13
+
+zab-complete/in-front:
+  about: >-
+    Planted fault: a follower puts the transactions that it lacked before those that it had.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: |
+    Command = {a}  MaxHistory = 2  HandleDiff <- InFront
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads Calm  INVARIANT GlobalPrimaryOrder
+  violates: GlobalPrimaryOrder
+  distinct: 3782
+  depth: 38
+
+zab-complete/keep-listening:
+  about: >-
+    Planted fault: a server that looks for a new leader does not close its old connections.
+  like: medium
+  module: MCZabCompleteFaults
+  with: Node = {n1, n2}  MaxEpoch = 1  HungUp <- KeepListening  INVARIANT InPlace
+  violates: InPlace
+  distinct: 25
+  depth: 5
+
+zab-complete/later-in-log:
+  about: >-
+    Planted fault: a new leader compares only what is still in the logs, and ignores the snapshots. Delivered
+    transactions that were compacted are lost.
+  like: reads-three
+  module: MCZabCompleteCompaction
+  with: MaxRound = 0  Without = {"ReadIndex", "Replace"}  LastZxid <- LastInLog  INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 1133
+  depth: 25
+
+zab-complete/leave-out:
+  about: >-
+    Planted fault: a leader sends proposals only to followers that have acknowledged the initial history. A follower
+    that acknowledges it later misses a transaction and delivers the next.
+  like: medium
+  module: MCZabCompleteFaults
+  with: |
+    MaxEpoch = 1  MaxHistory = 2  MaxInFlight = 3  MaxInChannel = 3  Proposees <- LeaveOut
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmElections  INVARIANT LocalPrimaryOrder
+  violates: LocalPrimaryOrder
+  distinct: 2584
+  depth: 22
+
+zab-complete/lonely:
+  about: Only one of three servers is up. Without a quorum, no leader is ever established.
+  like: liveness
+  with: MaxHistory = 0  SPECIFICATION LonelySpec  PROPERTY LeaderEstablished
+  violates: LeaderEstablished
+  distinct: 2
+
+zab-complete/lost:
+  about: >-
+    Witness: a transaction that a leader has broadcast is lost, because no quorum had it.
+  like: medium
+  module: MCZabCompleteFaults
+  with: ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT NeverLost
+  violates: NeverLost
+  distinct: 3642
+  depth: 19
+
+zab-complete/mistaken-trunc:
+  about: >-
+    Planted fault: a leader treats transactions that it has not delivered since it started as invalid, and makes
+    followers cut them off (ZOOKEEPER-3526).
+  like: refinement
+  module: MCZabCompleteFaults
+  with: |
+    Command = {a}  MaxEpoch = 3  Known <- KnownDelivered  ACTION_CONSTRAINT NoDisconnect FollowLeaders Calm
+    INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 3502
+  depth: 33
+
+zab-complete/never-truncate:
+  about: >-
+    Planted fault: servers never truncate their histories. A server keeps a lost transaction and delivers it, which the
+    others never do.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: |
+    Command = {a}  MaxHistory = 2  Missing <- NeverTruncate
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT Agreement
+  violates: Agreement
+  distinct: 13178
+  depth: 36
+
+zab-complete/never-truncate-order:
+  about: >-
+    Planted fault: servers never truncate their histories. A server delivers a lost transaction before one that others
+    deliver without it.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: |
+    Command = {a}  MaxHistory = 2  Missing <- NeverTruncate
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT TotalOrder
+  violates: TotalOrder
+  distinct: 8839
+  depth: 31
+
+zab-complete/no-quorum:
+  about: >-
+    Planted fault: no set of servers is a quorum. Even a stable cluster never gets a leader.
+  like: liveness
+  with: Node = {n1, n2}  MaxHistory = 0  IsQuorum <- NoQuorum  PROPERTY LeaderEstablished
+  violates: LeaderEstablished
+  distinct: 33
+
+zab-complete/observers-count:
+  about: >-
+    Planted fault: an observer counts towards a quorum (ZOOKEEPER-2959). Two servers lead the same epoch, each accepted
+    by half of the servers.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: |
+    Node = {n1, n2, n3, o1}  Observer = {o1}  Command = {a}  MaxEpoch = 1  MaxHistory = 0  IsQuorum <- ObserversCount
+    CONSTRAINT Bounds  INVARIANT OneLeaderPerEpoch
+  violates: OneLeaderPerEpoch
+  distinct: 924
+  depth: 16
+
+zab-complete/old-followers:
+  about: >-
+    Planted fault: a leader that gives up remembers its followers. In its next epoch, it counts on servers that have not
+    adopted it.
+  like: pairs
+  with: |
+    Without = {"Disconnect", "Restart", "Replace", "Compact"}  Played = {"reads, re-election"}  Timeout <- KeepLearners
+    INVARIANT AcknowledgedIsHeld
+  violates: AcknowledgedIsHeld
+  distinct: 36
+
+zab-complete/old-round:
+  about: >-
+    Planted fault: a leader that gives up remembers who has answered its rounds of reads. In its next epoch, these
+    answers would confirm rounds that have not begun.
+  like: pairs
+  with: |
+    Without = {"Disconnect", "Restart", "Replace", "Compact"}  Played = {"reads, re-election"}  Timeout <- KeepAnswers
+    INVARIANT RoundsHaveBegun
+  violates: RoundsHaveBegun
+  distinct: 30
+
+zab-complete/outdated:
+  about: >-
+    The oracle names a server with an older history than another one. Without the servers that are down, no quorum makes
+    it a leader: an election must find a server with the latest history.
+  like: liveness
+  with: IsBest <- AnyServerIsBest  PROPERTY LeaderEstablished
+  violates: LeaderEstablished
+  distinct: 4860
+
+zab-complete/own-history:
+  about: >-
+    Planted fault: a new leader keeps its own history, even if another server has a later one. Delivered transactions
+    are lost.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: Command = {a}  IsLater <- OwnHistory  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 1142
+  depth: 23
+
+zab-complete/propose-early:
+  about: >-
+    Planted fault: a leader sends its proposals also to a follower that still lacks transactions before them.
+  like: compaction
+  module: MCZabCompleteFaults
+  with: |
+    MaxEpoch = 1  Without = {"Compact", "ReadIndex", "Replace"}  Proposees <- ProposeEarly
+    ACTION_CONSTRAINT NoDisconnect  INVARIANT LocalPrimaryOrder
+  violates: LocalPrimaryOrder
+  distinct: 432
+  depth: 18
+
+zab-complete/read-any-round:
+  about: >-
+    Planted fault: a follower that has answered one round of reads counts for all later rounds, even after it has left.
+  like: reads-three
+  module: MCZabCompleteReads
+  with: MaxRound = 2  Confirm <- AnyRound  INVARIANT ReadsLinearizable
+  violates: ReadsLinearizable
+  distinct: 3072
+  depth: 25
+
+zab-complete/read-before-write:
+  about: >-
+    Planted fault: a server answers a read before it has delivered the write that the client sent ahead of it.
+  like: read-behind-write
+  with: HasCaughtUp <- AtOnce  INVARIANT ReadsBehindWritesLinearizable
+  violates: ReadsBehindWritesLinearizable
+  distinct: 11959
+  depth: 25
+
+zab-complete/read-confirmed:
+  about: >-
+    Witness: a quorum answers a round of reads.
+  like: reads-three
+  module: MCZabCompleteReads
+  with: MaxEpoch = 1  INVARIANT NeverConfirmed
+  violates: NeverConfirmed
+  distinct: 53
+  depth: 12
+
+zab-complete/read-late-answer:
+  about: >-
+    Planted fault: a leader counts every answer for its latest round of reads. A late answer from a server that has left
+    confirms a read that began after it.
+  like: late-answers
+  with: HandlePingReply <- CountForLast
+  violates: ReadsLinearizable
+  distinct: 2978
+  depth: 26
+
+zab-complete/read-observer:
+  about: >-
+    Planted fault: an observer's answer helps to confirm a round of reads.
+  like: reads-three
+  module: MCZabCompleteReads
+  with: |
+    Node = {n1, n2, n3, o1}  Observer = {o1}  Confirm <- ObserversAnswer
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders Calm FirstReads  INVARIANT ReadsLinearizable
+  violates: ReadsLinearizable
+  distinct: 6845
+  depth: 32
+
+zab-complete/read-undelivered:
+  about: >-
+    Planted fault: a leader answers reads before it has delivered the initial history. It misses what was delivered
+    before it led.
+  like: reads-three
+  module: MCZabCompleteReads
+  with: Establish <- DeliverLater  ACTION_CONSTRAINT NoDisconnect FollowLeaders Calm  INVARIANT ReadsLinearizable
+  violates: ReadsLinearizable
+  distinct: 2868
+  depth: 26
+
+zab-complete/read-without-round:
+  about: >-
+    Planted fault: a leader answers reads without asking anybody whether it still leads (ZOOKEEPER-1675).
+  like: reads-three
+  module: MCZabCompleteReads
+  with: Confirm <- AskNobody  INVARIANT ReadsLinearizable
+  violates: ReadsLinearizable
+  distinct: 905
+  depth: 22
+
+zab-complete/replaced-counted:
+  about: >-
+    Planted fault: a server with a replaced disk counts among those who accept an epoch, before it has a history again.
+    A delivered transaction is lost.
+  like: replaced
+  with: Accepts <- AcceptBlank  INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 2893
+  depth: 29
+
+zab-complete/replaced-in-no-epoch:
+  about: >-
+    Planted fault: a server with a replaced disk begins in an earlier epoch than the others have accepted.
+  like: replaced
+  with: Blank <- WithoutEpoch  PROPERTY GoesBackWithDisk
+  violates: GoesBackWithDisk
+  distinct: 9
+  depth: 6
+
+zab-complete/replaced-leads:
+  about: >-
+    Planted fault: a server with a replaced disk leads, and counts itself among those who accept its epoch. A delivered
+    transaction is lost.
+  like: replaced
+  with: Accepting <- LeadBlank  INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 852
+  depth: 22
+
+zab-complete/replaced-without-epoch:
+  about: >-
+    Planted fault: a server with a replaced disk does not know what epochs the others have accepted. It follows a leader
+    that it had left for a later one, and makes it deliver again.
+  like: replaced
+  with: Blank <- WithoutEpoch  INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 3314
+  depth: 29
+
+zab-complete/request-early:
+  about: >-
+    Planted fault: a leader accepts commands before it is established. They become part of the initial history and are
+    delivered, although no leader broadcast them.
+  like: medium
+  module: MCZabCompleteFaults
+  with: |
+    MaxEpoch = 1  ClientRequest <- RequestEarly  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmElections
+    INVARIANT Integrity
+  violates: Integrity
+  distinct: 92
+  depth: 9
+
+zab-complete/shown-early:
+  about: >-
+    Planted fault: a server answers a write as soon as the write is on its own disk. No server may have delivered it
+    yet.
+  like: read-behind-write
+  with: |
+    MaxHistory = 1  Writer = {c1, c2}  Reader = {}  Kinds = {}  IsWritten <- InHistory
+    ACTION_CONSTRAINT NoGiveUp CalmClients NoDisconnect NoRestart FollowLeaders  INVARIANT ClientsOK
+  violates: ClientsOK
+  distinct: 49
+  depth: 11
+
+zab-complete/snapshot-sent:
+  about: >-
+    Witness: a leader has compacted what a server lacks, and sends it a snapshot.
+  like: reads-three
+  module: MCZabCompleteCompaction
+  with: |
+    MaxEpoch = 1  MaxRound = 0  Without = {"ReadIndex", "Replace"}  SYMMETRY Symmetry  CONSTRAINT Bounds
+    INVARIANT NeverSnapshotSent
+  violates: NeverSnapshotSent
+  distinct: 251
+  depth: 18
+
+zab-complete/snapshot-uncommitted:
+  about: >-
+    Planted fault: a snapshot includes transactions that are logged but not delivered (ZOOKEEPER-1558).
+  like: reads-three
+  module: MCZabCompleteCompaction
+  with: |
+    MaxEpoch = 1  MaxRound = 0  Without = {"ReadIndex", "Replace"}  MayCompact <- CompactLogged  SYMMETRY Symmetry
+    CONSTRAINT Bounds  INVARIANT SnapshotsDelivered
+  violates: SnapshotsDelivered
+  distinct: 38
+  depth: 11
+
+zab-complete/stale-read:
+  about: >-
+    Witness: a client reads from a server that has not yet delivered a write that another client was told is done.
+  like: local-reads
+  with: |
+    Reader = {c2}  Kinds = {"Read"}  ACTION_CONSTRAINT NoGiveUp CalmClients NoDisconnect NoRestart FollowLeaders
+    INVARIANT LocalReadsLinearizable
+  violates: LocalReadsLinearizable
+  distinct: 160
+  depth: 14
+
+zab-complete/start-again:
+  about: >-
+    Planted fault: a follower that receives the initial history in two batches forgets the first one.
+  like: compaction
+  module: MCZabCompleteFaults
+  with: |
+    MaxEpoch = 1  Without = {"Compact", "ReadIndex", "Replace"}  HandleDiff <- StartAgain
+    ACTION_CONSTRAINT NoDisconnect  INVARIANT LocalPrimaryOrder
+  violates: LocalPrimaryOrder
+  distinct: 292
+  depth: 15
+
+zab-complete/sync-asks-no-quorum:
+  about: >-
+    ZooKeeper's sync asks no quorum (ZOOKEEPER-1675). A leader that the others have left still answers it, and the read
+    after it misses what the new leader has delivered.
+  like: read-behind-write
+  with: Command = {a}  MaxHistory = 1  Kinds = {"SyncedRead"}  INVARIANT SyncedReadsLinearizable
+  violates: SyncedReadsLinearizable
+  distinct: 6196
+  depth: 25
+
+zab-complete/truncated:
+  about: >-
+    Witness: a transaction is lost, and a server that has it cuts it off.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: |
+    Command = {a}  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers
+    PROPERTY NeverTruncated
+  violates: NeverTruncated
+  distinct: 2171
+  depth: 24
+
+zab-complete/two-leaders:
+  about: >-
+    Witness: a leader is established while an earlier one does not know yet that nobody follows it.
+  like: refinement
+  module: MCZabCompleteFaults
+  with: Command = {a}  MaxHistory = 0  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT NeverTwoLeaders
+  violates: NeverTwoLeaders
+  distinct: 192
+  depth: 17
+
+zab-complete/unfair:
+  about: >-
+    A server that is refused again and again keeps the cluster busy forever. If fairness only demands that some server
+    acts, no leader is established.
+  like: liveness-ahead
+  with: SPECIFICATION UnfairSpec  PROPERTY LeaderEstablished
+  violates: LeaderEstablished
+  distinct: 4564
+
+zab-complete/wiped:
+  about: >-
+    Planted fault: a server gets an empty disk and takes part at once, as if it were new (ZOOKEEPER-261). Together with
+    a server that lacks a transaction, it forms a quorum that has forgotten a delivered one.
+  like: replaced
+  with: Blank <- Wiped  INVARIANT DeliveredSurvives
+  violates: DeliveredSurvives
+  distinct: 3437
+  depth: 29
+
+zab-induction/old-messages:
+  about: A weaker invariant, in which messages of an earlier leadership may arrive, is not inductive.
+  like: small
+  with: MessagesAreCurrent <- Unknown
+  violates: Inductive
+  distinct: 384
+
+zookeeper/delivered:
+  about: >-
+    Witness: two servers elect a leader, and both deliver a transaction.
+  like: small
+  with: ACTION_CONSTRAINT NoStop  INVARIANT NeverDeliveredEverywhere
+  violates: NeverDeliveredEverywhere
+  distinct: 235
+  depth: 18
+
+zookeeper/keep-leader:
+  about: >-
+    Planted fault: a server that gives up its leader does not look for another one.
+  like: two-elections
+  with: MaxEpoch = 1  LookAgain <- KeepLeader  INVARIANT BothLook
+  violates: BothLook
+  distinct: 15
+  depth: 7
+
+zookeeper/lead-anyway:
+  about: >-
+    Planted fault: a server leads after every election, whoever was elected.
+  like: small
+  with: Decided <- LeadAnyway  ACTION_CONSTRAINT NoStop  INVARIANT LeadersWereElected
+  violates: LeadersWereElected
+  distinct: 11
+  depth: 6
+
+zookeeper/lost-leader:
+  about: >-
+    Planted fault: a follower does not give up when the connection with its leader ends.
+  like: connections
+  with: Played = {"refused call"}  Ended <- Stays  INVARIANT LinksFit
+  violates: LinksFit
+  size: medium
+  distinct: 312
+
+zookeeper/old-connection:
+  about: >-
+    Planted fault: a server takes a message of an earlier connection for one of the open connection. So an answer from
+    one epoch counts in the next.
+  like: connections
+  with: Played = {"two epochs"}  IsOpen <- AnyConnection  INVARIANT AcknowledgedIsHeld
+  violates: AcknowledgedIsHeld
+  size: medium
+  distinct: 925
+
+zookeeper/repeated:
+  about: >-
+    Planted fault: a server handles a message again when it arrives again.
+  like: connections
+  with: Played = {"two epochs"}  IsNext <- AnyNumber  INVARIANT HandledInPlace
+  violates: HandledInPlace
+  size: medium
+  distinct: 276
+
+zookeeper/skip-discovery:
+  about: >-
+    Planted fault: an elected leader asks nobody to accept its epoch, which Zab requires.
+  like: small
+  with: Decided <- SkipDiscovery  ACTION_CONSTRAINT NoStop  PROPERTY RefinesZab
+  violates: RefinesZab
+  distinct: 20
+  depth: 7
