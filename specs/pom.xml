@@ -18,6 +18,7 @@
         <includes>
           <include>**/*.tla</include>
           <include>**/*.cfg</include>
+          <include>**/faults.yaml</include>
         </includes>
         <excludes>
           <exclude>target/**</exclude>

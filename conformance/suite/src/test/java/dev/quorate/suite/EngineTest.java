@@ -105,7 +105,7 @@ class EngineTest {
     @Test
     void refusesAStepThatLooksAtAnotherNode() throws IOException {
         Path models = Files.createDirectories(classes.resolve("models"));
-        for (String module : List.of("Raft.tla", "MCRaft.tla")) {
+        for (String module : List.of("Raft.tla", "models/MCRaft.tla")) {
             String spec = Files.readString(Repository.ROOT.resolve("specs/raft").resolve(module));
             Files.writeString(
                     classes.resolve(module),

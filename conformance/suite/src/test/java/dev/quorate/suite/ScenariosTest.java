@@ -87,8 +87,8 @@ class ScenariosTest {
     void tlcNamesTheStepThatTheSpecDoesNotAllow(@TempDir Path specs) throws IOException {
         for (String file : List.of(
                 "raft/Raft.tla",
-                "raft/TraceRaft.tla",
-                "raft/TraceRaft.cfg",
+                "raft/models/TraceRaft.tla",
+                "raft/models/TraceRaft.cfg",
                 "abstract/TraceLog.tla",
                 "abstract/ReplicatedLog.tla")) {
             Files.copy(

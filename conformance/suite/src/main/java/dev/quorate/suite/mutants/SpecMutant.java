@@ -1,6 +1,7 @@
 package dev.quorate.suite.mutants;
 
 import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Model;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -52,7 +53,7 @@ record SpecMutant(String name, String module, int line, String text) implements 
         ModuleNode root = parse(model, library);
         Map<String, OpDefNode> used = new TreeMap<>();
         collect(definition(root, "Next"), used);
-        Path folder = model.module().getParent();
+        Path folder = Catalog.folderOf(model.module());
         Finder finder = new Finder();
         for (OpDefNode definition : used.values()) {
             String file = definition.getOriginallyDefinedInModuleNode().getName() + ".tla";

@@ -61,10 +61,8 @@ final class SpecMutation {
     /** The modules and the models. */
     private List<Path> files() {
         Stream<Path> modules = models.stream()
-                .map(model -> model.module().getParent())
-                .distinct()
-                .flatMap(folder -> Catalog.list(folder).stream()
-                        .filter(file -> file.toString().endsWith(".tla")));
+                .flatMap(model -> Catalog.modulesAround(model.module()).values().stream())
+                .distinct();
         return Stream.concat(modules, models.stream().map(Model::file)).toList();
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.suite.report;
 
 import dev.quorate.conformance.check.ModelOutcome;
+import dev.quorate.conformance.model.Catalog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -17,26 +19,26 @@ import java.util.regex.Pattern;
 /** A line of a file, beside which a tool should show a problem. */
 record Place(Path file, int line) {
     private static final Pattern WORD = Pattern.compile("\\w+");
-    private static final Pattern ERROR = Pattern.compile("(?m)^(\\w+\\.tla):(\\d+):");
+    private static final Pattern ERROR = Pattern.compile("(?m)^(\\w+)\\.tla:(\\d+):");
 
     /**
      * The place of a problem with a model: an error in a module, or else the definition of the violated property, or
      * else the configuration file.
      */
     static Place of(ModelOutcome outcome) {
-        Path folder = outcome.model().module().toAbsolutePath().getParent();
+        Map<String, Path> modules = Catalog.modulesAround(outcome.model().module());
         Matcher error = ERROR.matcher(String.join("\n", outcome.problems()));
-        if (error.find() && Files.exists(folder.resolve(error.group(1)))) {
-            return new Place(folder.resolve(error.group(1)), Integer.parseInt(error.group(2)));
+        if (error.find() && modules.containsKey(error.group(1))) {
+            return new Place(modules.get(error.group(1)), Integer.parseInt(error.group(2)));
         }
         return outcome.result()
                 .property()
-                .flatMap(property -> definition(property, outcome.model().module()))
+                .flatMap(property -> definition(property, outcome.model().module(), modules))
                 .orElse(new Place(outcome.model().file(), 1));
     }
 
     /** Looks in the module first, and then in the modules that it refers to. */
-    private static Optional<Place> definition(String name, Path module) {
+    private static Optional<Place> definition(String name, Path module, Map<String, Path> modules) {
         Pattern definition = Pattern.compile("\\s*" + Pattern.quote(name) + "\\s*==.*");
         Set<Path> known = new HashSet<>(Set.of(module));
         Deque<Path> todo = new ArrayDeque<>(known);
@@ -50,8 +52,8 @@ record Place(Path file, int line) {
             }
             lines.stream()
                     .flatMap(line -> WORD.matcher(line).results())
-                    .map(word -> module.resolveSibling(word.group() + ".tla"))
-                    .filter(file -> Files.isReadable(file) && known.add(file))
+                    .map(word -> modules.get(word.group()))
+                    .filter(file -> file != null && known.add(file))
                     .forEach(todo::add);
         }
         return Optional.empty();

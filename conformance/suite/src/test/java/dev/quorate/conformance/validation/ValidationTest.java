@@ -244,10 +244,10 @@ class ValidationTest {
         Path log =
                 Files.copy(Repository.ROOT.resolve("traces/raft/logs/five-nodes.ndjson"), folder.resolve("a.ndjson"));
         // The initial state, the Init line and 150 events.
-        assertPlainTlc("raft/TraceRaft", 0, log, "152 distinct states found");
+        assertPlainTlc("raft/models/TraceRaft", 0, log, "152 distinct states found");
         int line = lineWith(log, 100, "\"commitIndex\":");
         assertPlainTlc(
-                "raft/TraceRaft",
+                "raft/models/TraceRaft",
                 11,
                 edited(log, line, text -> text.replaceFirst("\"commitIndex\":\\d+", "\"commitIndex\":0")),
                 "/\\ line = " + (line - 2));
@@ -263,7 +263,7 @@ class ValidationTest {
                 .resolve("traces/gossip-vector/logs/five-nodes.ndjson")
                 .toAbsolutePath();
         long lines = Files.readAllLines(log).size();
-        assertPlainTlc("replication/TraceGossipVector", 0, log, lines + " distinct states found");
+        assertPlainTlc("replication/models/TraceGossipVector", 0, log, lines + " distinct states found");
     }
 
     private void assertPlainTlc(String spec, int status, Path log, String text)
@@ -273,7 +273,8 @@ class ValidationTest {
         Process tlc = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-DTLA-Library=" + specs.resolve("abstract") + File.pathSeparator
-                                + specs.resolve(spec).getParent(),
+                                + specs.resolve(spec).getParent() + File.pathSeparator
+                                + specs.resolve(spec).getParent().getParent(),
                         "-Djava.io.tmpdir=" + folder,
                         "-Dquorate.log=" + log,
                         "-cp",

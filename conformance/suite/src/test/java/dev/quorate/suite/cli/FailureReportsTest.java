@@ -121,7 +121,7 @@ public class FailureReportsTest {
         Files.copy(specs.resolve("raft/Raft.tla"), guarded.resolve("Raft.tla"));
         Files.writeString(
                 guarded.resolve("MCRaft.tla"),
-                Files.readString(specs.resolve("raft/MCRaft.tla"))
+                Files.readString(specs.resolve("raft/models/MCRaft.tla"))
                         .replace(
                                 "\\/ Receive(m) /\\",
                                 "\\/ (m.type = \"RequestVote\" => nodes[m.to].votedFor = None) /\\ Receive(m) /\\"));

@@ -37,7 +37,7 @@ public final class ProtocolModel {
      */
     public ConformanceReport isFollowedBy(Binding<?, ?, ?> protocol) {
         // The spec may use those in the folders beside its own.
-        Path specs = model.module().toAbsolutePath().getParent().getParent();
+        Path specs = Catalog.folderOf(model.module()).getParent();
         List<Path> library = new Catalog(specs, List.of()).library();
         Checks checks = new Checks(library, new Traces(OUTPUT), TlcOptions.DEFAULT, OUTPUT);
         ModelOutcome outcome = checks.conform(model, protocol, progress -> {});

@@ -16,12 +16,15 @@ import java.util.stream.Stream;
 
 /**
  * All specs and models in a folder. A spec is {@code FOLDER/MODULE.tla}; its models are
- * {@code FOLDER/models/MODEL.cfg}, and the entries of {@code FOLDER/models/faults.yaml}.
+ * {@code FOLDER/models/MODEL.cfg}, and the entries of {@code FOLDER/models/faults.yaml}. Modules that only models need may be in
+ * that folder, too.
  *
  * @param root the folder that contains the folders of the specs
  * @param models all models, sorted by spec, size and name
  */
 public record Catalog(Path root, List<Model> models) {
+    private static final String MODELS = "models";
+
     /**
      * Reads all models.
      *
@@ -34,7 +37,7 @@ public record Catalog(Path root, List<Model> models) {
         List<Model> models = new ArrayList<>();
         ModuleWords modules = new ModuleWords();
         for (Path folder : folders(root)) {
-            Path files = folder.resolve("models");
+            Path files = folder.resolve(MODELS);
             if (Files.isDirectory(files)) {
                 List<Model> plain = list(files).stream()
                         .filter(file -> file.toString().endsWith(".cfg"))
@@ -64,7 +67,28 @@ public record Catalog(Path root, List<Model> models) {
 
     /** The folders in which TLC looks for modules. */
     public List<Path> library() {
-        return folders(root);
+        return folders(root).stream()
+                .flatMap(folder -> Stream.of(folder, folder.resolve(MODELS)))
+                .filter(Files::isDirectory)
+                .toList();
+    }
+
+    /** The folder of the spec that a module belongs to. The module is in it, or in its folder {@code models}. */
+    public static Path folderOf(Path module) {
+        Path folder = module.toAbsolutePath().getParent();
+        return folder.endsWith(MODELS) ? folder.getParent() : folder;
+    }
+
+    /** The modules of the spec that a module belongs to, by their names. Those beside the module come first. */
+    public static Map<String, Path> modulesAround(Path module) {
+        Map<String, Path> modules = new LinkedHashMap<>();
+        Stream.of(module.toAbsolutePath().getParent(), folderOf(module))
+                .distinct()
+                .flatMap(folder -> list(folder).stream())
+                .filter(file -> file.toString().endsWith(".tla"))
+                .forEach(file ->
+                        modules.putIfAbsent(file.getFileName().toString().replace(".tla", ""), file));
+        return modules;
     }
 
     /** The names of all specs. */

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * \* What the model covers.
- * \* @module MCRaft              the root module, in the folder above `models`
+ * \* @module MCRaft              the root module, in `models` or in the folder above it
  * \* @spec raft                  the spec; the default is the name of that folder
  * \* @size small                 small (the default), medium or large
  * \* @expect verified            or: violates PROPERTY
@@ -316,7 +316,8 @@ public final class ModelFile {
         }
         String module = required("module", "@module MCRaft");
         Path folder = file.toAbsolutePath().getParent().getParent();
-        Path modulePath = folder.resolve(module + ".tla");
+        Path beside = file.toAbsolutePath().resolveSibling(module + ".tla");
+        Path modulePath = Files.exists(beside) ? beside : folder.resolve(module + ".tla");
         if (!Files.isReadable(modulePath)) {
             throw wrong("@module " + module + ": cannot read " + modulePath);
         }

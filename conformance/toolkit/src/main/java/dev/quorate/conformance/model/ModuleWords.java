@@ -22,7 +22,7 @@ final class ModuleWords {
 
     private final Map<Path, Words> known = new HashMap<>();
 
-    /** The modules in each folder, by name. */
+    /** The modules that those of a folder may extend, by name. */
     private final Map<Path, Map<String, Path>> folders = new HashMap<>();
 
     /**
@@ -59,18 +59,12 @@ final class ModuleWords {
                 .map(MatchResult::group)
                 .collect(Collectors.toSet());
         List<Path> uses = new ArrayList<>();
-        folders.computeIfAbsent(module.toAbsolutePath().getParent(), ModuleWords::modulesIn)
+        folders.computeIfAbsent(module.toAbsolutePath().getParent(), folder -> Catalog.modulesAround(module))
                 .forEach((name, file) -> {
                     if (words.contains(name)) {
                         uses.add(file);
                     }
                 });
         return new Words(words, uses);
-    }
-
-    private static Map<String, Path> modulesIn(Path folder) {
-        return Catalog.list(folder).stream()
-                .filter(file -> file.toString().endsWith(".tla"))
-                .collect(Collectors.toMap(file -> file.getFileName().toString().replace(".tla", ""), file -> file));
     }
 }

@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Zab as a bounded model: bounds, symmetry, the name of each step;        *)
 (* the faults that some models plant, and the situations that some must    *)
-(* reach.  The models are in models/.                                      *)
+(* reach.  The models are in this folder.                                  *)
 (***************************************************************************)
 EXTENDS Zab, TLC
 

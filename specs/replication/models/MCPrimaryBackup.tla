@@ -3,7 +3,7 @@
 (* Primary-backup as a bounded model: bounds, the name of each step; the   *)
 (* faults that some models plant, and the situations that some must reach. *)
 (* The bounds and the expected result of each model are in                 *)
-(* models/.                                                                *)
+(* this folder.                                                            *)
 (***************************************************************************)
 EXTENDS PrimaryBackup, Ranking, TLC
 

@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Sessions as a bounded model: bounds, and the name of each step.  Some   *)
 (* models plant a fault, and some check that a situation can be reached.   *)
-(* The models are in models/.                                              *)
+(* The models are in this folder.                                          *)
 (***************************************************************************)
 EXTENDS Sessions
 

@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Forwarding as a bounded model: bounds, and each step with all that the  *)
 (* Java code gets and must compute; the faults that some models plant, and *)
-(* the situations that some must reach. The models are in models/.         *)
+(* the situations that some must reach. The models are in this folder.     *)
 (***************************************************************************)
 EXTENDS Forwarding
 

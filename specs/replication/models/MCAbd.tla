@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* ABD as a bounded model: the bounds, the name of each step, planted      *)
 (* faults, and situations that must be reachable. The bounds and the       *)
-(* expected result of each model are in models/.                           *)
+(* expected result of each model are in this folder.                       *)
 (***************************************************************************)
 EXTENDS Abd, Ranking
 

@@ -3,7 +3,7 @@
 (* Multi-Paxos as a bounded model: bounds, the name of each step; the      *)
 (* faults that some models plant, and the situations that some must reach. *)
 (* The bounds and the expected result of each model are in                 *)
-(* models/.  No symmetry: ballots belong to nodes.                         *)
+(* this folder.  No symmetry: ballots belong to nodes.                     *)
 (***************************************************************************)
 EXTENDS MultiPaxosComplete, TLC
 

@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* MultiPaxos as a bounded model: bounds, the name of each step, planted   *)
 (* faults, and situations that must be reachable.  The models are in       *)
-(* models/.  No symmetry: ballots belong to nodes.                         *)
+(* this folder.  No symmetry: ballots belong to nodes.                     *)
 (***************************************************************************)
 EXTENDS MultiPaxos, TLC
 

@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Zab as a bounded model: bounds, symmetry, and the name of each step.    *)
 (* MCZabCompleteFaults has planted faults, and situations that must be     *)
-(* reachable. The models are in models/.                                   *)
+(* reachable. The models are in this folder.                               *)
 (*                                                                         *)
 (* State counts under symmetry depend on the order of the variables.  TLC  *)
 (* orders them by the place of their names in a hash table, and its size   *)

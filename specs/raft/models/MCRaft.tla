@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Raft as a bounded model: bounds, symmetry, and the name of each step.   *)
 (* Some models plant a fault, and some check that a situation can be       *)
-(* reached.  The models are in models/, with their bounds and expected     *)
+(* reached.  The models are in this folder, with their bounds and expected *)
 (* results.                                                                *)
 (***************************************************************************)
 EXTENDS Raft, TLC

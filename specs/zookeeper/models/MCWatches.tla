@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Servers, clients and watches as a bounded model: bounds, and the name   *)
 (* of each step.  Some models plant a bug, and some check that a situation *)
-(* can be reached.  The models are in models/.                             *)
+(* can be reached.  The models are in this folder.                         *)
 (***************************************************************************)
 EXTENDS Watches
 

@@ -3,7 +3,7 @@
 (* Fast Leader Election for the model checker: bounds, the name of each    *)
 (* step, planted faults, and situations that must be reachable.  None of   *)
 (* this is part of the protocol.  The models are                           *)
-(* in models/.                                                             *)
+(* in this folder.                                                         *)
 (***************************************************************************)
 EXTENDS FastLeaderElection, Ranking, TLC
 

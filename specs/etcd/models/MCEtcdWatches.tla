@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Servers, clients and their watches as a bounded model: bounds, and the  *)
 (* name of each step.  Some models plant a bug.  The models are            *)
-(* in models/.                                                             *)
+(* in this folder.                                                         *)
 (***************************************************************************)
 EXTENDS EtcdWatches
 

@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* etcd's data as a bounded model: bounds, and the name of each step.      *)
 (* Some models plant a bug, and some check that a situation can be         *)
-(* reached.  The models are in models/.                                    *)
+(* reached.  The models are in this folder.                                *)
 (***************************************************************************)
 EXTENDS Etcd
 
