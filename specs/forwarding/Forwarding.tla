@@ -31,8 +31,8 @@
 EXTENDS ForwardingLog
 
 CONSTANTS
-    Chores,     \* the set of commands with which a leader may tidy up
-    Patience    \* a server without contact to a leader serves its clients for this many ticks
+    Chores,         \* the set of commands with which a leader may tidy up
+    ContactTimeout  \* a server without contact to a leader serves its clients for this many ticks
 
 VARIABLES
     nodes,      \* nodes[n]: the local state of node n, a record (see InitialNode)
@@ -163,7 +163,7 @@ IsForThisLife(s, m) == m.life = s.life
 \* The contact counts from the question, because the answer may be old. Replaceable.
 ContactBy(q) == q.at
 
-IsOverdue(at) == now - at > Patience
+IsOverdue(at) == now - at > ContactTimeout
 
 \* Others may know sooner than node n that it leads.
 MayLead(n, s) == s.leader \in {n, None}
@@ -412,7 +412,7 @@ SessionsLast ==
         p.session = log[i].entry.session /\ p.index < i => log[i].at > p.until
 
 \* A server that has checked its contact has no sign of life that is unconfirmed for longer than
-\* Patience. So a client that pings is sent away before its session can expire.
+\* ContactTimeout. So a client that pings is sent away before its session can expire.
 ContactIsNotOverstated == \A n \in Node : \A q \in Range(nodes[n].reads.asked) : nodes[n].reads.contact <= q.at
 
 -----------------------------------------------------------------------------

@@ -20,10 +20,10 @@
 EXTENDS MCMultiPaxosComplete
 
 VARIABLES
-    patience,   \* patience[n]: the number of timeouts that n can still have
+    timeoutsLeft,  \* timeoutsLeft[n]: the number of timeouts that n can still have
     alive       \* the nodes that have not stopped forever
 
-livenessVars == <<nodes, network, committed, reads, patience, alive, event>>
+livenessVars == <<nodes, network, committed, reads, timeoutsLeft, alive, event>>
 
 \* All messages have arrived.
 Settled == \A m \in network : m.to \notin alive
@@ -65,14 +65,14 @@ StableInit ==
     /\ committed = <<>>
     /\ reads = [n \in Node |-> <<>>]
     /\ event = [type |-> "Init"]
-    /\ patience = [n \in Node |-> Attempts]
+    /\ timeoutsLeft = [n \in Node |-> Attempts]
     /\ alive = Node
 
 StableTimeout(n) ==
     /\ Settled
     /\ \A p \in alive : ~IsCurrentLeader(p)
-    /\ patience[n] > 0
-    /\ patience' = [patience EXCEPT ![n] = @ - 1]
+    /\ timeoutsLeft[n] > 0
+    /\ timeoutsLeft' = [timeoutsLeft EXCEPT ![n] = @ - 1]
     /\ event' = [type |-> "Timeout", node |-> n] /\ Timeout(n)
     /\ UNCHANGED alive
 
@@ -81,7 +81,7 @@ StableClientRequest ==
     /\ \E n \in alive, c \in Command :
           /\ IsCurrentLeader(n) /\ LastSlot(nodes[n]) <= MaxSlot
           /\ event' = [type |-> "ClientRequest", node |-> n, command |-> c] /\ ClientRequest(n, c)
-    /\ UNCHANGED <<patience, alive>>
+    /\ UNCHANGED <<timeoutsLeft, alive>>
 
 \* A leader sends the next messages when all earlier ones have arrived.  Messages without news are
 \* left out, and so are proposals that p would not accept yet.  A leader does not propose its holes.
@@ -95,19 +95,19 @@ StableSend ==
                 /\ slot <= nodes[p].commitIndex + Window
                 /\ event' = [type |-> "SendAccept", node |-> n, peer |-> p, slot |-> slot]
                 /\ SendAccept(n, p, slot)
-    /\ UNCHANGED <<patience, alive>>
+    /\ UNCHANGED <<timeoutsLeft, alive>>
 
 StableCompact ==
     /\ "Compact" \notin Without
     /\ \E n \in alive : \E index \in 1..nodes[n].commitIndex :
           event' = [type |-> "Compact", node |-> n, index |-> index] /\ Compact(n, index)
-    /\ UNCHANGED <<patience, alive>>
+    /\ UNCHANGED <<timeoutsLeft, alive>>
 
 StableReceive ==
     /\ \E m \in network :
           /\ m.to \in alive
           /\ event' = [type |-> "Receive", node |-> m.to, message |-> m] /\ Receive(m)
-    /\ UNCHANGED <<patience, alive>>
+    /\ UNCHANGED <<timeoutsLeft, alive>>
 
 Stable == (\E n \in alive : StableTimeout(n)) \/ StableClientRequest \/ StableSend \/ StableReceive
           \/ StableCompact
@@ -115,7 +115,7 @@ Stable == (\E n \in alive : StableTimeout(n)) \/ StableClientRequest \/ StableSe
 \* Fairness: a step that can still change something happens eventually.  One condition for all
 \* actions is enough.  There are only finitely many timeouts and requests, and between them only
 \* finitely many steps change anything.
-unhidden == <<nodes, network, committed, reads, patience, alive>>
+unhidden == <<nodes, network, committed, reads, timeoutsLeft, alive>>
 StableSpec ==
     /\ StableInit
     /\ [][Stable]_livenessVars
@@ -146,19 +146,19 @@ Before ==
                 event' = [type |-> "Compact", node |-> n, index |-> index] /\ Compact(n, index)
        \/ \E m \in network :
              event' = [type |-> "Receive", node |-> m.to, message |-> m] /\ Receive(m)
-    /\ UNCHANGED <<patience, alive>>
+    /\ UNCHANGED <<timeoutsLeft, alive>>
 
 Crash ==
     /\ First \in alive
     /\ alive' = alive \ {First}
     /\ network' = {}
     /\ event' = [type |-> "Crash"]
-    /\ UNCHANGED <<nodes, committed, reads, patience>>
+    /\ UNCHANGED <<nodes, committed, reads, timeoutsLeft>>
 
 After == First \notin alive /\ Stable
 
 CrashSpec ==
-    /\ MCInit /\ patience = [n \in Node |-> Attempts] /\ alive = Node
+    /\ MCInit /\ timeoutsLeft = [n \in Node |-> Attempts] /\ alive = Node
     /\ [][Before \/ Crash \/ After]_livenessVars
     /\ WF_unhidden(After)
 

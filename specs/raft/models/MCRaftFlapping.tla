@@ -11,7 +11,7 @@ EXTENDS MCRaftLiveness
 
 CONSTANTS One, Three    \* two of the nodes; Three has the bad link
 
-FlappingInit == MCInit /\ arrived = {} /\ patience = [n \in Node |-> 0]
+FlappingInit == MCInit /\ arrived = {} /\ timeoutsLeft = [n \in Node |-> 0]
 
 \* One has led in term 1, and its entry is committed.  Three has not received the entry.
 Led ==
@@ -21,12 +21,12 @@ Led ==
         /\ nodes' = [n \in Node |-> IF n = Three THEN s ELSE [s EXCEPT !.log = entries, !.commitIndex = 1]]
         /\ committed' = <<[term |-> 1, command |-> entries[1].command, by |-> 1]>>
         /\ event' = [type |-> "Past", rewrites |-> TRUE]
-        /\ UNCHANGED <<network, arrived, patience>>
+        /\ UNCHANGED <<network, arrived, timeoutsLeft>>
 
 Stands(n) ==
     /\ nodes[n].currentTerm < MaxTerm
     /\ Timeout(n) /\ event' = [type |-> "Timeout", node |-> n]
-    /\ UNCHANGED <<arrived, patience>>
+    /\ UNCHANGED <<arrived, timeoutsLeft>>
 
 \* Messages of old terms have no effect any more, so terms can be counted from 1 again.
 Recount ==
@@ -36,7 +36,7 @@ Recount ==
         /\ nodes' = [n \in Node |-> [nodes[n] EXCEPT !.currentTerm = @ - lowest + 1]]
         /\ network' = {} /\ arrived' = {}
         /\ event' = [type |-> "Recount", rewrites |-> TRUE]
-        /\ UNCHANGED <<committed, patience>>
+        /\ UNCHANGED <<committed, timeoutsLeft>>
 
 Flapping ==
     \/ Led

@@ -19,9 +19,9 @@ EXTENDS MCRaft
 
 VARIABLES
     arrived,    \* the messages that have been received; each is received once
-    patience    \* patience[n]: the number of timeouts that n can still have
+    timeoutsLeft  \* timeoutsLeft[n]: the number of timeouts that n can still have
 
-livenessVars == <<nodes, network, committed, arrived, patience, event>>
+livenessVars == <<nodes, network, committed, arrived, timeoutsLeft, event>>
 
 \* All messages have arrived.
 Settled == network = arrived
@@ -34,7 +34,7 @@ ReceiveOnce ==
     \E m \in network \ arrived :
         /\ Receive(m) /\ event' = [type |-> "Receive", node |-> m.to, message |-> m]
         /\ arrived' = arrived \cup {m}
-        /\ UNCHANGED patience
+        /\ UNCHANGED timeoutsLeft
 
 -----------------------------------------------------------------------------
 \* A stable cluster.
@@ -55,15 +55,15 @@ StableInit ==
     /\ committed = <<>>
     /\ event = [type |-> "Init"]
     /\ arrived = {}
-    /\ patience = [n \in Node |-> 2]
+    /\ timeoutsLeft = [n \in Node |-> 2]
 
 \* Two attempts are enough for every node.  In the first one, it learns the others' terms.
 \* If it has the best log, it wins the second one.
 StableTimeout(n) ==
     /\ Settled
     /\ \A p \in Node : ~IsCurrentLeader(p)
-    /\ patience[n] > 0
-    /\ patience' = [patience EXCEPT ![n] = @ - 1]
+    /\ timeoutsLeft[n] > 0
+    /\ timeoutsLeft' = [timeoutsLeft EXCEPT ![n] = @ - 1]
     /\ Timeout(n) /\ event' = [type |-> "Timeout", node |-> n]
     /\ UNCHANGED arrived
 
@@ -72,21 +72,21 @@ StableClientRequest ==
     /\ \E n \in Node, c \in Command :
           /\ IsCurrentLeader(n) /\ Len(nodes[n].log) <= MaxLog
           /\ ClientRequest(n, c) /\ event' = [type |-> "ClientRequest", node |-> n, command |-> c]
-    /\ UNCHANGED <<arrived, patience>>
+    /\ UNCHANGED <<arrived, timeoutsLeft>>
 
 \* A leader sends the next heartbeat when all messages have arrived.
 StableSend ==
     /\ Settled
     /\ \E n, p \in Node :
           SendAppendEntries(n, p) /\ event' = [type |-> "SendAppendEntries", node |-> n, peer |-> p]
-    /\ UNCHANGED <<arrived, patience>>
+    /\ UNCHANGED <<arrived, timeoutsLeft>>
 
 Stable == (\E n \in Node : StableTimeout(n)) \/ StableClientRequest \/ StableSend \/ ReceiveOnce
 
 \* Fairness: a step that can still change something happens eventually.  One condition for
 \* all actions is enough.  There are only finitely many timeouts, and between them only
 \* finitely many steps change anything.
-unhidden == <<nodes, network, committed, arrived, patience>>
+unhidden == <<nodes, network, committed, arrived, timeoutsLeft>>
 StableSpec ==
     /\ StableInit
     /\ [][Stable]_livenessVars
@@ -121,14 +121,14 @@ ShiftTerms ==
         /\ nodes' = [n \in Node |-> [nodes[n] EXCEPT !.currentTerm = @ - lowest]]
         /\ network' = {} /\ arrived' = {}
         /\ event' = [type |-> "ShiftTerms", rewrites |-> TRUE]
-        /\ UNCHANGED <<committed, patience>>
+        /\ UNCHANGED <<committed, timeoutsLeft>>
 
 LockstepTimeout(n) ==
     /\ nodes[n].currentTerm < MaxTerm
     /\ Timeout(n) /\ event' = [type |-> "Timeout", node |-> n]
-    /\ UNCHANGED <<arrived, patience>>
+    /\ UNCHANGED <<arrived, timeoutsLeft>>
 
-LockstepInit == MCInit /\ arrived = {} /\ patience = [n \in Node |-> 0]
+LockstepInit == MCInit /\ arrived = {} /\ timeoutsLeft = [n \in Node |-> 0]
 
 LockstepNext == (\E n \in Node : LockstepTimeout(n)) \/ ReceiveOnce \/ ShiftTerms
 

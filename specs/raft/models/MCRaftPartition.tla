@@ -15,7 +15,7 @@ Others == Node \ {TheLeader}
 PartitionedInit ==
     /\ MCInit
     /\ arrived = {}
-    /\ patience = [n \in Node |-> IF n = TheLeader THEN 0 ELSE 1]
+    /\ timeoutsLeft = [n \in Node |-> IF n = TheLeader THEN 0 ELSE 1]
 
 \* Before the partition, all nodes have elected the leader.  It has not received any request.
 Past ==
@@ -26,7 +26,7 @@ Past ==
                                    !.nextIndex = [p \in Others |-> 1], !.matchIndex = [p \in Others |-> 0]]
           ELSE [InitialNode EXCEPT !.currentTerm = 1, !.votedFor = TheLeader]]
     /\ event' = [type |-> "Past", rewrites |-> TRUE]
-    /\ UNCHANGED <<network, committed, arrived, patience>>
+    /\ UNCHANGED <<network, committed, arrived, timeoutsLeft>>
 
 \* Does a message cross the partition?  It never arrives.
 Crosses(m) == (m.from = TheLeader) # (m.to = TheLeader)
@@ -40,8 +40,8 @@ LeadsItsSide(n) ==
 PartitionedTimeout(n) ==
     /\ LeadsItsSide(TheLeader) /\ SidesSettled
     /\ \A p \in Others : ~LeadsItsSide(p)
-    /\ patience[n] > 0
-    /\ patience' = [patience EXCEPT ![n] = @ - 1]
+    /\ timeoutsLeft[n] > 0
+    /\ timeoutsLeft' = [timeoutsLeft EXCEPT ![n] = @ - 1]
     /\ Timeout(n) /\ event' = [type |-> "Timeout", node |-> n]
     /\ UNCHANGED arrived
 
@@ -51,13 +51,13 @@ PartitionedRequest ==
     /\ \E n \in Node, c \in Command :
           /\ LeadsItsSide(n) /\ nodes[n].log = <<>>
           /\ ClientRequest(n, c) /\ event' = [type |-> "ClientRequest", node |-> n, command |-> c]
-    /\ UNCHANGED <<arrived, patience>>
+    /\ UNCHANGED <<arrived, timeoutsLeft>>
 
 PartitionedSend ==
     /\ SidesSettled
     /\ \E n, p \in Node :
           SendAppendEntries(n, p) /\ event' = [type |-> "SendAppendEntries", node |-> n, peer |-> p]
-    /\ UNCHANGED <<arrived, patience>>
+    /\ UNCHANGED <<arrived, timeoutsLeft>>
 
 PartitionedReceive == ReceiveOnce /\ ~Crosses(event'.message)
 

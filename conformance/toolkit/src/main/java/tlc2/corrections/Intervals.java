@@ -74,11 +74,11 @@ public final class Intervals {
 
     /** The same fingerprint as that of the enumerated set. */
     public static long fingerprint(IntervalValue interval, long seed) {
-        long print = FP64.Extend(FP64.Extend(seed, ValueConstants.SETENUMVALUE), interval.size());
+        long fingerprint = FP64.Extend(FP64.Extend(seed, ValueConstants.SETENUMVALUE), interval.size());
         for (long i = interval.low; i <= interval.high; i++) {
-            print = IntValue.gen((int) i).fingerPrint(print);
+            fingerprint = IntValue.gen((int) i).fingerPrint(fingerprint);
         }
-        return print;
+        return fingerprint;
     }
 
     /**

@@ -69,7 +69,8 @@ public final class ForwardingBinding implements MachineBinding {
                 .map(message -> messages.decode(message.value()))
                 .collect(Collectors.toSet());
         sent.stream().map(message -> message.getClass().getSimpleName()).forEach(step::covers);
-        var next = new Forwarding(constants.number("Patience", 0)).step(nodes.decode(before), events.decode(event));
+        var next =
+                new Forwarding(constants.number("ContactTimeout", 0)).step(nodes.decode(before), events.decode(event));
         step.compare("state", nodes.decode(taken.get("after").value()), next.state());
         step.compare("messages", sent, next.messages());
     }

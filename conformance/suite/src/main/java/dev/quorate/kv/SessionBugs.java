@@ -16,7 +16,7 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /** Bugs of the replicated store and of its client sessions. */
-@Planted(in = StateMachine.class, spec = "sessions", simulate = "3 chaos think=30 patience=100 sessions=2")
+@Planted(in = StateMachine.class, spec = "sessions", simulate = "3 chaos think=30 client-timeout=100 sessions=2")
 final class SessionBugs {
     private static final SplittableRandom CLOCK = new SplittableRandom(1);
 

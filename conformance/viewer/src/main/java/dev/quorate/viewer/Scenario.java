@@ -29,7 +29,7 @@ public final class Scenario<S, E, M, G> {
      * How long a cluster runs by itself without any change, in microseconds: longer than the timeouts of an election if
      * nothing has changed so far, and otherwise only for two heartbeats.
      */
-    private static final long PATIENCE = 1_000_000;
+    private static final long TIMEOUT = 1_000_000;
 
     private static final long SETTLED = 110_000;
 
@@ -169,7 +169,7 @@ public final class Scenario<S, E, M, G> {
             List<S> before = now().states();
             Optional<Choice.AtNode<E, M>> next = cluster.next(now(), clock);
             if (next.isEmpty()
-                    || clock.now() >= changed + (settled == first ? PATIENCE : SETTLED)
+                    || clock.now() >= changed + (settled == first ? TIMEOUT : SETTLED)
                     || (next.get().kind() == Kind.ACTS
                             && expired.merge(next.get().event(), 1, Integer::sum) > REPETITIONS)) {
                 break;

@@ -49,11 +49,11 @@ import org.pcollections.PSet;
  * {@code v} is what it knows of the replicated state.
  */
 public final class Forwarding implements Protocol<Node, Event, Message> {
-    private final long patience;
+    private final long contactTimeout;
 
-    /** @param patience how long a server without contact to a leader serves its clients, in the unit of the clock */
-    public Forwarding(long patience) {
-        this.patience = patience;
+    /** @param contactTimeout how long a server without contact to a leader serves its clients, in the unit of the clock */
+    public Forwarding(long contactTimeout) {
+        this.contactTimeout = contactTimeout;
     }
 
     @Override
@@ -148,7 +148,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
     }
 
     private boolean isOverdue(long at, long now) {
-        return now - at > patience;
+        return now - at > contactTimeout;
     }
 
     /** Others may know sooner than this node that it leads. */

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 record Administration(ServerConfig config, Membership membership, Executor background) {
     private static final Logger LOG = LoggerFactory.getLogger(Administration.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Clients do not wait longer than this for an answer. They can repeat the request. */
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -35,7 +35,7 @@ record Administration(ServerConfig config, Membership membership, Executor backg
                                     .toList(),
                             config.cluster(),
                             config.tls(),
-                            PATIENCE)) {
+                            TIMEOUT)) {
                         action.accept(client);
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);

@@ -3,7 +3,7 @@ package dev.quorate.server;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.api.Addresses;
 import dev.quorate.server.api.AdminClient;
-import dev.quorate.server.api.Response.Standing;
+import dev.quorate.server.api.Response.ServerStatus;
 import dev.quorate.server.members.Member;
 import dev.quorate.server.members.Membership;
 import dev.quorate.server.replica.ReplicaStatus;
@@ -40,7 +40,7 @@ final class ClusterMonitor implements AutoCloseable {
     private final ServerConfig config;
     private final Membership membership;
     private final Turns replica;
-    private final Supplier<Standing> own;
+    private final Supplier<ServerStatus> own;
     private final AdminClient others;
     private final Deque<Election> elections = new ArrayDeque<>();
     private final ScheduledExecutorService timer;
@@ -51,7 +51,7 @@ final class ClusterMonitor implements AutoCloseable {
     private record Election(long millis, long term, NodeId leader) {}
 
     /** @param own the status of this server */
-    ClusterMonitor(ServerConfig config, Membership membership, Turns replica, Supplier<Standing> own)
+    ClusterMonitor(ServerConfig config, Membership membership, Turns replica, Supplier<ServerStatus> own)
             throws IOException {
         this.config = config;
         others = AdminClient.open(List.of(), config.cluster(), config.tls(), Duration.ZERO);
@@ -120,7 +120,7 @@ final class ClusterMonitor implements AutoCloseable {
                         + "}");
     }
 
-    private CompletableFuture<Standing> ask(NodeId id, Member member) {
+    private CompletableFuture<ServerStatus> ask(NodeId id, Member member) {
         if (id.equals(config.id())) {
             return CompletableFuture.completedFuture(own.get());
         }

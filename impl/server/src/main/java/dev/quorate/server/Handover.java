@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Handover implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Handover.class);
-    private static final long PATIENCE_MILLIS = 500;
+    private static final long TIMEOUT_MILLIS = 500;
     private static final long LOOK_MILLIS = 5;
 
     private final NodeId self;
@@ -51,7 +51,7 @@ final class Handover implements Runnable {
         }
         try {
             LOG.info("{}: asked {} to take over the leadership", self, peer);
-            return reply.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS) instanceof Reply.Begun;
+            return reply.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS) instanceof Reply.Begun;
         } catch (TimeoutException | ExecutionException e) {
             return false;
         } catch (InterruptedException e) {
@@ -61,7 +61,7 @@ final class Handover implements Runnable {
     }
 
     private boolean hasLeft() {
-        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
+        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
         try {
             while (replica.status().leads() && System.nanoTime() < until) {
                 Thread.sleep(LOOK_MILLIS);

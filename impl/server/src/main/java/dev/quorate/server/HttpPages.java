@@ -3,7 +3,7 @@ package dev.quorate.server;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.quorate.core.NodeId;
-import dev.quorate.server.api.Response.Standing;
+import dev.quorate.server.api.Response.ServerStatus;
 import dev.quorate.server.replica.ReplicaStatus;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,7 +56,7 @@ final class HttpPages implements AutoCloseable {
     }
 
     /** Listens on a port of 127.0.0.1; port 0 picks a free one. */
-    static HttpPages open(int port, Supplier<Standing> standing, Metrics metrics, ClusterMonitor monitor)
+    static HttpPages open(int port, Supplier<ServerStatus> standing, Metrics metrics, ClusterMonitor monitor)
             throws IOException {
         HttpServer server;
         try {
@@ -78,7 +78,7 @@ final class HttpPages implements AutoCloseable {
     }
 
     private static void page(
-            HttpExchange exchange, Supplier<Standing> standing, Metrics metrics, ClusterMonitor monitor)
+            HttpExchange exchange, Supplier<ServerStatus> standing, Metrics metrics, ClusterMonitor monitor)
             throws IOException {
         try (exchange) {
             if (!exchange.getRequestMethod().equals("GET")) {
@@ -114,7 +114,7 @@ final class HttpPages implements AutoCloseable {
         }
     }
 
-    static String json(Standing standing) {
+    static String json(ServerStatus standing) {
         ReplicaStatus status = standing.status();
         return "{\"node\":" + text(status.node().name())
                 + ",\"protocol\":" + text(status.protocol())

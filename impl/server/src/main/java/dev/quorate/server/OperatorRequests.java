@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Answers the requests of operators. */
-record OperatorRequests(MemberRequests members, Supplier<Response.Standing> standing) {
+record OperatorRequests(MemberRequests members, Supplier<Response.ServerStatus> standing) {
     void take(byte[] payload, Consumer<byte[]> answer) {
         try {
             take(Wire.request(payload), response -> answer.accept(Wire.write(response)));

@@ -9,9 +9,6 @@ import dev.quorate.server.disk.DiskFullException;
 import dev.quorate.server.disk.FolderIdentity;
 import dev.quorate.server.disk.Recovered;
 import dev.quorate.server.disk.Storage;
-import dev.quorate.server.ensemble.ClientProtocol;
-import dev.quorate.server.ensemble.FrontEndHost;
-import dev.quorate.server.ensemble.ReplicatedEnsemble;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.etcd.EtcdProtocol;
 import dev.quorate.server.grpc.Methods;
@@ -30,6 +27,9 @@ import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.StateComparison;
 import dev.quorate.server.replica.Tracer;
 import dev.quorate.server.replica.Turns;
+import dev.quorate.server.service.ClientProtocol;
+import dev.quorate.server.service.ForwardingService;
+import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.snapshot.SnapshotStore;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.server.zookeeper.ZooKeeperProtocol;
@@ -55,10 +55,10 @@ public final class ServerParts {
     final AppliedState<?, ?> machine;
 
     /** The cluster as ZooKeeper's clients use it, if the server serves them. */
-    final Optional<ReplicatedEnsemble<Transaction, Outcome, dev.quorate.zookeeper.State>> tree;
+    final Optional<ForwardingService<Transaction, Outcome, dev.quorate.zookeeper.State>> tree;
 
     /** The cluster as etcd's clients use it, if the server serves them. */
-    final Optional<ReplicatedEnsemble<Submission, dev.quorate.etcd.Answer, dev.quorate.etcd.State>> keys;
+    final Optional<ForwardingService<Submission, dev.quorate.etcd.Answer, dev.quorate.etcd.State>> keys;
 
     final Mailbox<Input> mailbox;
     final ReplicaNetwork peers;
@@ -83,10 +83,10 @@ public final class ServerParts {
 
         mailbox = config.replica().mailbox();
         peers = new ReplicaNetwork(config.members(), mailbox, () -> storage.position(), host.batch());
-        tree = config.zookeeper().map(port -> ensemble(new ZooKeeperProtocol(), port.tickMillis()));
+        tree = config.zookeeper().map(port -> service(new ZooKeeperProtocol(), port.tickMillis()));
         keys = config.etcd()
-                .map(port -> ensemble(new EtcdProtocol(config.replica().quota()), EtcdPort.TICK_MILLIS));
-        machine = ensemble().machine();
+                .map(port -> service(new EtcdProtocol(config.replica().quota()), EtcdPort.TICK_MILLIS));
+        machine = service().machine();
         try {
             membership = membership();
             comparison = new StateComparison(
@@ -102,8 +102,8 @@ public final class ServerParts {
         peers.deliverTo(membership, new OperatorRequests(members, this::standing));
     }
 
-    Response.Standing standing() {
-        return new Response.Standing(
+    Response.ServerStatus standing() {
+        return new Response.ServerStatus(
                 participant.status(),
                 peers.connected(),
                 version(),
@@ -112,8 +112,8 @@ public final class ServerParts {
                 host.load().get());
     }
 
-    private <C, A, S> ReplicatedEnsemble<C, A, S> ensemble(ClientProtocol<C, A, S> protocol, int tickMillis) {
-        return new ReplicatedEnsemble<>(
+    private <C, A, S> ForwardingService<C, A, S> service(ClientProtocol<C, A, S> protocol, int tickMillis) {
+        return new ForwardingService<>(
                 protocol,
                 config.id(),
                 mailbox,
@@ -125,7 +125,7 @@ public final class ServerParts {
                 host.millis());
     }
 
-    private ReplicatedEnsemble<?, ?, ?> ensemble() {
+    private ForwardingService<?, ?, ?> service() {
         return tree.isPresent() ? tree.get() : keys.orElseThrow();
     }
 
@@ -221,7 +221,7 @@ public final class ServerParts {
                 SnapshotStore.open(host.disk(), config.data(), host.pace().get()),
                 machine,
                 peers,
-                List.of(membership, comparison, addresses, ensemble()),
+                List.of(membership, comparison, addresses, service()),
                 host.background(),
                 host.pace().get(),
                 tracer,

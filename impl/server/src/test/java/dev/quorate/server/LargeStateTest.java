@@ -50,12 +50,12 @@ class LargeStateTest {
     /**
      * @param state the size of all keys and values, in megabytes
      * @param heap the maximum heap of each server, in megabytes
-     * @param patience how many seconds each phase may take
+     * @param timeout how many seconds each phase may take
      * @param more further options of the servers
      */
-    private void run(String protocol, int state, int heap, int patience, List<String> more) throws Exception {
+    private void run(String protocol, int state, int heap, int timeout, List<String> more) throws Exception {
         int keys = state * MB / VALUE;
-        try (ServerProcesses servers = new ServerProcesses(3, protocol, folder, heap, patience, server -> more);
+        try (ServerProcesses servers = new ServerProcesses(3, protocol, folder, heap, timeout, server -> more);
                 EtcdClient client = servers.client()) {
             EtcdClient.await(repeated(() -> client.put("away", "no")));
             int away = servers.follower();

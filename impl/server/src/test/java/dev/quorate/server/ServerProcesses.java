@@ -28,19 +28,19 @@ public final class ServerProcesses implements AutoCloseable {
     private final List<InetSocketAddress> endpoints = new ArrayList<>();
 
     private final List<ChildProcess> servers;
-    private final int patience;
+    private final int timeout;
 
     /**
      * Starts a cluster.
      *
      * @param heap the maximum heap of each server, in megabytes
-     * @param patience how many seconds to wait for anything
+     * @param timeout how many seconds to wait for anything
      * @param more further options of {@code quorate serve} for each server
      */
     public ServerProcesses(
-            int size, String protocol, Path folder, int heap, int patience, IntFunction<List<String>> more)
+            int size, String protocol, Path folder, int heap, int timeout, IntFunction<List<String>> more)
             throws IOException {
-        this.patience = patience;
+        this.timeout = timeout;
         List<Integer> ports = Ports.free(2 * size);
         ports.subList(0, size).forEach(port -> addresses.add(address(port)));
         ports.subList(size, 2 * size).forEach(port -> endpoints.add(address(port)));
@@ -114,7 +114,7 @@ public final class ServerProcesses implements AutoCloseable {
 
     private EtcdClient client(List<InetSocketAddress> servers) {
         try {
-            return EtcdClient.open(servers, Optional.empty(), Duration.ofSeconds(patience));
+            return EtcdClient.open(servers, Optional.empty(), Duration.ofSeconds(timeout));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -122,7 +122,7 @@ public final class ServerProcesses implements AutoCloseable {
 
     public ReplicaStatus status(int server) {
         try (AdminClient client =
-                AdminClient.open(List.of(), "quorate", Optional.empty(), Duration.ofSeconds(patience))) {
+                AdminClient.open(List.of(), "quorate", Optional.empty(), Duration.ofSeconds(timeout))) {
             return client.status(addresses.get(server)).join().status();
         } catch (IOException e) {
             throw new IllegalStateException(e);
@@ -140,11 +140,11 @@ public final class ServerProcesses implements AutoCloseable {
 
     /** Waits until a condition holds. Fails at once if a server ends by itself. */
     public void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofSeconds(patience).toNanos();
+        long end = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
         while (!condition.getAsBoolean()) {
             if (!failures().isEmpty() || System.nanoTime() > end) {
                 throw new AssertionError(
-                        "not within " + patience + " s: " + what + "; ended: " + failures() + "; the others: "
+                        "not within " + timeout + " s: " + what + "; ended: " + failures() + "; the others: "
                                 + running().stream().map(this::status).toList());
             }
             try {

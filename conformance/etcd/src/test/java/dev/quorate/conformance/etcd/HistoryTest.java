@@ -30,7 +30,7 @@ class HistoryTest {
     private static final int ANSWERS = 100;
     private static final int PROBLEMS = 10;
     private static final int LOOK_MILLIS = 100;
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -51,7 +51,7 @@ class HistoryTest {
                     true,
                     cluster::beginFaults,
                     cluster::faultCount,
-                    () -> assertEquals(List.of(), cluster.endFaults(PATIENCE), cluster::faults));
+                    () -> assertEquals(List.of(), cluster.endFaults(TIMEOUT), cluster::faults));
         }
     }
 
@@ -72,7 +72,7 @@ class HistoryTest {
         try (ObservedLoad clients = new ObservedLoad(servers, asksForProgress, answered)) {
             clients.begin(1, CLIENTS);
             beginFaults.run();
-            long end = System.nanoTime() + PATIENCE.toNanos();
+            long end = System.nanoTime() + TIMEOUT.toNanos();
             while ((faults.getAsInt() < FAULTS || answered.get() < ANSWERS) && System.nanoTime() < end) {
                 Thread.sleep(LOOK_MILLIS);
             }

@@ -36,7 +36,7 @@ final class ObservedLoad implements AutoCloseable {
     private static final long FIRST = 2;
 
     private static final int PAUSE_MILLIS = 20;
-    private static final int PATIENCE_SECONDS = 300;
+    private static final int TIMEOUT_SECONDS = 300;
 
     private final List<Observation> history = Collections.synchronizedList(new ArrayList<>());
     private final AtomicLong answered;
@@ -84,7 +84,7 @@ final class ObservedLoad implements AutoCloseable {
 
     private Answer awaitAnswer() {
         ObservingClient client = new ObservingClient(servers, 0, this::add);
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (System.nanoTime() < end) {
             Optional<Answer> all = client.send(Range.of(ALL), false);
             if (all.isPresent()) {
@@ -92,7 +92,7 @@ final class ObservedLoad implements AutoCloseable {
             }
             pause(PAUSE_MILLIS);
         }
-        throw new AssertionError("no answer within " + PATIENCE_SECONDS + " s");
+        throw new AssertionError("no answer within " + TIMEOUT_SECONDS + " s");
     }
 
     private void run(int number, SplittableRandom random) {
@@ -172,7 +172,7 @@ final class ObservedLoad implements AutoCloseable {
             throw new AssertionError("a client has failed", why);
         });
         long last = awaitAnswer().revision();
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         for (ObservingWatch watch : watches) {
             while (watch.next() <= last) {
                 if (System.nanoTime() > end) {

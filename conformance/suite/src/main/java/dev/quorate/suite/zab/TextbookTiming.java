@@ -17,11 +17,11 @@ import java.util.Optional;
  * delivered everything.
  */
 final class TextbookTiming implements Timing<Node, Event> {
-    private static final int PATIENCE = 0;
+    private static final int TIMEOUT = 0;
     private static final int ELECTIONS = 1;
 
-    private static final long PATIENCE_MIN = 300_000;
-    private static final long PATIENCE_MAX = 600_000;
+    private static final long TIMEOUT_MIN = 300_000;
+    private static final long TIMEOUT_MAX = 600_000;
     private static final long ELECTION_MAX = 50_000;
 
     private final List<NodeId> nodes;
@@ -42,7 +42,7 @@ final class TextbookTiming implements Timing<Node, Event> {
 
     /** Earlier servers have much shorter timers, so that most servers choose the same leader. */
     private void elect(Timers timers) {
-        timers.stop(PATIENCE);
+        timers.stop(TIMEOUT);
         for (int i = 0; i < nodes.size(); i++) {
             timers.start(ELECTIONS + i, 0, ELECTION_MAX << (2 * i));
         }
@@ -62,7 +62,7 @@ final class TextbookTiming implements Timing<Node, Event> {
             }
         }
         if (isProgress(before, event, after)) {
-            timers.start(PATIENCE, PATIENCE_MIN, PATIENCE_MAX);
+            timers.start(TIMEOUT, TIMEOUT_MIN, TIMEOUT_MAX);
         }
     }
 
@@ -83,7 +83,7 @@ final class TextbookTiming implements Timing<Node, Event> {
 
     @Override
     public List<Event> due(NodeId node, int timer, Node state) {
-        if (timer != PATIENCE) {
+        if (timer != TIMEOUT) {
             return List.of(new Event.Elect(node, nodes.get(timer - ELECTIONS)));
         }
         boolean idle = state.leader().equals(Optional.of(node)) && hasDelivered(state);

@@ -26,12 +26,12 @@ import java.util.Optional;
  * pings for reads, so the servers of an idle cluster give up as well.
  */
 final class OracleTiming implements Timing<Node, Event> {
-    private static final int PATIENCE = 0;
+    private static final int TIMEOUT = 0;
     private static final int COMPACTION = 1;
     private static final int ORACLE = 2;
 
-    private static final long PATIENCE_MIN = 300_000;
-    private static final long PATIENCE_MAX = 600_000;
+    private static final long TIMEOUT_MIN = 300_000;
+    private static final long TIMEOUT_MAX = 600_000;
     private static final long ORACLE_MAX = 50_000;
 
     /** A server compacts its history when it has delivered this many transactions since its last snapshot. */
@@ -62,7 +62,7 @@ final class OracleTiming implements Timing<Node, Event> {
      * history come first, because others cannot lead.
      */
     private void ask(Timers timers) {
-        timers.stop(PATIENCE);
+        timers.stop(TIMEOUT);
         List<NodeId> ranking = new ArrayList<>(candidates);
         ranking.sort(Comparator.comparing(n -> histories.getOrDefault(n, End.NONE), Comparator.reverseOrder()));
         for (int i = 0; i < ranking.size(); i++) {
@@ -89,7 +89,7 @@ final class OracleTiming implements Timing<Node, Event> {
             }
         }
         if (hasHope(before, event, after)) {
-            timers.start(PATIENCE, PATIENCE_MIN, PATIENCE_MAX);
+            timers.start(TIMEOUT, TIMEOUT_MIN, TIMEOUT_MAX);
         }
     }
 
@@ -121,7 +121,7 @@ final class OracleTiming implements Timing<Node, Event> {
     public List<Event> due(NodeId node, int timer, Node state) {
         if (timer == COMPACTION) {
             return hasMany(state) ? List.of(new Event.Compact(node, state.lastCommitted())) : List.of();
-        } else if (timer != PATIENCE) {
+        } else if (timer != TIMEOUT) {
             return List.of(new Event.Elect(node, candidates.get(timer - ORACLE)));
         }
         boolean idles = state.leader().equals(Optional.of(node)) && hasDelivered(state);

@@ -116,7 +116,7 @@ class SessionsSimulationTest {
             long seed,
             long steps,
             HistoryObserver<?, ?, ?> clients) {
-        Profile busy = Profile.CHAOS.with(Setting.THINK, 30).with(Setting.PATIENCE, 100);
+        Profile busy = Profile.CHAOS.with(Setting.THINK, 30).with(Setting.CLIENT_TIMEOUT, 100);
         Options options = options(busy, seed, steps);
         World<S, E, M, ?> world = binding.world(options.constants());
         return Simulator.simulate(world, options, machine, (Observer<S, E, M>) clients, line -> {});

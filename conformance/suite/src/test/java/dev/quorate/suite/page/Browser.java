@@ -19,7 +19,7 @@ import org.openqa.selenium.chrome.ChromeOptions;
 
 /** A Chromium without a window, for tests of pages. */
 public final class Browser implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final ChromeDriver driver;
 
@@ -108,7 +108,7 @@ public final class Browser implements AutoCloseable {
     }
 
     private static void await(Supplier<Boolean> condition, String name) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.get()) {
             if (System.nanoTime() > end) {
                 throw new AssertionError("this did not become true: " + name);

@@ -19,8 +19,8 @@ final class Timeouts implements Timing<Node, Event> {
     private static final int SUSPECT = 1;
 
     private static final long SEND_INTERVAL = 20_000;
-    private static final long PATIENCE_MIN = 600_000;
-    private static final long PATIENCE_MAX = 900_000;
+    private static final long TIMEOUT_MIN = 600_000;
+    private static final long TIMEOUT_MAX = 900_000;
 
     private Timeouts() {}
 
@@ -48,7 +48,7 @@ final class Timeouts implements Timing<Node, Event> {
             timers.start(SEND, SEND_INTERVAL, SEND_INTERVAL);
         }
         if (begins || hears) {
-            timers.start(SUSPECT, PATIENCE_MIN, PATIENCE_MAX);
+            timers.start(SUSPECT, TIMEOUT_MIN, TIMEOUT_MAX);
         } else if (!waits && !before.awaited().isEmpty()) {
             timers.stop(SUSPECT);
         }

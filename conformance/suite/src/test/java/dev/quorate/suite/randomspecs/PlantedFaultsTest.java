@@ -38,7 +38,7 @@ class PlantedFaultsTest {
     @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "fieldAsCell, Sight$Look, isComparison",
+        "fieldAsCell, ReadTracker$Look, isComparison",
         "keyAsSum, StateRules, keyOf",
         "livenessWithView, ModelSearch, mergesStates",
         "ignoredSubstitution, Expressions, isSubstituted",

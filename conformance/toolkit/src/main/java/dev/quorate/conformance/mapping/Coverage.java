@@ -71,11 +71,11 @@ final class Coverage {
             boolean isReached = states.contains(States.fingerprint(state));
             for (Step step : spec.steps(state)) {
                 if (spec.isWithinModel(state, step.after())) {
-                    long print = States.fingerprint(step.after());
-                    if (seen.add(print)) {
+                    long fingerprint = States.fingerprint(step.after());
+                    if (seen.add(fingerprint)) {
                         todo.add(step.after());
                     }
-                    if (isReached && !states.contains(print) && near.add(print)) {
+                    if (isReached && !states.contains(fingerprint) && near.add(fingerprint)) {
                         missed.merge(step.calls().get(step.calls().size() - 1).name(), 1L, Long::sum);
                     }
                 }

@@ -12,7 +12,7 @@ import java.util.Set;
 /** A set of states. Does not compute fingerprints as long as there is only one. */
 final class States {
     private final List<GraphState> states = new ArrayList<>(1);
-    private final Set<Long> prints = new HashSet<>();
+    private final Set<Long> fingerprints = new HashSet<>();
     private int known;
 
     static States of(List<GraphState> states) {
@@ -23,10 +23,10 @@ final class States {
 
     /** Adds a state, unless an equal one is there. */
     boolean add(GraphState state) {
-        if (states.size() == 1 && prints.isEmpty()) {
-            prints.add(fingerprint(states.get(0)));
+        if (states.size() == 1 && fingerprints.isEmpty()) {
+            fingerprints.add(fingerprint(states.get(0)));
         }
-        return (states.isEmpty() || prints.add(fingerprint(state))) && states.add(state);
+        return (states.isEmpty() || fingerprints.add(fingerprint(state))) && states.add(state);
     }
 
     /** The states that were added since the last call. */
@@ -42,10 +42,11 @@ final class States {
 
     /** Unlike TLC's own fingerprint, this one ignores the model's VIEW and SYMMETRY. */
     static long fingerprint(GraphState state) {
-        long print = 0;
+        long fingerprint = 0;
         for (String variable : state.variables()) {
-            print = Fingerprint.pair(print, TlcValues.fingerprint(new GraphState.Variable(variable).of(state)));
+            fingerprint =
+                    Fingerprint.pair(fingerprint, TlcValues.fingerprint(new GraphState.Variable(variable).of(state)));
         }
-        return print;
+        return fingerprint;
     }
 }

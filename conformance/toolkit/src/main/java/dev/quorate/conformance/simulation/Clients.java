@@ -1,8 +1,8 @@
 package dev.quorate.conformance.simulation;
 
 import static dev.quorate.conformance.simulation.Profile.Setting.CLIENTS;
+import static dev.quorate.conformance.simulation.Profile.Setting.CLIENT_TIMEOUT;
 import static dev.quorate.conformance.simulation.Profile.Setting.GIVE_UP;
-import static dev.quorate.conformance.simulation.Profile.Setting.PATIENCE;
 import static dev.quorate.conformance.simulation.Profile.Setting.THINK;
 
 import dev.quorate.conformance.binding.ClientService;
@@ -199,14 +199,14 @@ final class Clients {
                 agenda.in(links.delay(one), () -> asks(client, entry, one));
             }
         }
-        agenda.in(profile.micros(PATIENCE), () -> {
+        agenda.in(profile.micros(CLIENT_TIMEOUT), () -> {
             if (client.waitsFor(entry) && client.attempts == attempt) {
-                losePatience(client, entry);
+                timeOut(client, entry);
             }
         });
     }
 
-    private void losePatience(Client client, Entry entry) {
+    private void timeOut(Client client, Entry entry) {
         if (entry instanceof Request request
                 && (sendsOnce(request.operation()) || (!draining && random.nextDouble() < profile.get(GIVE_UP)))) {
             abandon(client, request.operation());

@@ -35,7 +35,7 @@ public final class Profile {
         SKEW(1, 10, "maximum factor by which a node's clock is too fast or too slow"),
         CLIENTS(0, 1000, "number of clients"),
         THINK(0, 1e9, "mean time between an answer and the client's next request"),
-        PATIENCE(1, 1e9, "time after which a client tries another node"),
+        CLIENT_TIMEOUT(1, 1e9, "time after which a client tries another node"),
         SESSIONS(
                 0,
                 1e6,
@@ -99,7 +99,7 @@ public final class Profile {
             .with(Setting.COMPACT_EVERY, 40)
             .with(Setting.ZOOKEEPER, 0.5)
             .with(Setting.THINK, 100)
-            .with(Setting.PATIENCE, 500);
+            .with(Setting.CLIENT_TIMEOUT, 500);
 
     /** Messages are lost, duplicated and reordered. FIFO connections break. */
     public static final Profile LOSSY = CALM.named("lossy")
@@ -212,7 +212,7 @@ public final class Profile {
         return CALM.named(name)
                 .with(Setting.CLIENTS, get(Setting.CLIENTS))
                 .with(Setting.THINK, get(Setting.THINK))
-                .with(Setting.PATIENCE, get(Setting.PATIENCE));
+                .with(Setting.CLIENT_TIMEOUT, get(Setting.CLIENT_TIMEOUT));
     }
 
     private Profile named(String other) {

@@ -43,7 +43,7 @@ import java.util.stream.Collectors;
  */
 final class SimulationRun<S, E, M, G> {
     /** How long a request may take after the faults have stopped: about a hundred election timeouts. */
-    private static final long PATIENCE_MICROS = 30_000_000;
+    private static final long TIMEOUT_MICROS = 30_000_000;
 
     /** The maximum time under faults for a protocol that makes a single decision. Little happens after the decision. */
     private static final long DECISION_MICROS = 3_000_000;
@@ -150,7 +150,7 @@ final class SimulationRun<S, E, M, G> {
         long end = simulation.service() instanceof ClientService.Decision ? DECISION_MICROS : Long.MAX_VALUE;
         while (steps < faultySteps
                 && agenda.now() < end
-                && agenda.now() - lastStep < PATIENCE_MICROS
+                && agenda.now() - lastStep < TIMEOUT_MICROS
                 && violation.isEmpty()
                 && agenda.next()) {
             if (++happened % PROGRESS_INTERVAL == 0) {
@@ -158,14 +158,14 @@ final class SimulationRun<S, E, M, G> {
             }
         }
         calmDown();
-        long deadline = agenda.now() + PATIENCE_MICROS;
+        long deadline = agenda.now() + TIMEOUT_MICROS;
         while (!isDone() && violation.isEmpty() && agenda.next()) {
             if (agenda.now() > deadline) {
                 violate(
                         "Liveness",
                         -1,
                         Failure.of("Liveness: %d s of virtual time after the faults stopped, %s"
-                                .formatted(PATIENCE_MICROS / 1_000_000, describeUndone())));
+                                .formatted(TIMEOUT_MICROS / 1_000_000, describeUndone())));
             }
         }
         statistics.add("virtual milliseconds", agenda.now() / 1000);

@@ -27,12 +27,12 @@ import util.UniqueString;
  * 1.7.3 and 1.8. Values of other classes, which are usually lazy, are parsed from their text.
  */
 public final class TlcValues {
-    private static final Prints STRINGS = new Prints(Fingerprint::ofString);
-    private static final Prints MODEL_VALUES = new Prints(Fingerprint::ofModelValue);
+    private static final Fingerprints STRINGS = new Fingerprints(Fingerprint::ofString);
+    private static final Fingerprints MODEL_VALUES = new Fingerprints(Fingerprint::ofModelValue);
 
     /** Caches the fingerprints of strings, by the numbers that TLC assigns to them. */
-    private static final class Prints {
-        private final ToLongFunction<String> fingerprint;
+    private static final class Fingerprints {
+        private final ToLongFunction<String> compute;
 
         /**
          * Contains 0 for an unknown fingerprint. The array is replaced by a larger one when needed. If a concurrent
@@ -40,23 +40,23 @@ public final class TlcValues {
          */
         private volatile long[] known = new long[256];
 
-        Prints(ToLongFunction<String> fingerprint) {
-            this.fingerprint = fingerprint;
+        Fingerprints(ToLongFunction<String> compute) {
+            this.compute = compute;
         }
 
         long of(UniqueString text) {
             int number = text.getTok();
-            long[] prints = known;
-            if (number < prints.length && prints[number] != 0) {
-                return prints[number];
+            long[] fingerprints = known;
+            if (number < fingerprints.length && fingerprints[number] != 0) {
+                return fingerprints[number];
             }
-            long print = fingerprint.applyAsLong(text.toString());
-            if (number >= prints.length) {
-                prints = Arrays.copyOf(prints, Integer.highestOneBit(number) * 2);
-                known = prints;
+            long fingerprint = compute.applyAsLong(text.toString());
+            if (number >= fingerprints.length) {
+                fingerprints = Arrays.copyOf(fingerprints, Integer.highestOneBit(number) * 2);
+                known = fingerprints;
             }
-            prints[number] = print;
-            return print;
+            fingerprints[number] = fingerprint;
+            return fingerprint;
         }
     }
 
@@ -117,24 +117,24 @@ public final class TlcValues {
      * The fingerprint of a record, given the fingerprints of some values that may be in its fields.
      *
      * @param values the values whose fingerprints are known, compared by identity
-     * @param prints their fingerprints
+     * @param fingerprints their fingerprints
      */
-    public static long fingerprint(Object value, Object[] values, long[] prints) {
+    public static long fingerprint(Object value, Object[] values, long[] fingerprints) {
         if (!(value instanceof RecordValue record)) {
             return fingerprint(value);
         }
         long sum = 0;
         for (int i = 0; i < record.names.length; i++) {
-            sum += Fingerprint.pair(STRINGS.of(record.names[i]), known(record.values[i], values, prints));
+            sum += Fingerprint.pair(STRINGS.of(record.names[i]), known(record.values[i], values, fingerprints));
         }
         return Fingerprint.ofFunction(sum);
     }
 
     /** The fingerprint of a value, which is looked up if it is one of the known ones. */
-    public static long known(Object value, Object[] values, long[] prints) {
+    public static long known(Object value, Object[] values, long[] fingerprints) {
         for (int i = 0; i < values.length; i++) {
             if (values[i] == value) {
-                return prints[i];
+                return fingerprints[i];
             }
         }
         return fingerprint(value);

@@ -77,7 +77,7 @@ final class BranchFinder implements GraphVisitor {
         }
         Global before = edge.before();
         int acting = before.indexOf(node);
-        if (seen.add(LocalStep.key(before.nodePrints[acting], TlcValues.fingerprint(event)))) {
+        if (seen.add(LocalStep.key(before.nodeFingerprints[acting], TlcValues.fingerprint(event)))) {
             Value happening = TlcValues.toValue(event);
             execute(TlcValues.toValue(before.nodes[acting]), happening, edge);
             Map<String, Value> fields = ((Value.Rec) happening).fields();
@@ -99,7 +99,7 @@ final class BranchFinder implements GraphVisitor {
 
     /** Also looks for branches that handle events which the spec does not enable in the node's new state. */
     private void lookForRefusals(Object node, Global after, int acting, Edge edge) {
-        if (!settled.add(LocalStep.key(TlcValues.fingerprint(node), after.nodePrints[acting]))) {
+        if (!settled.add(LocalStep.key(TlcValues.fingerprint(node), after.nodeFingerprints[acting]))) {
             return;
         }
         Value state = TlcValues.toValue(after.nodes[acting]);

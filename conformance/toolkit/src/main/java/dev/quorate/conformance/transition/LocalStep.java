@@ -23,14 +23,19 @@ final class LocalStep {
         final GraphState state;
         final Object[] names;
         final Object[] nodes;
-        final long[] nodePrints;
-        final NetworkPrints network;
+        final long[] nodeFingerprints;
+        final NetworkFingerprints network;
 
-        private Global(GraphState state, Object[] names, Object[] nodes, long[] nodePrints, NetworkPrints network) {
+        private Global(
+                GraphState state,
+                Object[] names,
+                Object[] nodes,
+                long[] nodeFingerprints,
+                NetworkFingerprints network) {
             this.state = state;
             this.names = names;
             this.nodes = nodes;
-            this.nodePrints = nodePrints;
+            this.nodeFingerprints = nodeFingerprints;
             this.network = network;
         }
 
@@ -41,39 +46,43 @@ final class LocalStep {
                     state,
                     names,
                     nodes,
-                    prints(nodes, new Object[nodes.length], new long[nodes.length]),
-                    NetworkPrints.of(NETWORK.of(state)));
+                    fingerprints(nodes, new Object[nodes.length], new long[nodes.length]),
+                    NetworkFingerprints.of(NETWORK.of(state)));
         }
 
         /** The successor of a state. It reuses the fingerprints of all parts that have not changed. */
         Global next(GraphState successor) {
             Object[] after = TlcValues.values(NODES.of(successor));
             return new Global(
-                    successor, names, after, prints(after, nodes, nodePrints), network.next(NETWORK.of(successor)));
+                    successor,
+                    names,
+                    after,
+                    fingerprints(after, nodes, nodeFingerprints),
+                    network.next(NETWORK.of(successor)));
         }
 
-        private static long[] prints(Object[] nodes, Object[] oldNodes, long[] oldPrints) {
-            long[] prints = new long[nodes.length];
+        private static long[] fingerprints(Object[] nodes, Object[] oldNodes, long[] oldFingerprints) {
+            long[] fingerprints = new long[nodes.length];
             for (int i = 0; i < nodes.length; i++) {
-                prints[i] = oldNodes[i] == nodes[i] ? oldPrints[i] : TlcValues.fingerprint(nodes[i]);
+                fingerprints[i] = oldNodes[i] == nodes[i] ? oldFingerprints[i] : TlcValues.fingerprint(nodes[i]);
             }
-            return prints;
+            return fingerprints;
         }
 
         /** The fingerprint of an event, which may contain a message of this state. */
-        long print(Object event) {
-            return network.print(event);
+        long fingerprint(Object event) {
+            return network.fingerprint(event);
         }
 
         /** The fingerprint of a message, which is probably in this state. */
-        long printOfMessage(Object message) {
-            return network.printOfMessage(message);
+        long fingerprintOfMessage(Object message) {
+            return network.fingerprintOfMessage(message);
         }
 
         int indexOf(Object node) {
-            long print = TlcValues.fingerprint(node);
+            long fingerprint = TlcValues.fingerprint(node);
             for (int i = 0; i < names.length; i++) {
-                if (names[i] == node || TlcValues.fingerprint(names[i]) == print) {
+                if (names[i] == node || TlcValues.fingerprint(names[i]) == fingerprint) {
                     return i;
                 }
             }

@@ -3,7 +3,7 @@ package dev.quorate.conformance.transition;
 import dev.quorate.conformance.binding.Code;
 import dev.quorate.conformance.tlc.TlcValues;
 import dev.quorate.conformance.transition.LocalStep.Global;
-import dev.quorate.conformance.transition.NetworkPrints.Sent;
+import dev.quorate.conformance.transition.NetworkFingerprints.Sent;
 import dev.quorate.conformance.value.Fingerprint;
 import dev.quorate.conformance.value.Value;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ final class LocalTransition {
 
     /** Whether an edge has the same outcome as the code. */
     boolean gives(Global from, Global to, int node, long received) {
-        return !failed && to.nodePrints[node] == after && from.network.leadsTo(to.network, sent, received);
+        return !failed && to.nodeFingerprints[node] == after && from.network.leadsTo(to.network, sent, received);
     }
 
     synchronized boolean hasRoom() {

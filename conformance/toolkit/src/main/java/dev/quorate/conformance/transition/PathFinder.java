@@ -108,7 +108,7 @@ final class PathFinder implements GraphVisitor {
     private void lookFor(Place wanted, Edge edge) {
         Global before = edge.before();
         for (int i = 0; i < before.nodes.length && stateSeenIn.isEmpty(); i++) {
-            if (wanted.state == LocalStep.key(TlcValues.fingerprint(before.names[i]), before.nodePrints[i])) {
+            if (wanted.state == LocalStep.key(TlcValues.fingerprint(before.names[i]), before.nodeFingerprints[i])) {
                 stateSeenIn = Optional.of(edge.source());
             }
         }
@@ -118,7 +118,7 @@ final class PathFinder implements GraphVisitor {
             return;
         }
         int acting = before.indexOf(node);
-        if (wanted.transition != LocalStep.key(before.nodePrints[acting], wanted.event)) {
+        if (wanted.transition != LocalStep.key(before.nodeFingerprints[acting], wanted.event)) {
             return;
         }
         if (!isGiven(before, acting, event, edge.to())) {
@@ -132,7 +132,7 @@ final class PathFinder implements GraphVisitor {
     private boolean isGiven(Global before, int acting, Object event, GraphState to) {
         Object message = TlcValues.field(event, "message");
         return LocalTransition.execute(code, TlcValues.toValue(before.nodes[acting]), TlcValues.toValue(event))
-                .gives(before, before.next(to), acting, message == null ? 0 : before.printOfMessage(message));
+                .gives(before, before.next(to), acting, message == null ? 0 : before.fingerprintOfMessage(message));
     }
 
     @Override

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 final class ShortestPaths {
     private final Successors graph;
     private final Map<Long, Long> predecessors = new HashMap<>();
-    private final Set<Long> initialPrints = new HashSet<>();
+    private final Set<Long> initialFingerprints = new HashSet<>();
     private final List<GraphState> initial = new ArrayList<>();
     private Global last;
 
@@ -51,7 +51,7 @@ final class ShortestPaths {
 
     void initial(GraphState state) {
         initial.add(state);
-        initialPrints.add(fingerprint(state));
+        initialFingerprints.add(fingerprint(state));
     }
 
     /** Remembers an edge that TLC has found. */
@@ -61,16 +61,16 @@ final class ShortestPaths {
         }
         long source = fingerprint(from);
         long target = fingerprint(to);
-        if (!initialPrints.contains(target)) {
+        if (!initialFingerprints.contains(target)) {
             predecessors.putIfAbsent(target, source);
         }
         return new Edge(last, source, to);
     }
 
     /** The states on a shortest path to the state with this fingerprint. */
-    List<GraphState> to(long print) {
+    List<GraphState> to(long fingerprint) {
         Deque<Long> chain = new ArrayDeque<>();
-        for (Long at = print; at != null; at = predecessors.get(at)) {
+        for (Long at = fingerprint; at != null; at = predecessors.get(at)) {
             chain.addFirst(at);
         }
         List<GraphState> path = new ArrayList<>();
@@ -106,12 +106,13 @@ final class ShortestPaths {
 
     /** Ignores the variable {@code event}, because several edges to the same state may have different events. */
     private static long fingerprint(GraphState state) {
-        long print = 0;
+        long fingerprint = 0;
         for (String variable : state.variables()) {
             if (!variable.equals("event")) {
-                print = Fingerprint.pair(print, TlcValues.fingerprint(new GraphState.Variable(variable).of(state)));
+                fingerprint = Fingerprint.pair(
+                        fingerprint, TlcValues.fingerprint(new GraphState.Variable(variable).of(state)));
             }
         }
-        return print;
+        return fingerprint;
     }
 }

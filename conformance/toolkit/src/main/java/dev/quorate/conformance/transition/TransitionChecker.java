@@ -120,9 +120,9 @@ final class TransitionChecker implements GraphVisitor {
 
     private void remember(Global global) {
         for (int i = 0; i < global.nodes.length; i++) {
-            long print = LocalStep.key(TlcValues.fingerprint(global.names[i]), global.nodePrints[i]);
-            if (!states.containsKey(print)) {
-                states.putIfAbsent(print, new LocalState(global.names[i], global.nodes[i], global));
+            long fingerprint = LocalStep.key(TlcValues.fingerprint(global.names[i]), global.nodeFingerprints[i]);
+            if (!states.containsKey(fingerprint)) {
+                states.putIfAbsent(fingerprint, new LocalState(global.names[i], global.nodes[i], global));
             }
         }
     }
@@ -134,7 +134,7 @@ final class TransitionChecker implements GraphVisitor {
         Object node = TlcValues.field(event, "node");
         int acting = node == null ? -1 : before.indexOf(node);
         for (int i = 0; i < before.nodes.length; i++) {
-            if (i != acting && before.nodePrints[i] != after.nodePrints[i]) {
+            if (i != acting && before.nodeFingerprints[i] != after.nodeFingerprints[i]) {
                 divergences.notLocal(before, after, i, event);
             }
         }
@@ -142,14 +142,14 @@ final class TransitionChecker implements GraphVisitor {
             environmentEdges.increment();
             return;
         }
-        long key = LocalStep.key(before.nodePrints[acting], before.print(event));
+        long key = LocalStep.key(before.nodeFingerprints[acting], before.fingerprint(event));
         LocalTransition transition = transitions.get(key);
         if (transition == null) {
             transition = execute(key, before.nodes[acting], event);
         }
         compared.increment();
         Object message = TlcValues.field(event, "message");
-        long received = message == null ? 0 : before.printOfMessage(message);
+        long received = message == null ? 0 : before.fingerprintOfMessage(message);
         if (transition.gives(before, after, acting, received)) {
             transition.matched = true;
             if (transition.mismatch != null) {
@@ -189,7 +189,7 @@ final class TransitionChecker implements GraphVisitor {
                 before,
                 before.next(to),
                 before.indexOf(TlcValues.field(event, "node")),
-                message == null ? 0 : before.printOfMessage(message));
+                message == null ? 0 : before.fingerprintOfMessage(message));
     }
 
     private LocalTransition execute(long key, Object before, Object event) {

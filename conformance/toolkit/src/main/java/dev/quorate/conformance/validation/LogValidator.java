@@ -194,11 +194,12 @@ final class LogValidator {
     }
 
     private static long fingerprint(GraphState state) {
-        long print = 0;
+        long fingerprint = 0;
         for (String variable : state.variables()) {
-            print = Fingerprint.pair(print, TlcValues.fingerprint(new GraphState.Variable(variable).of(state)));
+            fingerprint =
+                    Fingerprint.pair(fingerprint, TlcValues.fingerprint(new GraphState.Variable(variable).of(state)));
         }
-        return print;
+        return fingerprint;
     }
 
     private Findings findings(int explained, List<String> failure) {

@@ -67,10 +67,13 @@ class ValueProperties {
     @Property(tries = 300)
     void aFingerprintDependsOnEachPart(@ForAll("values") Value one, @ForAll("values") Value other) {
         if (!one.equals(other)) {
-            assertNotEquals(print(Value.sequence(List.of(one, other))), print(Value.sequence(List.of(other, one))));
-            assertNotEquals(print(Value.set(List.of(one))), print(Value.set(List.of(one, other))));
-            assertNotEquals(print(Value.set(List.of(one))), print(Value.set(List.of(Value.set(List.of(one))))));
-            assertNotEquals(print(Value.function(Map.of(one, other))), print(Value.function(Map.of(other, one))));
+            assertNotEquals(
+                    fingerprint(Value.sequence(List.of(one, other))), fingerprint(Value.sequence(List.of(other, one))));
+            assertNotEquals(fingerprint(Value.set(List.of(one))), fingerprint(Value.set(List.of(one, other))));
+            assertNotEquals(
+                    fingerprint(Value.set(List.of(one))), fingerprint(Value.set(List.of(Value.set(List.of(one))))));
+            assertNotEquals(
+                    fingerprint(Value.function(Map.of(one, other))), fingerprint(Value.function(Map.of(other, one))));
         }
     }
 
@@ -112,7 +115,7 @@ class ValueProperties {
         return value;
     }
 
-    private static long print(Value value) {
+    private static long fingerprint(Value value) {
         return Fingerprint.of(value);
     }
 }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * and later all of them, and measures how long each recovery takes.
  */
 public final class Endurance {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String KEY = "endurance";
 
     /**
@@ -77,7 +77,7 @@ public final class Endurance {
         List<String> serve =
                 options.compacting() ? List.of() : List.of("--compact-every", String.valueOf(Integer.MAX_VALUE));
         servers = new RunningServers(
-                Contenders.quorate(options.protocol(), List.of("-Xmx2g"), serve, folder), folder, PATIENCE);
+                Contenders.quorate(options.protocol(), List.of("-Xmx2g"), serve, folder), folder, TIMEOUT);
     }
 
     /**
@@ -156,7 +156,7 @@ public final class Endurance {
     }
 
     private EtcdClient client() throws IOException {
-        return EtcdClient.open(QuorateTarget.addresses(servers.addresses()), Optional.empty(), PATIENCE);
+        return EtcdClient.open(QuorateTarget.addresses(servers.addresses()), Optional.empty(), TIMEOUT);
     }
 
     /** Collects garbage first, so that only objects in use count. */

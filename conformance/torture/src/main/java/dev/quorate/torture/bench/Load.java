@@ -21,7 +21,7 @@ import org.HdrHistogram.AtomicHistogram;
  */
 final class Load {
     private static final long PAUSE_AFTER_ERROR_MILLIS = 10;
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final long MOST_MICROS = TimeUnit.MINUTES.toMicros(1);
 
     private enum Phase {
@@ -59,15 +59,15 @@ final class Load {
     /** Measures a store. */
     static Level measure(Target target, LoadOptions options, Workload workload, Meters meters)
             throws InterruptedException {
-        return measure(target, options, workload, meters, PATIENCE);
+        return measure(target, options, workload, meters, TIMEOUT);
     }
 
     /** The same, with a limit for how long to wait for the last answers. */
-    static Level measure(Target target, LoadOptions options, Workload workload, Meters meters, Duration patience)
+    static Level measure(Target target, LoadOptions options, Workload workload, Meters meters, Duration timeout)
             throws InterruptedException {
         Load load = new Load(target, options, workload);
         try {
-            return load.run(meters, patience);
+            return load.run(meters, timeout);
         } finally {
             load.starts.shutdownNow();
             load.pauses.shutdownNow();
@@ -79,7 +79,7 @@ final class Load {
         return "key" + number;
     }
 
-    private Level run(Meters meters, Duration patience) throws InterruptedException {
+    private Level run(Meters meters, Duration timeout) throws InterruptedException {
         int clients = workload.clients();
         for (int i = 0; i < clients; i++) {
             // On another thread, because a store that answers at once would keep this one forever.
@@ -94,9 +94,9 @@ final class Load {
         double seconds = (System.nanoTime() - start) / 1e9;
         Meters.Reading rates = meters.read().since(before);
         // A request that is still not answered counts as an error.
-        if (!ended.tryAcquire(clients, patience.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!ended.tryAcquire(clients, timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             errors.addAndGet(clients - ended.availablePermits());
-            trouble.compareAndSet("", "no answer within " + patience.toSeconds() + " s");
+            trouble.compareAndSet("", "no answer within " + timeout.toSeconds() + " s");
         }
         return new Level(
                 workload,

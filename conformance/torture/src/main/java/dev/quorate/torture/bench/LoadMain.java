@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
  * workload. {@link Bench} starts it with arguments of the form NAME=VALUE.
  */
 public final class LoadMain {
-    private static final Duration START_PATIENCE = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final int FILLERS = 64;
 
     private LoadMain() {}
@@ -128,14 +128,14 @@ public final class LoadMain {
 
     /** Writes a key, as often as it takes. */
     private static void put(Target target, int client, String key, String value) throws InterruptedException {
-        long deadline = System.nanoTime() + START_PATIENCE.toNanos();
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         while (true) {
             try {
                 target.put(client, key, value).get(5, TimeUnit.SECONDS);
                 return;
             } catch (ExecutionException | TimeoutException | RuntimeException e) {
                 if (System.nanoTime() > deadline) {
-                    throw new IllegalStateException("no answer within " + START_PATIENCE.toSeconds() + " s: " + e, e);
+                    throw new IllegalStateException("no answer within " + START_TIMEOUT.toSeconds() + " s: " + e, e);
                 }
                 Thread.sleep(200);
             }

@@ -22,7 +22,7 @@ record Meters(List<Long> servers, List<URI> counters) {
     static final Meters NONE = new Meters(List.of(), List.of());
 
     private static final Path DISKS = Path.of("/proc/diskstats");
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(5);
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     /** The columns of /proc/diskstats for a device's name and its flushes (field 16 in the kernel's iostats.rst). */
     private static final int NAME = 2;
@@ -63,7 +63,8 @@ record Meters(List<Long> servers, List<URI> counters) {
     /** The sum of all metrics on a page whose lines start with a text; NaN if there are none. */
     static double sum(URI page, String start) {
         try {
-            HttpRequest request = HttpRequest.newBuilder(page).timeout(PATIENCE).build();
+            HttpRequest request =
+                    HttpRequest.newBuilder(page).timeout(WAIT_LIMIT).build();
             return HTTP.send(request, HttpResponse.BodyHandlers.ofString())
                     .body()
                     .lines()

@@ -2,7 +2,7 @@ package dev.quorate.torture.bench;
 
 import dev.quorate.server.cli.ChildProcess;
 import dev.quorate.server.replica.TurnEvent;
-import dev.quorate.torture.processes.Ballast;
+import dev.quorate.torture.processes.BulkData;
 import dev.quorate.torture.processes.Folders;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -22,7 +22,7 @@ import org.HdrHistogram.AtomicHistogram;
  * server's JVM records what has kept the server from answering.
  */
 public final class Pauses {
-    private static final Duration PATIENCE = Duration.ofMinutes(15);
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
     private static final String RECORDING = "-XX:StartFlightRecording=filename=";
 
     /** With the usual limit, the log of a small state is compacted too rarely. For a large one, its size matters. */
@@ -67,10 +67,10 @@ public final class Pauses {
         this.options = options;
         this.folder = folder;
         recordings = Files.createDirectory(folder.resolve("recordings"));
-        long heap = Ballast.heap(options.stateBytes());
+        long heap = BulkData.heap(options.stateBytes());
         // For a folder, each JVM chooses a file name of its own.
         List<String> jvm = List.of("-Xmx" + heap, RECORDING + recordings);
-        servers = new RunningServers(Contenders.quorate(options.protocol(), jvm, SERVE, folder), folder, PATIENCE);
+        servers = new RunningServers(Contenders.quorate(options.protocol(), jvm, SERVE, folder), folder, TIMEOUT);
     }
 
     /**
@@ -91,7 +91,7 @@ public final class Pauses {
 
     private Report run() throws IOException, InterruptedException {
         try (Target target = new QuorateTarget(servers.addresses());
-                Ballast ballast = new Ballast(QuorateTarget.addresses(servers.addresses()), options.stateBytes())) {
+                BulkData bulkData = new BulkData(QuorateTarget.addresses(servers.addresses()), options.stateBytes())) {
             List<Integer> all = IntStream.range(0, servers.count()).boxed().toList();
             servers.await(
                     "a server leads",
@@ -103,8 +103,8 @@ public final class Pauses {
                     .orElseThrow();
             List<Integer> others = all.stream().filter(server -> server != away).toList();
             servers.process(away).kill();
-            ballast.fill();
-            ballast.begin();
+            bulkData.fill();
+            bulkData.begin();
             awaitSnapshots(others);
             Instant begin = Instant.now();
             long start = System.nanoTime();
@@ -142,7 +142,7 @@ public final class Pauses {
     /** Ends the servers. Returns what their JVMs have recorded since a time. */
     private List<RecordedEvent> events(Instant since) throws IOException {
         for (ChildProcess server : servers.processes()) {
-            if (!server.finish(PATIENCE.toSeconds())) {
+            if (!server.finish(TIMEOUT.toSeconds())) {
                 throw new IOException("a server did not exit when it was asked to");
             }
         }

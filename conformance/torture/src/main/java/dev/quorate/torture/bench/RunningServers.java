@@ -22,18 +22,18 @@ final class RunningServers implements AutoCloseable {
             List.of("quorate_leads", "quorate_last_index", "quorate_commit_index", "quorate_applied_index");
 
     private final Deployment deployment;
-    private final Duration patience;
+    private final Duration timeout;
     private final List<ChildProcess> processes;
 
     /**
      * Starts the servers.
      *
      * @param logs the folder for what they print
-     * @param patience how long a condition may take to become true
+     * @param timeout how long a condition may take to become true
      */
-    RunningServers(Deployment deployment, Path logs, Duration patience) {
+    RunningServers(Deployment deployment, Path logs, Duration timeout) {
         this.deployment = deployment;
-        this.patience = patience;
+        this.timeout = timeout;
         processes = new ArrayList<>(deployment.processes(logs));
         processes.forEach(ChildProcess::start);
     }
@@ -85,8 +85,8 @@ final class RunningServers implements AutoCloseable {
             if (failure.isPresent()) {
                 throw new IOException(failure.get());
             }
-            if (System.nanoTime() - start > patience.toNanos()) {
-                throw new IOException("still waiting after " + patience.toMinutes() + " minutes until " + what
+            if (System.nanoTime() - start > timeout.toNanos()) {
+                throw new IOException("still waiting after " + timeout.toMinutes() + " minutes until " + what
                         + IntStream.range(0, count()).mapToObj(this::progress).collect(joining()));
             }
             Thread.sleep(LOOK_MILLIS);

@@ -2,13 +2,13 @@ package dev.quorate.torture.bench;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
-import dev.quorate.server.ensemble.ClientProtocol;
-import dev.quorate.server.ensemble.Ensemble;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.etcd.EtcdProtocol;
 import dev.quorate.server.machine.Executed;
 import dev.quorate.server.machine.Machine;
 import dev.quorate.server.replica.ReplicaStatus;
+import dev.quorate.server.service.ClientProtocol;
+import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.server.zookeeper.ZooKeeperProtocol;
 import java.io.IOException;
@@ -52,7 +52,7 @@ public final class UnreplicatedServer {
     }
 
     /** Executes commands at once. Only the thread of the clients' port calls it. */
-    private static final class Memory<C, A, S> implements Ensemble<C, A, S> {
+    private static final class Memory<C, A, S> implements ReplicatedService<C, A, S> {
         private final ClientProtocol<C, A, S> protocol;
         private final Machine<S, Executed<C, A>> machine;
         private S state;

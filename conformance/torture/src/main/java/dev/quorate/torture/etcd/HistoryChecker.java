@@ -6,7 +6,7 @@ import dev.quorate.torture.etcd.Observation.Reported;
 import dev.quorate.torture.etcd.Observation.Watching;
 import dev.quorate.torture.history.Problem;
 import dev.quorate.torture.history.RealTime;
-import dev.quorate.torture.history.RealTime.Sight;
+import dev.quorate.torture.history.RealTime.Seen;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,8 +33,8 @@ public final class HistoryChecker {
         List<Problem> problems = new ArrayList<>();
         List<PlacedRequest> requests = PlacedRequest.of(history);
         Store store = Replay.run(requests, problems::add);
-        List<Sight> sights = new ArrayList<>();
-        requests.forEach(request -> sights.add(request.sight()));
+        List<Seen> allSeen = new ArrayList<>();
+        requests.forEach(request -> allSeen.add(request.seen()));
         Map<Integer, WatchOrder> watches = new HashMap<>();
         for (int i = 0; i < history.size(); i++) {
             int line = i + 1;
@@ -45,12 +45,12 @@ public final class HistoryChecker {
                         .add(reported)
                         .ifPresent(text -> problems.add(new Problem(line, reported + ", but " + text)));
                 for (Event event : reported.events()) {
-                    sights.add(new Sight(
-                            line, reported.time(), reported.time(), event.revision(), false, false, reported));
+                    allSeen.add(
+                            new Seen(line, reported.time(), reported.time(), event.revision(), false, false, reported));
                 }
             }
         }
-        RealTime.check("revision", sights, problems::add);
+        RealTime.check("revision", allSeen, problems::add);
         problems.sort(Comparator.comparingInt(Problem::line));
         return problems;
     }

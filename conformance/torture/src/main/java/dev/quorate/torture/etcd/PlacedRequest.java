@@ -13,7 +13,7 @@ import dev.quorate.etcd.Request.Txn;
 import dev.quorate.torture.etcd.Observation.Replied;
 import dev.quorate.torture.etcd.Observation.Reported;
 import dev.quorate.torture.etcd.Observation.Unanswered;
-import dev.quorate.torture.history.RealTime.Sight;
+import dev.quorate.torture.history.RealTime.Seen;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -103,7 +103,7 @@ record PlacedRequest(
     }
 
     /** The state that the client has seen. */
-    Sight sight() {
-        return new Sight(line, start, end, revision, hasChanged(), !serializable, request);
+    Seen seen() {
+        return new Seen(line, start, end, revision, hasChanged(), !serializable, request);
     }
 }

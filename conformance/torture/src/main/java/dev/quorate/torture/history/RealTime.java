@@ -18,30 +18,30 @@ public final class RealTime {
      * @param writes whether the request has led to this state
      * @param latest whether the reply must show everything that any client had seen when the request began
      */
-    public record Sight(int line, long start, long end, long number, boolean writes, boolean latest, Object request) {}
+    public record Seen(int line, long start, long end, long number, boolean writes, boolean latest, Object request) {}
 
     /**
      * Checks all requests that must show the latest state.
      *
      * @param name what the number is called, such as zxid
      */
-    public static void check(String name, List<Sight> sights, Consumer<Problem> problems) {
-        Iterator<Sight> ended =
-                sights.stream().sorted(Comparator.comparingLong(Sight::end)).iterator();
-        Sight next = ended.hasNext() ? ended.next() : null;
-        Sight newest = null;
-        for (Sight sight : sights.stream()
-                .filter(Sight::latest)
-                .sorted(Comparator.comparingLong(Sight::start))
+    public static void check(String name, List<Seen> allSeen, Consumer<Problem> problems) {
+        Iterator<Seen> ended =
+                allSeen.stream().sorted(Comparator.comparingLong(Seen::end)).iterator();
+        Seen next = ended.hasNext() ? ended.next() : null;
+        Seen newest = null;
+        for (Seen seen : allSeen.stream()
+                .filter(Seen::latest)
+                .sorted(Comparator.comparingLong(Seen::start))
                 .toList()) {
-            while (next != null && next.end() < sight.start()) {
+            while (next != null && next.end() < seen.start()) {
                 newest = newest == null || next.number() > newest.number() ? next : newest;
                 next = ended.hasNext() ? ended.next() : null;
             }
-            if (newest != null && sight.number() < newest.number() + (sight.writes() ? 1 : 0)) {
+            if (newest != null && seen.number() < newest.number() + (seen.writes() ? 1 : 0)) {
                 problems.accept(new Problem(
-                        sight.line(),
-                        sight.request() + " has the " + name + " " + sight.number()
+                        seen.line(),
+                        seen.request() + " has the " + name + " " + seen.number()
                                 + ", but before it began, the client of line " + newest.line()
                                 + " had already seen the state at " + name + " " + newest.number()));
             }

@@ -50,10 +50,10 @@ public final class FaultyCluster implements AutoCloseable {
      * Ends all faults, and waits until all servers have applied what was committed then. Clients may go on. Returns what is
      * wrong.
      */
-    public List<String> endFaults(Duration patience) throws InterruptedException {
+    public List<String> endFaults(Duration timeout) throws InterruptedException {
         nemesis.close();
         cluster.restore();
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         while ((operator.isBusy() || leaders.leader().isEmpty()) && System.nanoTime() < end) {
             Thread.sleep(LOOK_MILLIS);
         }
@@ -64,7 +64,7 @@ public final class FaultyCluster implements AutoCloseable {
         List<String> problems = new ArrayList<>(cluster.failures());
         nemesis.failure().or(operator::failure).ifPresent(why -> problems.add("could not cause a fault: " + why));
         if (!leaders.haveApplied(committed)) {
-            problems.add("a server has not applied entry " + committed + " " + patience.toSeconds()
+            problems.add("a server has not applied entry " + committed + " " + timeout.toSeconds()
                     + " s after the last fault: " + leaders.describe());
         }
         problems.addAll(Health.problems(cluster));

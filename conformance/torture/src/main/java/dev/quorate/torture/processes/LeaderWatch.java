@@ -1,7 +1,7 @@
 package dev.quorate.torture.processes;
 
 import dev.quorate.server.api.AdminClient;
-import dev.quorate.server.api.Response.Standing;
+import dev.quorate.server.api.Response.ServerStatus;
 import dev.quorate.server.replica.ReplicaStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -32,7 +32,7 @@ final class LeaderWatch implements AutoCloseable {
     private final AtomicIntegerArray deaths;
 
     /** The latest answer of each server; null if it has not answered in time. */
-    private final AtomicReferenceArray<Standing> standings;
+    private final AtomicReferenceArray<ServerStatus> standings;
 
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "leader-watch");
@@ -81,7 +81,7 @@ final class LeaderWatch implements AutoCloseable {
 
     /** The status of a server, if it answers. */
     Optional<ReplicaStatus> status(int server) {
-        return Optional.ofNullable(standings.get(server)).map(Standing::status);
+        return Optional.ofNullable(standings.get(server)).map(ServerStatus::status);
     }
 
     /** The servers that answer. */

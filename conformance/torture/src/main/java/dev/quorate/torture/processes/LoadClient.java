@@ -129,8 +129,8 @@ final class LoadClient implements AutoCloseable {
     }
 
     /** Reads all keys of a history once, after all clients have ended. Returns false if that takes too long. */
-    static boolean readAll(ServerCluster cluster, ClientHistory history, Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
+    static boolean readAll(ServerCluster cluster, ClientHistory history, Duration requestTimeout) {
+        long end = System.nanoTime() + requestTimeout.toNanos();
         ClientHistory.Recorder recorded = history.new Recorder();
         try (EtcdClient reader = open(cluster, 0)) {
             for (String key : history.keys()) {

@@ -22,7 +22,7 @@ final class Operator implements AutoCloseable {
     private final ServerCluster cluster;
     private final LeaderWatch leaders;
     private final boolean canRemove;
-    private final Optional<Ballast> ballast;
+    private final Optional<BulkData> bulkData;
     private volatile OptionalInt renewed = OptionalInt.empty();
     private volatile OptionalInt stopped = OptionalInt.empty();
     private volatile boolean closed;
@@ -30,20 +30,20 @@ final class Operator implements AutoCloseable {
 
     /**
      * @param canRemove whether the protocol can remove and add servers
-     * @param ballast replaces a large state, if there is one
+     * @param bulkData replaces a large state, if there is one
      */
-    Operator(ServerCluster cluster, LeaderWatch leaders, boolean canRemove, Optional<Ballast> ballast) {
+    Operator(ServerCluster cluster, LeaderWatch leaders, boolean canRemove, Optional<BulkData> bulkData) {
         this.cluster = cluster;
         this.leaders = leaders;
         this.canRemove = canRemove;
-        this.ballast = ballast;
+        this.bulkData = bulkData;
     }
 
     /** Whether this cluster can bear this kind of fault. */
     boolean isPossible(Kind kind) {
         return switch (kind) {
             case REMOVE -> canRemove;
-            case FALL_BEHIND -> ballast.isPresent();
+            case FALL_BEHIND -> bulkData.isPresent();
             default -> true;
         };
     }
@@ -99,7 +99,7 @@ final class Operator implements AutoCloseable {
         stopped = OptionalInt.of(server);
         cluster.server(server).kill();
         leaders.killed(server);
-        ballast.orElseThrow()
+        bulkData.orElseThrow()
                 .replaceMost(() -> !closed && !cluster.server(server).isRunning());
         stopped = OptionalInt.empty();
         cluster.server(server).start();

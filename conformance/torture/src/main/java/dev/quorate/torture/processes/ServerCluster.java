@@ -98,7 +98,7 @@ final class ServerCluster implements AutoCloseable {
 
     /** The memory that a server may use for its objects. */
     long maxHeap() {
-        return Ballast.heap(stateBytes);
+        return BulkData.heap(stateBytes);
     }
 
     /** Whether the servers write traces for TLC. */

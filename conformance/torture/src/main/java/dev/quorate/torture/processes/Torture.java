@@ -43,7 +43,7 @@ public final class Torture {
     private static final long TELL_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long AFTERWARDS_MILLIS = 1_000;
     /** If too little has happened, because the machine is busy, faults go on for at most this many times as long. */
-    private static final int PATIENCE = 6;
+    private static final int TIMEOUT = 6;
 
     private static final String MODEL = "key-value";
 
@@ -156,12 +156,12 @@ public final class Torture {
 
     private Result run() throws IOException {
         try (LeaderWatch leaders = new LeaderWatch(cluster);
-                Ballast ballast = new Ballast(cluster.endpoints(), options.stateBytes());
+                BulkData bulkData = new BulkData(cluster.endpoints(), options.stateBytes());
                 Operator operator = new Operator(
                         cluster,
                         leaders,
                         options.protocol().equals("raft"),
-                        Optional.of(ballast).filter(large -> options.stateBytes() > 0));
+                        Optional.of(bulkData).filter(large -> options.stateBytes() > 0));
                 Nemesis nemesis = new Nemesis(
                         cluster,
                         new FaultSchedule(options.seed()),
@@ -172,9 +172,9 @@ public final class Torture {
             cluster.restore();
             double seconds = 0;
             if (await(STARTING, leaders::isSettled)) {
-                fill(ballast);
+                fill(bulkData);
                 seconds = suffer(leaders, nemesis);
-                recover(leaders, operator, ballast);
+                recover(leaders, operator, bulkData);
             } else {
                 problems.add("the cluster is not ready " + STARTING.toSeconds() + " s after its start: "
                         + leaders.describe());
@@ -201,16 +201,16 @@ public final class Torture {
                 history.notDone());
     }
 
-    private void fill(Ballast ballast) {
+    private void fill(BulkData bulkData) {
         if (options.stateBytes() > 0) {
             long start = System.nanoTime();
-            ballast.fill();
+            bulkData.fill();
             console.accept(String.format(
                     Locale.ROOT,
                     "wrote %,d MB in %.1f s; the faults begin",
                     options.stateBytes() >> 20,
                     (System.nanoTime() - start) / 1e9));
-            ballast.begin();
+            bulkData.begin();
         }
     }
 
@@ -239,7 +239,7 @@ public final class Torture {
     private boolean isOver(long nanos, Nemesis nemesis) {
         long planned = TimeUnit.SECONDS.toNanos(options.seconds());
         return nanos >= planned
-                && (nanos >= PATIENCE * planned || options.enough().test(counts(nanos / 1e9, nemesis)));
+                && (nanos >= TIMEOUT * planned || options.enough().test(counts(nanos / 1e9, nemesis)));
     }
 
     private void tell(Counts counts, LeaderWatch leaders) {
@@ -261,7 +261,7 @@ public final class Torture {
     }
 
     /** Ends all faults. Then the cluster must answer again, and all servers must reach the same state. */
-    private void recover(LeaderWatch leaders, Operator operator, Ballast ballast) {
+    private void recover(LeaderWatch leaders, Operator operator, BulkData bulkData) {
         cluster.restore();
         if (!await(settling, () -> !operator.isBusy())) {
             problems.add("a server that has lost its disk does not take part again " + settling.toSeconds()
@@ -283,7 +283,7 @@ public final class Torture {
             problems.add("Liveness: some keys cannot be read " + settling.toSeconds() + " s after the last fault");
         }
         if (options.stateBytes() > 0) {
-            ballast.problem().ifPresent(problems::add);
+            bulkData.problem().ifPresent(problems::add);
         }
         if (!await(settling, leaders::isSettled)) {
             problems.add("Liveness: the servers are in different states " + settling.toSeconds()
@@ -320,10 +320,10 @@ public final class Torture {
         return new Result(counts, report, validations, problems);
     }
 
-    private boolean await(Duration patience, BooleanSupplier condition) {
+    private boolean await(Duration timeout, BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > patience.toNanos()
+            if (System.nanoTime() - start > timeout.toNanos()
                     || !cluster.failures().isEmpty()) {
                 return false;
             }

@@ -76,7 +76,7 @@ final class Cluster {
 
     private static String describe(SimulatedServer.Life life) {
         ReplicaStatus status = life.status();
-        if (life.ask(new Request.Status()).orElseThrow() instanceof Response.Standing standing
+        if (life.ask(new Request.Status()).orElseThrow() instanceof Response.ServerStatus standing
                 && !standing.trouble().isEmpty()) {
             return status.node() + ": " + standing.trouble();
         }

@@ -254,10 +254,10 @@ final class Faults {
         }
         tell("pauses", "%s pauses for %d ms".formatted(target.id, micros / 1000));
         world.agenda.in(micros, lasting(life.process.stop()));
-        long patience = world.profile.micros(Setting.HANG_UP);
-        if (patience > 0 && patience < micros) {
+        long timeout = world.profile.micros(Setting.HANG_UP);
+        if (timeout > 0 && timeout < micros) {
             world.agenda.in(
-                    patience,
+                    timeout,
                     () -> cluster.servers.forEach(other -> cluster.network.hangUp(target.number, other.number)));
         }
     }

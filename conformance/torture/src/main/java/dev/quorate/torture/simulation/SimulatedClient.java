@@ -21,7 +21,7 @@ final class SimulatedClient {
     private static final List<String> KEYS = List.of("x", "y", "z");
 
     /** Opening a session is a write. A client that gave it up too soon would never get to its requests. */
-    private static final long CONNECT_PATIENCE = 2 * World.SECOND;
+    private static final long CONNECT_TIMEOUT = 2 * World.SECOND;
 
     private final int number;
     private final ClientSession session;
@@ -95,7 +95,7 @@ final class SimulatedClient {
         }
         ClientLink opened = new ClientLink(server, world, random, this::leave);
         link = Optional.of(opened);
-        await(CONNECT_PATIENCE);
+        await(CONNECT_TIMEOUT);
         session.connect(opened, () -> {
             isReady = true;
             keepAlive(opened, session.id(), tenures.computeIfAbsent(session.id(), id -> new Tenure()));
@@ -104,9 +104,9 @@ final class SimulatedClient {
     }
 
     /** Leaves the server if nothing else happens in time. */
-    private void await(long patience) {
+    private void await(long requestTimeout) {
         long wait = ++waits;
-        world.agenda.in(patience, () -> {
+        world.agenda.in(requestTimeout, () -> {
             if (waits == wait) {
                 leave();
             }
@@ -145,7 +145,7 @@ final class SimulatedClient {
         history.sends(operation);
         long sent = world.now();
         long revision = cluster.agreement.revision();
-        await(world.profile.micros(Setting.PATIENCE) + world.about(Setting.PATIENCE, random));
+        await(world.profile.micros(Setting.CLIENT_TIMEOUT) + world.about(Setting.CLIENT_TIMEOUT, random));
         session.request(operation, reply -> {
             if (operation instanceof Get && reply instanceof ClientSession.Done done) {
                 checkRead(used.server, sent, revision, done.revision());

@@ -54,7 +54,7 @@ final class Swarm {
             case CLIENTS -> oneOf(1, 3, 6);
             case READERS -> oneOf(0, 0, 2, 6);
             case THINK -> oneOf(15, 50, 200);
-            case PATIENCE -> oneOf(100, 500, 3000);
+            case CLIENT_TIMEOUT -> oneOf(100, 500, 3000);
             case GIVE_UP -> oneOf(0, 0, 0.1);
             case BACKLOG -> maybe(0, 30, 300);
             case APPLIED -> oneOf(0, 0, 1);

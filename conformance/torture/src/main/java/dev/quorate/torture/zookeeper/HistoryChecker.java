@@ -30,7 +30,7 @@ public final class HistoryChecker {
         List<PlacedRequest> requests = PlacedRequest.of(history);
         Changes changes = Replay.run(new Numbering(history), requests, problems::add);
         // ZooKeeper's reads promise this only within a session, which SessionOrder checks.
-        RealTime.check("zxid", requests.stream().map(PlacedRequest::sight).toList(), problems::add);
+        RealTime.check("zxid", requests.stream().map(PlacedRequest::seen).toList(), problems::add);
         Map<Long, SessionOrder> sessions = new HashMap<>();
         for (int i = 0; i < history.size(); i++) {
             Observation observation = history.get(i);

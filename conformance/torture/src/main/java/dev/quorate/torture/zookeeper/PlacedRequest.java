@@ -73,8 +73,8 @@ record PlacedRequest(
     }
 
     /** The state that the client has seen. */
-    RealTime.Sight sight() {
-        return new RealTime.Sight(
+    RealTime.Seen seen() {
+        return new RealTime.Seen(
                 line, start, end, zxid, hasChanged(), hasChanged() || request instanceof Request.Sync, request);
     }
 

@@ -13,17 +13,17 @@ class LoadTest {
             new Meters(List.of(ProcessHandle.current().pid()), List.of());
 
     /** For busy machines. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static Level measure(FakeTarget target, int clients, int readPercent) throws InterruptedException {
-        return measure(target, clients, readPercent, PATIENCE);
+        return measure(target, clients, readPercent, TIMEOUT);
     }
 
-    private static Level measure(FakeTarget target, int clients, int readPercent, Duration patience)
+    private static Level measure(FakeTarget target, int clients, int readPercent, Duration timeout)
             throws InterruptedException {
         LoadOptions options = new LoadOptions(Duration.ZERO, Duration.ofMillis(100), Duration.ofMillis(500), 100, 10);
         try (target) {
-            return Load.measure(target, options, new Workload(readPercent, clients), METERS, patience);
+            return Load.measure(target, options, new Workload(readPercent, clients), METERS, timeout);
         }
     }
 

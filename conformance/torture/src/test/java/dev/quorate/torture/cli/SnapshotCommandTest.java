@@ -34,7 +34,7 @@ class SnapshotCommandTest {
     private static final int KEYS = 2500;
 
     /** For busy machines. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path folder;
@@ -47,14 +47,14 @@ class SnapshotCommandTest {
     }
 
     private static EtcdClient client(Server server) throws IOException {
-        return EtcdClient.open(List.of(server.etcdAddress().orElseThrow()), Optional.empty(), PATIENCE);
+        return EtcdClient.open(List.of(server.etcdAddress().orElseThrow()), Optional.empty(), TIMEOUT);
     }
 
     private static Run snapshot(Server server, String... arguments) {
         List<String> all = new ArrayList<>(List.of(
                 "snapshot",
                 "--timeout",
-                PATIENCE.toSeconds() + "s",
+                TIMEOUT.toSeconds() + "s",
                 "--endpoints",
                 Addresses.text(server.etcdAddress().orElseThrow())));
         all.addAll(List.of(arguments));

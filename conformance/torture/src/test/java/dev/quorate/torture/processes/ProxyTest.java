@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(20)
 class ProxyTest {
     private static final int SOON_MILLIS = 300;
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     private ServerSocket server;
     private Proxy link;
@@ -27,7 +27,7 @@ class ProxyTest {
     @BeforeEach
     void open() throws IOException {
         server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        server.setSoTimeout(PATIENCE_MILLIS);
+        server.setSoTimeout(TIMEOUT_MILLIS);
         link = new Proxy(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort()));
     }
 
@@ -39,13 +39,13 @@ class ProxyTest {
 
     private Socket dial() throws IOException {
         Socket socket = new Socket(link.address().getAddress(), link.address().getPort());
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         return socket;
     }
 
     private Socket accept() throws IOException {
         Socket socket = server.accept();
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         return socket;
     }
 
@@ -100,7 +100,7 @@ class ProxyTest {
             near.getOutputStream().write(new byte[] {1, 2});
             far.setSoTimeout(SOON_MILLIS);
             assertThrows(SocketTimeoutException.class, () -> read(far), "it has not stalled");
-            far.setSoTimeout(PATIENCE_MILLIS);
+            far.setSoTimeout(TIMEOUT_MILLIS);
             link.set(Condition.WORKING);
             assertEquals(1, read(far));
             assertEquals(2, read(far));

@@ -28,7 +28,7 @@ class HistoryTest {
     private static final int FAULTS = Boolean.getBoolean("quorate.full") ? 12 : 4;
     private static final int ANSWERS = 100;
     private static final int LOOK_MILLIS = 100;
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -48,7 +48,7 @@ class HistoryTest {
                     String.join(",", cluster.addresses()),
                     cluster::beginFaults,
                     cluster::faultCount,
-                    () -> assertEquals(List.of(), cluster.endFaults(PATIENCE), cluster::faults));
+                    () -> assertEquals(List.of(), cluster.endFaults(TIMEOUT), cluster::faults));
         }
     }
 
@@ -65,7 +65,7 @@ class HistoryTest {
         try (ObservedLoad clients = new ObservedLoad(servers, CLIENTS, answered)) {
             clients.begin(1);
             beginFaults.run();
-            long end = System.nanoTime() + PATIENCE.toNanos();
+            long end = System.nanoTime() + TIMEOUT.toNanos();
             while ((faults.getAsInt() < FAULTS || answered.get() < ANSWERS) && System.nanoTime() < end) {
                 Thread.sleep(LOOK_MILLIS);
             }

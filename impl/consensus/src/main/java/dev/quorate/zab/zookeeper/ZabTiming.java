@@ -17,15 +17,15 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private static final int START = 0;
     private static final int NOTIFY = 1;
     private static final int FINALIZE = 2;
-    private static final int PATIENCE = 3;
+    private static final int TIMEOUT = 3;
     private static final int QUORUM = 4;
     private static final int ALIVE = 5;
 
     private static final long NOTIFY_MIN = 100_000;
     private static final long NOTIFY_MAX = 200_000;
     private static final long FINALIZE_WAIT = 50_000;
-    private static final long PATIENCE_MIN = 500_000;
-    private static final long PATIENCE_MAX = 1_000_000;
+    private static final long TIMEOUT_MIN = 500_000;
+    private static final long TIMEOUT_MAX = 1_000_000;
     private static final long SYNCHRONIZATION_MAX = 5_000_000;
     private static final long ALIVE_INTERVAL = 100_000;
 
@@ -58,15 +58,15 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
         } else if (before.looks() || isFromLeader(event, after)) {
             boolean synchronizes = after.zab().phase() == Phase.SYNCHRONIZATION;
             timers.start(
-                    PATIENCE,
-                    synchronizes ? SYNCHRONIZATION_MAX : PATIENCE_MIN,
-                    synchronizes ? SYNCHRONIZATION_MAX : PATIENCE_MAX);
+                    TIMEOUT,
+                    synchronizes ? SYNCHRONIZATION_MAX : TIMEOUT_MIN,
+                    synchronizes ? SYNCHRONIZATION_MAX : TIMEOUT_MAX);
         }
     }
 
     private static void looks(ServerState before, ServerEvent event, ServerState after, Timers timers) {
         if (!before.looks()) {
-            timers.stop(PATIENCE);
+            timers.stop(TIMEOUT);
             timers.stop(QUORUM);
             timers.stop(ALIVE);
         }
@@ -92,7 +92,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
         if (before.looks() || establishes || event instanceof ServerEvent.CheckQuorum) {
             boolean synchronizes = after.zab().phase() == Phase.SYNCHRONIZATION;
             // A follower that has died after its last heartbeat is missed only by the second check.
-            long limit = synchronizes ? SYNCHRONIZATION_MAX / 2 : PATIENCE_MAX;
+            long limit = synchronizes ? SYNCHRONIZATION_MAX / 2 : TIMEOUT_MAX;
             timers.start(QUORUM, limit, limit);
         }
     }
@@ -123,7 +123,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
             case START -> List.of(new ServerEvent.Start(node));
             case NOTIFY -> List.of(new ServerEvent.SendNotifications(node));
             case FINALIZE -> List.of(new ServerEvent.Decide(node));
-            case PATIENCE -> List.of(new ServerEvent.GiveUp(node));
+            case TIMEOUT -> List.of(new ServerEvent.GiveUp(node));
             case QUORUM -> List.of(new ServerEvent.CheckQuorum(node));
             case ALIVE -> alive(node, state);
             default -> throw new IllegalArgumentException("no timer " + timer);

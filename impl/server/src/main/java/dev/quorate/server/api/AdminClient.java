@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionException;
 
 /** Sends operators' requests to the servers of a cluster, each on a connection of its own. Thread-safe. */
 public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
     private static final long PAUSE_MILLIS = 20;
 
     private final List<InetSocketAddress> servers;
@@ -46,9 +46,9 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
     }
 
     /** Asks one server for its status. Fails with an {@link IOException} if it does not answer in time. */
-    public CompletableFuture<Response.Standing> status(InetSocketAddress server) {
-        return send(server, new Request.Status(), timeout.compareTo(PATIENCE) > 0 ? timeout : PATIENCE)
-                .thenApply(Response.Standing.class::cast);
+    public CompletableFuture<Response.ServerStatus> status(InetSocketAddress server) {
+        return send(server, new Request.Status(), timeout.compareTo(ATTEMPT_TIMEOUT) > 0 ? timeout : ATTEMPT_TIMEOUT)
+                .thenApply(Response.ServerStatus.class::cast);
     }
 
     /** A server that says it leads, if any does. */
@@ -92,7 +92,7 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
             InetSocketAddress server = next.remove();
             next.add(server);
             try {
-                Response response = send(server, request, Duration.ofNanos(Math.min(left, PATIENCE.toNanos())))
+                Response response = send(server, request, Duration.ofNanos(Math.min(left, ATTEMPT_TIMEOUT.toNanos())))
                         .join();
                 if (expected.isInstance(response)) {
                     return expected.cast(response);
@@ -126,8 +126,8 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
         }
     }
 
-    private CompletableFuture<Response> send(InetSocketAddress server, Request request, Duration patience) {
-        return connector.ask(server, Wire.write(request), patience).thenApply(payload -> {
+    private CompletableFuture<Response> send(InetSocketAddress server, Request request, Duration attemptTimeout) {
+        return connector.ask(server, Wire.write(request), attemptTimeout).thenApply(payload -> {
             try {
                 return Wire.response(payload);
             } catch (MalformedException e) {

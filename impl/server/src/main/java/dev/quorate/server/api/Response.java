@@ -17,7 +17,7 @@ public sealed interface Response {
      * @param joined whether it takes part
      * @param load how much it has done
      */
-    record Standing(
+    record ServerStatus(
             ReplicaStatus status,
             List<NodeId> connected,
             @Utf8 String version,

@@ -27,7 +27,7 @@ public final class Wire {
             .kinds(
                     Response.class,
                     List.of(
-                            Response.Standing.class,
+                            Response.ServerStatus.class,
                             Response.Begun.class,
                             Response.NotLeader.class,
                             Response.Refused.class,

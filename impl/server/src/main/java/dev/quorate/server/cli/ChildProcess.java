@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * JVM is killed; servers started with {@code --until-input-ends} end even then. Thread-safe.
  */
 public final class ChildProcess implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 10;
+    private static final long TIMEOUT_SECONDS = 10;
     private static final int FIRST_SIGNAL = 128;
     private static final Set<ChildProcess> RUNNING = ConcurrentHashMap.newKeySet();
 
@@ -222,7 +222,7 @@ public final class ChildProcess implements AutoCloseable {
         ending.forEach(Process::destroy);
         for (Process process : ending) {
             try {
-                if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+                if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                     await(process.destroyForcibly());
                 }
             } catch (InterruptedException e) {

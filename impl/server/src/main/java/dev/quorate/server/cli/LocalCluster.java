@@ -25,7 +25,7 @@ final class LocalCluster {
     private static final int MAX_SERVERS = 9;
     private static final int MAX_PORT = 65_535;
     private static final long LOOK_MILLIS = 100;
-    private static final long PATIENCE_SECONDS = 20;
+    private static final long TIMEOUT_SECONDS = 20;
 
     private final String name;
     private final Path data;
@@ -151,7 +151,7 @@ final class LocalCluster {
 
     /** Waits until a server leads. Returns a server that has ended before that, if any. */
     private Optional<Member> awaitLeader(AdminClient client) throws InterruptedException {
-        long complain = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long complain = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         boolean complained = false;
         while (true) {
             Optional<Member> ended =
@@ -164,7 +164,7 @@ final class LocalCluster {
             if (!complained && System.nanoTime() > complain) {
                 ServerCommands.say(
                         "no leader after %d s; still waiting. If the machine is not overloaded, see the logs",
-                        PATIENCE_SECONDS);
+                        TIMEOUT_SECONDS);
                 complained = true;
             }
             Thread.sleep(LOOK_MILLIS);

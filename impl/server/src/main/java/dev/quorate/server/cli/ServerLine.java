@@ -3,7 +3,7 @@ package dev.quorate.server.cli;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.api.Addresses;
 import dev.quorate.server.api.AdminClient;
-import dev.quorate.server.api.Response.Standing;
+import dev.quorate.server.api.Response.ServerStatus;
 import dev.quorate.server.replica.ReplicaStatus;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +22,7 @@ record ServerLine(String text, boolean leads) {
                         address + (why instanceof CompletionException ? why.getCause() : why).getMessage(), false));
     }
 
-    private static String text(Standing standing) {
+    private static String text(ServerStatus standing) {
         ReplicaStatus status = standing.status();
         if (!standing.joined()) {
             return "server %s  %s: %s".formatted(status.node(), standing.role(), standing.trouble());

@@ -3,11 +3,11 @@ package dev.quorate.server.etcd;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
-import dev.quorate.server.ensemble.Ensemble;
-import dev.quorate.server.ensemble.FrontEndHost;
 import dev.quorate.server.grpc.GrpcPort;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.net.Tls;
+import dev.quorate.server.service.FrontEndHost;
+import dev.quorate.server.service.ReplicatedService;
 import io.etcd.jetcd.api.WatchRequest;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
@@ -27,7 +27,7 @@ public final class EtcdPort implements AutoCloseable {
 
     private static final long PROGRESS_SECONDS = 5;
 
-    /** The unit of the cluster's patience with silent servers, in milliseconds. */
+    /** The unit of the timeouts for silent servers, in milliseconds. */
     public static final int TICK_MILLIS = 2_000;
 
     /**
@@ -53,12 +53,12 @@ public final class EtcdPort implements AutoCloseable {
      * @throws IOException if it cannot listen on the address or use a TLS file; the message says which and why
      */
     public static EtcdPort open(
-            Config config, Ensemble<Submission, Answer, State> ensemble, ServerView view, GrpcPort.Meter meter)
+            Config config, ReplicatedService<Submission, Answer, State> service, ServerView view, GrpcPort.Meter meter)
             throws IOException {
         Methods methods = new Methods();
         GrpcPort port = new GrpcPort(methods, MAX_MESSAGE_BYTES, meter);
         ExecutorService helper = Executors.newSingleThreadExecutor(new DefaultThreadFactory("quorate-etcd", true));
-        serve(methods, ensemble, view, config.tls().isPresent(), FrontEndHost.of(port.thread()), helper);
+        serve(methods, service, view, config.tls().isPresent(), FrontEndHost.of(port.thread()), helper);
         try {
             port.listen(config.bind(), config.tls());
         } catch (IOException e) {
@@ -76,7 +76,7 @@ public final class EtcdPort implements AutoCloseable {
      */
     public static void serve(
             Methods methods,
-            Ensemble<Submission, Answer, State> ensemble,
+            ReplicatedService<Submission, Answer, State> service,
             ServerView view,
             boolean isSecure,
             FrontEndHost host,
@@ -85,7 +85,7 @@ public final class EtcdPort implements AutoCloseable {
                 Headers.number(view.cluster()),
                 Headers.number(view.id()),
                 () -> view.status().term());
-        FrontEnd frontEnd = new FrontEnd(ensemble, host, helper);
+        FrontEnd frontEnd = new FrontEnd(service, host, helper);
         Renewals renewals = new Renewals(frontEnd);
         WatchHub hub = new WatchHub(frontEnd);
         NameClaims claims = new NameClaims(frontEnd);

@@ -4,10 +4,10 @@ import dev.quorate.core.Command;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
-import dev.quorate.server.ensemble.Chores;
-import dev.quorate.server.ensemble.ClientProtocol;
 import dev.quorate.server.machine.EtcdMachine;
 import dev.quorate.server.machine.Executed;
+import dev.quorate.server.service.Chores;
+import dev.quorate.server.service.ClientProtocol;
 
 /** etcd's keys, leases and rules. */
 public final class EtcdProtocol implements ClientProtocol<Submission, Answer, State> {

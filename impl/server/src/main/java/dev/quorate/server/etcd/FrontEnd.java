@@ -6,12 +6,12 @@ import dev.quorate.etcd.ErrorCode;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
-import dev.quorate.server.ensemble.Ensemble;
-import dev.quorate.server.ensemble.FrontEndHost;
-import dev.quorate.server.ensemble.FrontEndThread;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.GrpcStatus;
 import dev.quorate.server.grpc.StatusException;
+import dev.quorate.server.service.FrontEndHost;
+import dev.quorate.server.service.FrontEndThread;
+import dev.quorate.server.service.ReplicatedService;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -34,14 +34,14 @@ import org.slf4j.LoggerFactory;
  * The part that all clients of this server share: the state, and the requests that wait for the cluster. One thread
  * runs all of this and all connections.
  */
-final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
+final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, State> {
     private static final Logger LOG = LoggerFactory.getLogger(FrontEnd.class);
 
     /** How many requests may wait for the cluster. */
     private static final int MAX_WAITING = 50_000;
 
     /** How long a request waits while there is no leader. */
-    private static final long PATIENCE_SECONDS = 5;
+    private static final long TIMEOUT_SECONDS = 5;
 
     /** Hears what happens to the state, on the front end's thread. */
     interface Listener {
@@ -55,7 +55,7 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
         default void interrupted() {}
     }
 
-    private final Ensemble<Submission, Answer, State> ensemble;
+    private final ReplicatedService<Submission, Answer, State> service;
     private final FrontEndHost host;
     private final EventExecutor thread;
     private final FrontEndThread replica;
@@ -97,8 +97,8 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     private record Postponed(Runnable request, Call call, long until) {}
 
     /** @param helper computes long answers */
-    FrontEnd(Ensemble<Submission, Answer, State> ensemble, FrontEndHost host, Executor helper) {
-        this.ensemble = ensemble;
+    FrontEnd(ReplicatedService<Submission, Answer, State> service, FrontEndHost host, Executor helper) {
+        this.service = service;
         this.host = host;
         thread = host.thread();
         replica = new FrontEndThread(thread);
@@ -108,8 +108,8 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     /** Begins to serve clients. */
     void start(List<? extends Listener> all) {
         listeners.addAll(all);
-        Future<?> unused = thread.scheduleWithFixedDelay(this::endPatience, 1, 1, TimeUnit.SECONDS);
-        ensemble.listen(this);
+        Future<?> unused = thread.scheduleWithFixedDelay(this::timeOut, 1, 1, TimeUnit.SECONDS);
+        service.listen(this);
     }
 
     // Called by the cluster.
@@ -124,7 +124,7 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     }
 
     private void open() {
-        ensemble.submit(
+        service.submit(
                 new Submission(0, random().nextLong(), new Request.Open()),
                 answer -> replica.afterTurn(() -> {
                     connection = Optional.of(((Answer.Opened) answer).connection());
@@ -201,8 +201,7 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
             submitted++;
             Submission submission = new Submission(connection.orElseThrow(), submitted, request);
             Waiting one = waitFor(new Waiting(call, answered, state -> {}));
-            replica.request(() ->
-                    ensemble.submit(submission, answer -> replica.afterTurn(() -> answered(one, answer))));
+            replica.request(() -> service.submit(submission, answer -> replica.afterTurn(() -> answered(one, answer))));
         });
     }
 
@@ -241,7 +240,7 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     private void sync() {
         List<Waiting> together = reads;
         reads = new ArrayList<>();
-        ensemble.sync(() -> {
+        service.sync(() -> {
             State state = latest;
             replica.afterTurn(() -> together.stream()
                     .filter(waiting::remove)
@@ -255,21 +254,21 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
         } else if (connection.isPresent()) {
             request.run();
         } else {
-            long until = host.nanos() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+            long until = host.nanos() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             postponed.add(new Postponed(request, call, until));
         }
     }
 
-    private void endPatience() {
+    private void timeOut() {
         while (!postponed.isEmpty() && postponed.get(0).until() - host.nanos() < 0) {
             postponed.remove(0).call().fail(Errors.noLeader());
         }
     }
 
     /** Tells the cluster something about a lease, and reads. An interruption between the two fails the call. */
-    void readAfter(Consumer<Ensemble<?, ?, ?>> tell, Call call, Consumer<State> read) {
+    void readAfter(Consumer<ReplicatedService<?, ?, ?>> tell, Call call, Consumer<State> read) {
         whenServing(call, () -> {
-            tell.accept(ensemble);
+            tell.accept(service);
             read(call, read);
         });
     }
@@ -304,6 +303,6 @@ final class FrontEnd implements Ensemble.Listener<Submission, Answer, State> {
     }
 
     boolean isFull() {
-        return ensemble.isFull();
+        return service.isFull();
     }
 }

@@ -32,7 +32,7 @@ final class Renewals implements FrontEnd.Listener {
      */
     void renew(long lease, Call call, LongConsumer renewed) {
         frontEnd.readAfter(
-                ensemble -> ensemble.touch(lease),
+                service -> service.touch(lease),
                 call,
                 state ->
                         renewed.accept(state.leases().get(lease).map(Lease::ttl).orElse(0L)));
@@ -47,9 +47,9 @@ final class Renewals implements FrontEnd.Listener {
         // If the leader names no time, the lease was granted after the question.
         AtomicLong seconds = new AtomicLong(Long.MAX_VALUE);
         frontEnd.readAfter(
-                ensemble -> {
+                service -> {
                     asking.computeIfAbsent(lease, id -> new ArrayList<>(1)).add(seconds);
-                    ensemble.ask(lease);
+                    service.ask(lease);
                 },
                 call,
                 state -> {

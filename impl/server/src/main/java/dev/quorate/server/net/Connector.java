@@ -50,12 +50,12 @@ public final class Connector implements AutoCloseable {
      * @return the answer. Fails with a {@link RefusedException} if the node has refused the connection, and with another
      *     {@link IOException} if the node cannot be reached or does not answer in time
      */
-    public CompletableFuture<byte[]> ask(InetSocketAddress address, byte[] request, Duration patience) {
+    public CompletableFuture<byte[]> ask(InetSocketAddress address, byte[] request, Duration timeout) {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         NettyChannels.later(
                 group.next(),
                 () -> answer.completeExceptionally(new IOException("the server did not answer in time")),
-                patience.toNanos());
+                timeout.toNanos());
         Hello hello = new Hello(
                 Hello.Kind.CLIENT,
                 cluster,

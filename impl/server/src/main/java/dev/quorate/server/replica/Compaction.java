@@ -29,10 +29,10 @@ final class Compaction {
     private final SnapshotStore snapshots;
     private final Replica.Options options;
     private final RandomGenerator random;
-    private final Aside<Written> writing;
+    private final BackgroundTask<Written> writing;
     private Optional<SnapshotReference> last = Optional.empty();
     private Optional<Written> written = Optional.empty();
-    private int patience;
+    private int timeout;
 
     /** A snapshot on disk that covers the log up to an index. */
     record Written(long index, SnapshotReference reference) {}
@@ -43,18 +43,18 @@ final class Compaction {
             SnapshotStore snapshots,
             Replica.Options options,
             RandomGenerator random,
-            Aside<Written> writing) {
+            BackgroundTask<Written> writing) {
         this.node = node;
         this.machine = machine;
         this.snapshots = snapshots;
         this.options = options;
         this.random = random;
         this.writing = writing;
-        choosePatience();
+        chooseTimeout();
     }
 
-    private void choosePatience() {
-        patience = random.nextInt(options.compactEvery() / 2, options.compactEvery()) + 1;
+    private void chooseTimeout() {
+        timeout = random.nextInt(options.compactEvery() / 2, options.compactEvery()) + 1;
     }
 
     /** Notices that a snapshot is on disk, or could not be written. */
@@ -80,7 +80,7 @@ final class Compaction {
             AppliedState.Mark<?> mark = machine.mark();
             SnapshotReference reference = mark.reference();
             last = Optional.of(reference);
-            choosePatience();
+            chooseTimeout();
             writing.start(() -> {
                 mark.save(snapshots);
                 LOG.info("{}: wrote the snapshot {}", node, reference.applied());
@@ -90,7 +90,7 @@ final class Compaction {
     }
 
     private long limit() {
-        return Math.max(patience, machine.stateWeight() / STATE_TO_LOG);
+        return Math.max(timeout, machine.stateWeight() / STATE_TO_LOG);
     }
 
     /** Whether the log has grown too much while a snapshot is written. New commands must wait for the snapshot. */

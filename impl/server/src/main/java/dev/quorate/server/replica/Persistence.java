@@ -24,11 +24,11 @@ final class Persistence<S, E, M> {
     private final Engine<S, E, M> engine;
     private final Storage storage;
     private final Pace pace;
-    private final Aside<Boolean> writing;
+    private final BackgroundTask<Boolean> writing;
     private final Encoder encoder = new Encoder();
 
     /** @param pace how fast checkpoints are written */
-    Persistence(NodeId node, Engine<S, E, M> engine, Storage storage, Pace pace, Aside<Boolean> writing) {
+    Persistence(NodeId node, Engine<S, E, M> engine, Storage storage, Pace pace, BackgroundTask<Boolean> writing) {
         this.node = node;
         this.engine = engine;
         this.storage = storage;

@@ -193,13 +193,15 @@ public final class Replica<S, E, M> implements Turns {
         this.machine = machine;
         this.options = options;
         this.mailbox = mailbox;
-        disk = new Persistence<>(self, engine, storage, pace, new Aside<>(background, this::wake));
+        disk = new Persistence<>(self, engine, storage, pace, new BackgroundTask<>(background, this::wake));
         driver = new ProtocolDriver<>(self, engine, options.headStart(), disk, network, tracer, random);
-        compaction = new Compaction(self, machine, snapshots, options, random, new Aside<>(background, this::wake));
+        compaction =
+                new Compaction(self, machine, snapshots, options, random, new BackgroundTask<>(background, this::wake));
         transfers = new SnapshotTransfers(self, snapshots, network, options.pieceBytes(), pace, background, this::wake);
         held = new HeldMessages<>(self, engine, snapshots, transfers, driver.alarms());
-        loader = new StateLoader(self, machine, snapshots, options.headStart(), new Aside<>(background, this::wake));
-        cleanup = new SnapshotCleanup(self, snapshots, new Aside<>(background, this::wake));
+        loader = new StateLoader(
+                self, machine, snapshots, options.headStart(), new BackgroundTask<>(background, this::wake));
+        cleanup = new SnapshotCleanup(self, snapshots, new BackgroundTask<>(background, this::wake));
         this.services = Stream.concat(Stream.of(transfers), services.stream()).toList();
         requests = new ClientRequests<>(self, engine, driver, machine, compaction, options);
         S state = driver.state();

@@ -18,10 +18,10 @@ final class SnapshotCleanup {
 
     private final NodeId node;
     private final SnapshotStore snapshots;
-    private final Aside<Boolean> deleting;
+    private final BackgroundTask<Boolean> deleting;
     private boolean due;
 
-    SnapshotCleanup(NodeId node, SnapshotStore snapshots, Aside<Boolean> deleting) {
+    SnapshotCleanup(NodeId node, SnapshotStore snapshots, BackgroundTask<Boolean> deleting) {
         this.node = node;
         this.snapshots = snapshots;
         this.deleting = deleting;

@@ -67,7 +67,7 @@ final class SnapshotTransfers implements Service {
     private long now;
 
     // For the snapshot that this replica needs.
-    private final Aside<Saved> saving;
+    private final BackgroundTask<Saved> saving;
     private Optional<Fetch> fetch = Optional.empty();
     private Optional<SnapshotStore.Receipt> abandoned = Optional.empty();
     private long pausedUntil = Long.MIN_VALUE;
@@ -78,7 +78,7 @@ final class SnapshotTransfers implements Service {
     private boolean progressed;
 
     // For the snapshots that others need.
-    private final Aside<List<Answer>> reading;
+    private final BackgroundTask<List<Answer>> reading;
     private final Deque<Request> requests = new ArrayDeque<>();
     private final Map<NodeId, Asked> asked = new TreeMap<>();
 
@@ -197,8 +197,8 @@ final class SnapshotTransfers implements Service {
         this.network = network;
         this.pieceBytes = pieceBytes;
         this.sending = sending;
-        saving = new Aside<>(background, finished);
-        reading = new Aside<>(background, finished);
+        saving = new BackgroundTask<>(background, finished);
+        reading = new BackgroundTask<>(background, finished);
     }
 
     @Override

@@ -17,7 +17,7 @@ final class StateLoader {
     private final AppliedState<?, ?> machine;
     private final SnapshotStore snapshots;
     private final long headStart;
-    private final Aside<Loaded> loading;
+    private final BackgroundTask<Loaded> loading;
 
     /**
      * A snapshot that was read.
@@ -28,7 +28,11 @@ final class StateLoader {
     record Loaded(long index, Runnable install) {}
 
     StateLoader(
-            NodeId node, AppliedState<?, ?> machine, SnapshotStore snapshots, long headStart, Aside<Loaded> loading) {
+            NodeId node,
+            AppliedState<?, ?> machine,
+            SnapshotStore snapshots,
+            long headStart,
+            BackgroundTask<Loaded> loading) {
         this.node = node;
         this.machine = machine;
         this.snapshots = snapshots;

@@ -1,13 +1,13 @@
 package dev.quorate.server.zookeeper;
 
-import dev.quorate.server.ensemble.Ensemble;
-import dev.quorate.server.ensemble.FrontEndHost;
 import dev.quorate.server.net.ConnectionErrors;
 import dev.quorate.server.net.NettyChannels;
 import dev.quorate.server.net.RateLimitedLog;
 import dev.quorate.server.net.SocketOptions;
 import dev.quorate.server.net.Tls;
 import dev.quorate.server.net.TlsContext;
+import dev.quorate.server.service.FrontEndHost;
+import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.State;
 import dev.quorate.zookeeper.Transaction;
@@ -91,10 +91,10 @@ public final class ClientPort implements AutoCloseable {
      * port from {@link #open} has an address, and must be closed.
      */
     public ClientPort(
-            Config config, Ensemble<Transaction, Outcome, State> ensemble, ServerView view, FrontEndHost host) {
+            Config config, ReplicatedService<Transaction, Outcome, State> service, ServerView view, FrontEndHost host) {
         this.config = config;
         this.view = view;
-        frontEnd = new FrontEnd(ensemble, host);
+        frontEnd = new FrontEnd(service, host);
         reconfiguration = new Reconfiguration(view, frontEnd, host.thread());
     }
 
@@ -103,13 +103,13 @@ public final class ClientPort implements AutoCloseable {
      *
      * @throws IOException if it cannot listen on the address or use a TLS file; the message says which and why
      */
-    public static ClientPort open(Config config, Ensemble<Transaction, Outcome, State> ensemble, ServerView view)
-            throws IOException {
+    public static ClientPort open(
+            Config config, ReplicatedService<Transaction, Outcome, State> service, ServerView view) throws IOException {
         Optional<TlsContext> tls =
                 config.tls().isPresent() ? Optional.of(config.tls().get().load()) : Optional.empty();
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("quorate-zookeeper", true), NioIoHandler.newFactory());
-        ClientPort port = new ClientPort(config, ensemble, view, FrontEndHost.of(group.next()));
+        ClientPort port = new ClientPort(config, service, view, FrontEndHost.of(group.next()));
         try {
             port.listen(group, tls);
         } catch (IOException e) {

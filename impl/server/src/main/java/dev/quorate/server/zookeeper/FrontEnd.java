@@ -1,8 +1,8 @@
 package dev.quorate.server.zookeeper;
 
-import dev.quorate.server.ensemble.Ensemble;
-import dev.quorate.server.ensemble.FrontEndHost;
-import dev.quorate.server.ensemble.FrontEndThread;
+import dev.quorate.server.service.FrontEndHost;
+import dev.quorate.server.service.FrontEndThread;
+import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Change;
 import dev.quorate.zookeeper.Outcome;
@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
  * The part that all clients of this server share: the state, and their watches. One thread runs all of this and all
  * connections. So an event is always sent before a reply that shows its change.
  */
-final class FrontEnd implements Ensemble.Listener<Transaction, Outcome, State> {
+final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome, State> {
     private static final Logger LOG = LoggerFactory.getLogger(FrontEnd.class);
 
-    private final Ensemble<Transaction, Outcome, State> ensemble;
+    private final ReplicatedService<Transaction, Outcome, State> service;
     private final FrontEndHost host;
     private final FrontEndThread thread;
     private final Map<Long, SessionClient> clients = new HashMap<>();
@@ -43,14 +43,14 @@ final class FrontEnd implements Ensemble.Listener<Transaction, Outcome, State> {
 
     private Watches<SessionClient> watches = Watches.none();
 
-    FrontEnd(Ensemble<Transaction, Outcome, State> ensemble, FrontEndHost host) {
-        this.ensemble = ensemble;
+    FrontEnd(ReplicatedService<Transaction, Outcome, State> service, FrontEndHost host) {
+        this.service = service;
         this.host = host;
         thread = new FrontEndThread(host.thread());
     }
 
     void listen() {
-        ensemble.listen(this);
+        service.listen(this);
     }
 
     FrontEndHost host() {
@@ -134,20 +134,20 @@ final class FrontEnd implements Ensemble.Listener<Transaction, Outcome, State> {
     /** Submits a transaction. The answer comes after the events that belong to it. */
     void submit(Transaction transaction, Consumer<Answer> answered) {
         thread.request(() ->
-                ensemble.submit(transaction, outcome -> thread.afterTurn(() -> answered.accept(outcome.answer()))));
+                service.submit(transaction, outcome -> thread.afterTurn(() -> answered.accept(outcome.answer()))));
     }
 
     /** Waits until this server has applied everything that any client knows to be applied. */
     void sync(Runnable caughtUp) {
-        ensemble.sync(() -> thread.afterTurn(caughtUp));
+        service.sync(() -> thread.afterTurn(caughtUp));
     }
 
     boolean isFull() {
-        return ensemble.isFull();
+        return service.isFull();
     }
 
     void touch(long session) {
-        ensemble.touch(session);
+        service.touch(session);
     }
 
     void add(long session, SessionClient client) {

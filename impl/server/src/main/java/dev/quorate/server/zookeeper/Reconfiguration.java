@@ -37,7 +37,7 @@ final class Reconfiguration {
             Pattern.compile("server\\.([^=]+)=[^;]+?:\\d+:\\d+(:participant|:observer)?(;.+)?");
 
     private static final long ANY_VERSION = -1;
-    private static final long PATIENCE_NANOS = 10_000_000_000L;
+    private static final long TIMEOUT_NANOS = 10_000_000_000L;
 
     private final ServerView server;
     private final FrontEnd frontEnd;
@@ -55,7 +55,7 @@ final class Reconfiguration {
         /** A new server shows its own address. It may have stopped before that. */
         boolean isShown(Set<String> servers) {
             return (servers.containsAll(joined) && Collections.disjoint(servers, left))
-                    || System.nanoTime() - since > PATIENCE_NANOS;
+                    || System.nanoTime() - since > TIMEOUT_NANOS;
         }
     }
 

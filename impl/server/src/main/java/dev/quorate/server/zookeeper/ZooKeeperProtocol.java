@@ -1,10 +1,10 @@
 package dev.quorate.server.zookeeper;
 
 import dev.quorate.core.Command;
-import dev.quorate.server.ensemble.Chores;
-import dev.quorate.server.ensemble.ClientProtocol;
 import dev.quorate.server.machine.Executed;
 import dev.quorate.server.machine.TreeMachine;
+import dev.quorate.server.service.Chores;
+import dev.quorate.server.service.ClientProtocol;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.State;

@@ -1,2 +1,2 @@
-/** Lets clients of ZooKeeper use a cluster. {@link dev.quorate.server.ensemble.Ensemble} is what they see of it. */
+/** Lets clients of ZooKeeper use a cluster. {@link dev.quorate.server.service.ReplicatedService} is what they see of it. */
 package dev.quorate.server.zookeeper;

@@ -131,7 +131,7 @@ class WireProperties {
                         nodes().optional(),
                         ints.list().ofSize(5),
                         nodes().list().ofMaxSize(3))
-                .as((node, protocol, leader, numbers, connected) -> new Response.Standing(
+                .as((node, protocol, leader, numbers, connected) -> new Response.ServerStatus(
                         new ReplicaStatus(
                                 node,
                                 protocol,

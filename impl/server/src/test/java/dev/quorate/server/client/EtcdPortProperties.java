@@ -13,7 +13,7 @@ import dev.quorate.etcd.ErrorCode;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.etcd.ExtremeFields;
 import dev.quorate.server.etcd.ServerView;
-import dev.quorate.server.machine.CheckedEnsemble;
+import dev.quorate.server.machine.CheckedService;
 import dev.quorate.server.machine.EtcdMachine;
 import dev.quorate.server.replica.ReplicaStatus;
 import io.etcd.jetcd.api.CampaignRequest;
@@ -115,14 +115,14 @@ class EtcdPortProperties {
 
     @Property(tries = 12, edgeCases = EdgeCasesMode.NONE)
     void applyNeverThrowsAndNoCallFailsInternally(@ForAll("requests") List<Request> requests) throws Exception {
-        var ensemble = new CheckedEnsemble<>(
+        var service = new CheckedService<>(
                 new EtcdMachine(),
                 EtcdMachine.COMMANDS,
                 executed -> executed.answer() instanceof Answer.Failed failed && INVALID.contains(failed.error()));
         var config = new EtcdPort.Config(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty());
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         List<String> bugs = new CopyOnWriteArrayList<>();
-        try (EtcdPort port = EtcdPort.open(config, ensemble, new OneServer(), (method, succeeded, nanos) -> {})) {
+        try (EtcdPort port = EtcdPort.open(config, service, new OneServer(), (method, succeeded, nanos) -> {})) {
             GrpcClient client =
                     GrpcClient.open(group, port.address(), Optional.empty()).get();
             call(client, COUNT, bugs).get(1, TimeUnit.MINUTES);
@@ -140,7 +140,7 @@ class EtcdPortProperties {
                             bugs)
                     .get(1, TimeUnit.MINUTES);
             call(client, COUNT, bugs).get(1, TimeUnit.MINUTES);
-            ensemble.check();
+            service.check();
             assertEquals(List.of(), List.copyOf(bugs));
         } finally {
             group.shutdownGracefully(0, 0, TimeUnit.SECONDS).await();

@@ -105,10 +105,10 @@ class ClientTest {
         return failure(address, from, Duration.ofSeconds(20));
     }
 
-    private static Throwable failure(InetSocketAddress address, Connector from, Duration patience) {
+    private static Throwable failure(InetSocketAddress address, Connector from, Duration timeout) {
         return assertThrows(
                         CompletionException.class,
-                        () -> from.ask(address, REQUEST, patience).join())
+                        () -> from.ask(address, REQUEST, timeout).join())
                 .getCause();
     }
 }

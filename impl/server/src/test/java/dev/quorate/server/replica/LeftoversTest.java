@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
-import dev.quorate.server.ensemble.Ensemble;
+import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.State;
@@ -53,7 +53,7 @@ class LeftoversTest {
 
     private void listen(NodeId id) {
         serving.remove(id);
-        cluster.at(id).ensemble.listen(new Ensemble.Listener<>() {
+        cluster.at(id).service.listen(new ReplicatedService.Listener<>() {
             @Override
             public void serving(State state) {
                 serving.add(id);
@@ -73,7 +73,7 @@ class LeftoversTest {
     private void openSession(NodeId at) {
         int before = sessions.size();
         cluster.at(at)
-                .ensemble
+                .service
                 .submit(
                         new Transaction.OpenSession("secret" + before, TIMEOUT_MILLIS),
                         outcome -> sessions.add(((Answer.Connected) outcome.answer()).session()));
@@ -83,14 +83,14 @@ class LeftoversTest {
 
     private void pingFor(int seconds) {
         for (int i = 0; i < 10 * seconds; i++) {
-            sessions.forEach(cluster.at(follower).ensemble::touch);
+            sessions.forEach(cluster.at(follower).service::touch);
             cluster.pass(SECOND / 10);
         }
     }
 
     private void assertAllSessionsLive() {
         assertFalse(interrupted.contains(follower), "their server has always served them");
-        State state = cluster.at(follower).ensemble.machine().state();
+        State state = cluster.at(follower).service.machine().state();
         assertEquals(sessions, List.copyOf(state.sessions().byId().keySet()));
     }
 
@@ -125,8 +125,8 @@ class LeftoversTest {
         openSession(follower);
         for (int i = 0; i < 6; i++) {
             cluster.isolate(follower);
-            sessions.forEach(cluster.at(follower).ensemble::touch);
-            cluster.at(follower).ensemble.sync(() -> {});
+            sessions.forEach(cluster.at(follower).service::touch);
+            cluster.at(follower).service.sync(() -> {});
             cluster.resume(follower);
             cluster.pass(1);
             cluster.heal();
@@ -144,7 +144,7 @@ class LeftoversTest {
             cluster.pass(SECOND);
 
             // The leader has the question, and the answers of a quorum, when its thread stalls.
-            cluster.at(follower).ensemble.sync(() -> {});
+            cluster.at(follower).service.sync(() -> {});
             cluster.resume(follower);
             cluster.pass(201);
             cluster.pause(old);
@@ -164,7 +164,7 @@ class LeftoversTest {
             cluster.heal();
             cluster.isolate(next);
             List<State> read = new ArrayList<>();
-            var server = cluster.at(follower).ensemble;
+            var server = cluster.at(follower).service;
             for (int i = 0; i < 100; i++) {
                 server.sync(() -> read.add(server.machine().state()));
                 cluster.resume(follower);

@@ -11,9 +11,9 @@ import dev.quorate.etcd.Submission;
 import dev.quorate.server.disk.FolderIdentity;
 import dev.quorate.server.disk.Options;
 import dev.quorate.server.disk.Storage;
-import dev.quorate.server.ensemble.ReplicatedEnsemble;
 import dev.quorate.server.machine.EtcdMachine;
 import dev.quorate.server.machine.Executed;
+import dev.quorate.server.service.ForwardingService;
 import dev.quorate.server.snapshot.Pace;
 import dev.quorate.server.snapshot.SnapshotStore;
 import dev.quorate.server.zookeeper.ZooKeeperProtocol;
@@ -78,7 +78,7 @@ final class Replicas implements AutoCloseable {
     final class Running implements AppliedState.Listener<State, Executed<Submission, Answer>> {
         private final NodeId id;
         final AppliedState<State, Executed<Submission, Answer>> machine = new AppliedState<>(new EtcdMachine(), this);
-        final ReplicatedEnsemble<Transaction, Outcome, dev.quorate.zookeeper.State> ensemble;
+        final ForwardingService<Transaction, Outcome, dev.quorate.zookeeper.State> service;
         private final Storage storage;
         final Replica<?, ?, ?> replica;
         final Map<Long, Command> applied = new TreeMap<>();
@@ -99,7 +99,7 @@ final class Replicas implements AutoCloseable {
                     disks.get(id), Path.of("data"), new FolderIdentity("test", id.name(), engines.name()), sizes);
             Mailbox<Input> mailbox = options.mailbox();
             Replica.Network network = (to, payload) -> send(id, to, payload);
-            ensemble = new ReplicatedEnsemble<>(
+            service = new ForwardingService<>(
                     new ZooKeeperProtocol(),
                     id,
                     mailbox,
@@ -109,7 +109,7 @@ final class Replicas implements AutoCloseable {
                     options.quota(),
                     () -> ++lives,
                     () -> now / 1000);
-            AppliedState<?, ?> applied = tree ? ensemble.machine() : machine;
+            AppliedState<?, ?> applied = tree ? service.machine() : machine;
             replica = replica(engines.large(random::nextLong, applied::condense), applied, mailbox, network);
         }
 
@@ -136,7 +136,7 @@ final class Replicas implements AutoCloseable {
                     }),
                     applied,
                     network,
-                    tree ? List.of(comparison, ensemble) : List.of(comparison),
+                    tree ? List.of(comparison, service) : List.of(comparison),
                     Replicas.this::begin,
                     Pace.UNLIMITED,
                     Tracer.none(),

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
-import dev.quorate.server.ensemble.Ensemble;
 import dev.quorate.server.replica.Replicas.Running;
+import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.zookeeper.Acl;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Change;
@@ -33,7 +33,7 @@ class TreeTest {
     }
 
     /** What the clients of one server see. */
-    private static final class Port implements Ensemble.Listener<Transaction, Outcome, State> {
+    private static final class Port implements ReplicatedService.Listener<Transaction, Outcome, State> {
         private final Replicas cluster;
         private final Running server;
         private Optional<State> state = Optional.empty();
@@ -43,7 +43,7 @@ class TreeTest {
         Port(Replicas cluster, Running server) {
             this.cluster = cluster;
             this.server = server;
-            server.ensemble.listen(this);
+            server.service.listen(this);
             await("serving", () -> state.isPresent());
         }
 
@@ -100,7 +100,7 @@ class TreeTest {
         }
 
         private void submit(Transaction transaction) {
-            port.server.ensemble.submit(transaction, outcome -> answers.add(outcome.answer()));
+            port.server.service.submit(transaction, outcome -> answers.add(outcome.answer()));
         }
 
         void create(String path, CreateMode mode) {
@@ -121,7 +121,7 @@ class TreeTest {
         }
 
         void ping() {
-            port.server.ensemble.touch(session.session());
+            port.server.service.touch(session.session());
         }
     }
 
@@ -184,8 +184,8 @@ class TreeTest {
         try (Replicas cluster = cluster(engines)) {
             Port port = new Port(cluster, cluster.at(follower(cluster)));
             List<Outcome> answers = new ArrayList<>();
-            port.server.ensemble.submit(new Transaction.SetConfiguration("same", 0), answers::add);
-            port.server.ensemble.submit(new Transaction.SetConfiguration("same", 0), answers::add);
+            port.server.service.submit(new Transaction.SetConfiguration("same", 0), answers::add);
+            port.server.service.submit(new Transaction.SetConfiguration("same", 0), answers::add);
             port.await("both answers", () -> answers.size() == 2);
         }
     }

@@ -2,7 +2,7 @@ package dev.quorate.server.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.quorate.server.machine.CheckedEnsemble;
+import dev.quorate.server.machine.CheckedService;
 import dev.quorate.server.machine.Executed;
 import dev.quorate.server.machine.TreeMachine;
 import dev.quorate.zookeeper.Answer;
@@ -41,8 +41,8 @@ class ClientPortProperties {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static CheckedEnsemble<Transaction, Outcome, State> ensemble() {
-        return new CheckedEnsemble<>(new TreeMachine(), TreeMachine.COMMANDS, ClientPortProperties::isInvalid);
+    private static CheckedService<Transaction, Outcome, State> service() {
+        return new CheckedService<>(new TreeMachine(), TreeMachine.COMMANDS, ClientPortProperties::isInvalid);
     }
 
     /** ZooKeeper looks for the parent of a new znode before it checks the name. */
@@ -53,7 +53,7 @@ class ClientPortProperties {
                 && (failed.error() == ErrorCode.INVALID_ACL || (failed.error() == ErrorCode.BAD_ARGUMENTS && !creates));
     }
 
-    private static ClientPort open(CheckedEnsemble<Transaction, Outcome, State> ensemble) throws IOException {
+    private static ClientPort open(CheckedService<Transaction, Outcome, State> service) throws IOException {
         String superuser = new Authentication(Optional.empty())
                 .prove(new AuthPacket(0, "digest", PASSWORD))
                 .get(0)
@@ -61,7 +61,7 @@ class ClientPortProperties {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         return ClientPort.open(
                 new ClientPort.Config(address, 2000, 1000, Optional.empty(), Optional.of(superuser)),
-                ensemble,
+                service,
                 new ClientPortTest.OneServer());
     }
 
@@ -99,8 +99,8 @@ class ClientPortProperties {
     @Property(tries = 12, edgeCases = EdgeCasesMode.NONE)
     void applyNeverThrowsAndNoRequestFailsInternally(
             @ForAll("requests") List<ExtremeRequest> requests, @ForAll boolean isSuperuser) throws IOException {
-        var ensemble = ensemble();
-        try (ClientPort port = open(ensemble)) {
+        var service = service();
+        try (ClientPort port = open(service)) {
             RawClient client = connect(port, isSuperuser);
             for (ExtremeRequest request : requests) {
                 if (!survives(client, request)) {
@@ -109,7 +109,7 @@ class ClientPortProperties {
                 }
             }
             client.close();
-            ensemble.check();
+            service.check();
             assertEquals(0, port.statistics().faults());
         }
     }
@@ -136,7 +136,7 @@ class ClientPortProperties {
     /** Otherwise a client could make its next write larger than any record of the log. */
     @Example
     void aClientCannotCollectIdentitiesWithoutEnd() throws IOException {
-        try (ClientPort port = open(ensemble());
+        try (ClientPort port = open(service());
                 RawClient client = connect(port, false)) {
             int proved = 0;
             do {

@@ -49,7 +49,7 @@ class ClientPortTest {
     private static final List<ACL> OPEN = List.of(new ACL(31, new Id("world", "anyone")));
     private static final int CONNECTIONS = 20;
 
-    private final LocalEnsemble ensemble = new LocalEnsemble();
+    private final LocalService service = new LocalService();
     private ClientPort port;
 
     @BeforeEach
@@ -61,7 +61,7 @@ class ClientPortTest {
                         CONNECTIONS,
                         Optional.empty(),
                         Optional.empty()),
-                ensemble,
+                service,
                 new OneServer());
         while (!ask("srvr").contains("Mode")) {
             Thread.onSpinWait();
@@ -71,7 +71,7 @@ class ClientPortTest {
     @AfterEach
     void close() {
         port.close();
-        ensemble.close();
+        service.close();
     }
 
     private RawClient client() throws IOException {
@@ -111,7 +111,7 @@ class ClientPortTest {
         try (RawClient client = client()) {
             client.send(1, OpCode.CREATE, create("/a", 0));
             assertEquals(0, client.skip().getErr());
-            ensemble.fill();
+            service.fill();
             client.send(2, OpCode.CREATE, create("/b", 0));
             assertEquals(ErrorCode.QUOTA_EXCEEDED.number(), client.skip().getErr());
             client.send(3, OpCode.DELETE, new DeleteRequest("/a", -1));

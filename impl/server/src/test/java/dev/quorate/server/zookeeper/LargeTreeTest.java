@@ -35,7 +35,7 @@ class LargeTreeTest {
     /** ZooKeeper's own znodes below the root. */
     private static final int OWN = 3;
 
-    private static final int PATIENCE_SECONDS = 600;
+    private static final int TIMEOUT_SECONDS = 600;
 
     @TempDir
     private Path folder;
@@ -65,7 +65,7 @@ class LargeTreeTest {
                 "zab",
                 folder,
                 heap,
-                PATIENCE_SECONDS,
+                TIMEOUT_SECONDS,
                 server -> List.of("--zookeeper", String.valueOf(ports.get(server)), "--compact-every", "20000"))) {
             servers.await("clients are served", () -> ports.stream().allMatch(port -> count(port) == OWN));
             int away = servers.follower();

@@ -68,7 +68,7 @@ public final class EngineBugs {
     }
 
     /** A property that asks whether a field changes is remembered by whether its cell changes. */
-    static boolean fieldAsCell(Sight.Look look) {
+    static boolean fieldAsCell(ReadTracker.Look look) {
         return field(look, "time").toString().equals("BOTH");
     }
 

@@ -31,11 +31,11 @@ final class EventRecorder {
     }
 
     /** Records all steps from a state, also those that leave the bounds of the model. */
-    void record(int[] state, long print, List<Move> moves) {
+    void record(int[] state, long fingerprint, List<Move> moves) {
         // This adds something only for an initial state.
-        first.putIfAbsent(of(state), print);
+        first.putIfAbsent(of(state), fingerprint);
         for (Move move : moves) {
-            first.putIfAbsent(of(state, move), print);
+            first.putIfAbsent(of(state, move), fingerprint);
             edges.addTo(of(state, move), 1);
         }
     }

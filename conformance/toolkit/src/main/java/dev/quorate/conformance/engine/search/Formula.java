@@ -1,7 +1,7 @@
 package dev.quorate.conformance.engine.search;
 
 import dev.quorate.conformance.engine.search.Layout.Variable;
-import dev.quorate.conformance.engine.search.Sight.Look;
+import dev.quorate.conformance.engine.search.ReadTracker.Look;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -126,9 +126,9 @@ final class Formula {
     }
 
     /** Evaluates formulas on partly hidden states. */
-    record Evaluator(Expressions expressions, Sight sight) {
+    record Evaluator(Expressions expressions, ReadTracker tracker) {
         static Evaluator of(Expressions expressions) {
-            return new Evaluator(expressions, new Sight(expressions.layout(), true));
+            return new Evaluator(expressions, new ReadTracker(expressions.layout(), true));
         }
     }
 
@@ -151,7 +151,7 @@ final class Formula {
         private long values;
 
         Leaf(SemanticNode formula, Context context) {
-            super(evaluator.sight, ofSteps);
+            super(evaluator.tracker, ofSteps);
             this.formula = formula;
             this.context = context;
         }
@@ -179,8 +179,8 @@ final class Formula {
 
         @Override
         Boolean evaluate(int[] before, int[] after) {
-            TLCState from = sight().before(before);
-            TLCState to = ofSteps ? sight().after(after) : TLCState.Empty;
+            TLCState from = tracker().before(before);
+            TLCState to = ofSteps ? tracker().after(after) : TLCState.Empty;
             Value value = evaluator
                     .expressions()
                     .tool()
@@ -271,11 +271,11 @@ final class Formula {
     /** The contexts that a quantifier creates, if they do not depend on the state; otherwise null. */
     private List<Context> constantContexts(OpApplNode quantifier, Context context) {
         int[] anyState = new int[evaluator.expressions.layout().cells.length];
-        evaluator.sight.show(List.of());
+        evaluator.tracker.show(List.of());
         try {
-            TLCState hidden = evaluator.sight.before(anyState);
+            TLCState hidden = evaluator.tracker.before(anyState);
             List<Context> contexts = evaluator.expressions.contexts(quantifier, context, hidden);
-            return evaluator.sight.touched() == null ? contexts : null;
+            return evaluator.tracker.touched() == null ? contexts : null;
         } catch (RuntimeException e) {
             return null;
         }

@@ -21,21 +21,21 @@ final class FoundStates {
         private long[] places = new long[64 + 1];
 
         /** The index of a fingerprint, or of the free place where it belongs. */
-        private static int find(long[] places, long print) {
-            int at = (int) print << 1 & places.length - 2;
-            for (long found = places[at]; found != 0 && found != print; found = places[at]) {
+        private static int find(long[] places, long fingerprint) {
+            int at = (int) fingerprint << 1 & places.length - 2;
+            for (long found = places[at]; found != 0 && found != fingerprint; found = places[at]) {
                 at = at + 2 & places.length - 2;
             }
             return at;
         }
 
-        boolean add(long print, long from) {
-            int at = find(places, print);
+        boolean add(long fingerprint, long from) {
+            int at = find(places, fingerprint);
             if (places[at] != 0) {
                 return false;
             }
             places[at + 1] = from;
-            places[at] = print;
+            places[at] = fingerprint;
             places[places.length - 1]++;
             if (size() > places.length * 3L / 8) {
                 grow();
@@ -67,19 +67,19 @@ final class FoundStates {
         }
     }
 
-    private Table tableOf(long print) {
-        return tables[(int) (print >>> (Long.SIZE - TABLE_BITS))];
+    private Table tableOf(long fingerprint) {
+        return tables[(int) (fingerprint >>> (Long.SIZE - TABLE_BITS))];
     }
 
     /** Adds a state. Returns whether it is new. */
-    boolean add(long print, long from) {
-        return tableOf(print).add(print, from);
+    boolean add(long fingerprint, long from) {
+        return tableOf(fingerprint).add(fingerprint, from);
     }
 
     /** The state from which a state was found. */
-    long before(long print) {
-        long[] places = tableOf(print).places;
-        return places[Table.find(places, print) + 1];
+    long before(long fingerprint) {
+        long[] places = tableOf(fingerprint).places;
+        return places[Table.find(places, fingerprint) + 1];
     }
 
     long size() {

@@ -188,7 +188,7 @@ public final class GraphEvaluator implements SpecGraph.Evaluator {
         TLCState state = (TLCState) found.state();
         OpDeclNode[] variables = state.getVars();
         Known[] known = new Known[variables.length];
-        long print = 0;
+        long fingerprint = 0;
         for (int i = 0; i < variables.length; i++) {
             Object value = state.lookup(variables[i].getName());
             long of = TlcValues.fingerprint(value);
@@ -196,9 +196,9 @@ public final class GraphEvaluator implements SpecGraph.Evaluator {
                 Object whole = TlcMaker.whole(value, null);
                 return new Known(whole, TlcValues.toValue(whole));
             });
-            print += Fingerprint.pair(Fingerprint.ofInt(i), of);
+            fingerprint += Fingerprint.pair(Fingerprint.ofInt(i), of);
         }
-        return states.computeIfAbsent(print, unknown -> {
+        return states.computeIfAbsent(fingerprint, unknown -> {
             TLCState settled = state.createEmpty();
             if (before != null) {
                 settled.setPredecessor(before);

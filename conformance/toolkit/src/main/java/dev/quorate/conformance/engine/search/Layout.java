@@ -125,7 +125,7 @@ final class Layout {
                 weights = Arrays.copyOf(weights, Math.max(2 * weights.length, at + place.length));
             }
             for (int i = 0; i < place.length; i++) {
-                weights[at + i] = Fingerprint.pair(place[i], weighed.print(number, i));
+                weights[at + i] = Fingerprint.pair(place[i], weighed.fingerprint(number, i));
             }
         }
 
@@ -252,9 +252,9 @@ final class Layout {
     }
 
     private long[] pairs(long[] places, tlc2.value.impl.Value argument) {
-        long[] prints = symmetry.prints(argument);
-        Arrays.setAll(prints, i -> Fingerprint.pair(places[i], prints[i]));
-        return prints;
+        long[] fingerprints = symmetry.fingerprints(argument);
+        Arrays.setAll(fingerprints, i -> Fingerprint.pair(places[i], fingerprints[i]));
+        return fingerprints;
     }
 
     /** The initial state that this layout was created from. */
@@ -341,7 +341,7 @@ final class Layout {
     }
 
     /** Computes the fingerprints of a state, one for each renaming. */
-    void prints(int[] state, long[] sums) {
+    void fingerprints(int[] state, long[] sums) {
         Arrays.fill(sums, 0);
         for (int i = 0; i < cells.length; i++) {
             if (cells[i].isSeen()) {
@@ -351,7 +351,7 @@ final class Layout {
     }
 
     /** Computes the fingerprints of a state from those of the state before it. */
-    void prints(int[] before, long[] sumsBefore, int[] state, long[] sums) {
+    void fingerprints(int[] before, long[] sumsBefore, int[] state, long[] sums) {
         System.arraycopy(sumsBefore, 0, sums, 0, sums.length);
         for (int i = 0; i < cells.length; i++) {
             if (state[i] != before[i] && cells[i].isSeen()) {
@@ -365,16 +365,16 @@ final class Layout {
      *
      * @param sums the state's fingerprints
      */
-    long print(int[] state, long[] sums) {
-        long print = 0;
+    long fingerprint(int[] state, long[] sums) {
+        long fingerprint = 0;
         if (sums.length > 1 && dependsOnHidden(state)) {
-            print = Fingerprint.mix(sums[representatives.of(state)]);
+            fingerprint = Fingerprint.mix(sums[representatives.of(state)]);
         } else {
             for (long sum : sums) {
-                print += Fingerprint.mix(sum);
+                fingerprint += Fingerprint.mix(sum);
             }
         }
-        return print == 0 ? 1 : print;
+        return fingerprint == 0 ? 1 : fingerprint;
     }
 
     /** Whether TLC's choice of a representative can differ for equivalent states, because it sees hidden variables. */

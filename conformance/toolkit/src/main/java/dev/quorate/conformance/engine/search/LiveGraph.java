@@ -13,8 +13,8 @@ final class LiveGraph {
     private int initial;
 
     /** Adds a state. Initial states must be added first. */
-    void add(long print, int[] state, boolean isInitial) {
-        numbers.put(print, states.size());
+    void add(long fingerprint, int[] state, boolean isInitial) {
+        numbers.put(fingerprint, states.size());
         states.add(state.clone());
         // Every state has a stuttering step.
         successors.add(IntArrayList.of(states.size() - 1));

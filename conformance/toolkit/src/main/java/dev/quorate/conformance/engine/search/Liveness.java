@@ -70,15 +70,16 @@ final class Liveness {
         private final boolean ofSteps;
 
         Whole(LiveExprNode formula, boolean ofSteps) {
-            super(evaluator.sight(), ofSteps);
+            super(evaluator.tracker(), ofSteps);
             this.formula = formula;
             this.ofSteps = ofSteps;
         }
 
         @Override
         Boolean evaluate(int[] before, int[] after) {
-            TLCState from = sight().before(before);
-            return formula.eval(evaluator.expressions().tool(), from, ofSteps ? sight().after(after) : null);
+            TLCState from = tracker().before(before);
+            return formula.eval(
+                    evaluator.expressions().tool(), from, ofSteps ? tracker().after(after) : null);
         }
 
         @Override
@@ -275,11 +276,11 @@ final class Liveness {
         BitSet[] consistent = new BitSet[tableau.size()];
         for (int place = 0; place < consistent.length; place++) {
             TBGraphNode node = tableau.getNode(place);
-            Memo<Boolean> isConsistent = new Memo<>(evaluator.sight(), false) {
+            Memo<Boolean> isConsistent = new Memo<>(evaluator.tracker(), false) {
                 @Override
                 Boolean evaluate(int[] state, int[] same) {
                     return node.isConsistent(
-                            sight().before(state), evaluator.expressions().tool());
+                            tracker().before(state), evaluator.expressions().tool());
                 }
             };
             consistent[place] = new BitSet();

@@ -1,6 +1,6 @@
 package dev.quorate.conformance.engine.search;
 
-import dev.quorate.conformance.engine.search.Sight.Look;
+import dev.quorate.conformance.engine.search.ReadTracker.Look;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,19 +15,19 @@ import java.util.Map;
  * @param <R> the result
  */
 abstract class Memo<R> {
-    /** A habit is assumed to continue after it was seen this often. */
+    /** A prediction is trusted after it was right this often. */
     private static final int ENOUGH = 8;
 
-    private final Sight sight;
+    private final ReadTracker tracker;
     private final boolean hasStep;
 
     /** For each look, what usually follows it. */
-    private final Map<Look, Habit> habits = new HashMap<>();
+    private final Map<Look, Prediction> predictions = new HashMap<>();
 
     private Node root;
 
     /** The look that has followed some other look in the most recent evaluations, and how many of them. */
-    private static final class Habit {
+    private static final class Prediction {
         /** Null if a result followed. */
         private Look next;
 
@@ -105,16 +105,16 @@ abstract class Memo<R> {
      *
      * @param hasStep whether the evaluation is about a step, not a state
      */
-    Memo(Sight sight, boolean hasStep) {
-        this.sight = sight;
+    Memo(ReadTracker tracker, boolean hasStep) {
+        this.tracker = tracker;
         this.hasStep = hasStep;
     }
 
-    /** Has TLC evaluate the result. Get the partly hidden states from {@link #sight}. */
+    /** Has TLC evaluate the result. Get the partly hidden states from {@link #tracker}. */
     abstract R evaluate(int[] before, int[] after);
 
-    final Sight sight() {
-        return sight;
+    final ReadTracker tracker() {
+        return tracker;
     }
 
     /** The result for a state. */
@@ -130,7 +130,7 @@ abstract class Memo<R> {
         }
         Node node = root;
         while (node.look != null) {
-            Node next = node.after(sight.find(node.look, before, after));
+            Node next = node.after(tracker.find(node.look, before, after));
             node = next == null ? afterNew(node, before, after) : next;
         }
         return (R) node.result;
@@ -138,27 +138,27 @@ abstract class Memo<R> {
 
     /** The node that follows a look with a new result. */
     private Node afterNew(Node node, int[] before, int[] after) {
-        Node next = grow(sight.find(node.look, before, after), node, before, after);
+        Node next = grow(tracker.find(node.look, before, after), node, before, after);
         node.add(next);
         return next;
     }
 
     private Node grow(int found, Node node, int[] before, int[] after) {
         List<Look> path = pathTo(node, before, after);
-        Habit habit = habits.computeIfAbsent(node.look, look -> new Habit());
-        if (habit.isKnown() && !path.contains(habit.next)) {
+        Prediction prediction = predictions.computeIfAbsent(node.look, look -> new Prediction());
+        if (prediction.isKnown() && !path.contains(prediction.next)) {
             // Assume the usual look instead of evaluating to find out. An unnecessary look does no harm.
-            return node(found, habit.next);
+            return node(found, prediction.next);
         }
         Node next = grow(found, path, before, after);
-        habit.add(next.look);
+        prediction.add(next.look);
         return next;
     }
 
     /** The looks from the root to this node, including the node's own. */
     private List<Look> pathTo(Node node, int[] before, int[] after) {
         List<Look> path = new ArrayList<>();
-        for (Node at = root; at != node; at = at.after(sight.find(at.look, before, after))) {
+        for (Node at = root; at != node; at = at.after(tracker.find(at.look, before, after))) {
             path.add(at.look);
         }
         path.add(node.look);
@@ -166,14 +166,14 @@ abstract class Memo<R> {
     }
 
     private Node grow(int found, List<Look> path, int[] before, int[] after) {
-        sight.show(path);
+        tracker.show(path);
         try {
             R result = evaluate(before, after);
-            return sight.touched() == null ? new Node(found, null, result) : node(found, sight.touched());
+            return tracker.touched() == null ? new Node(found, null, result) : node(found, tracker.touched());
         } catch (Relayout | EngineRefusal e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
-            Look look = sight.touched() != null ? sight.touched() : sight.stillHidden(hasStep);
+            Look look = tracker.touched() != null ? tracker.touched() : tracker.stillHidden(hasStep);
             if (look == null) {
                 throw new EngineRefusal("TLC cannot evaluate a part of it: " + e.getMessage(), e);
             }

@@ -80,10 +80,10 @@ final class Recorder {
     }
 
     /** Called before the steps of a state are recorded. */
-    void expand(int[] state, long print) {
-        from = print;
+    void expand(int[] state, long fingerprint) {
+        from = fingerprint;
         for (int i = 0; i < names.length; i++) {
-            states.putIfAbsent((long) state[nodes.first() + i] << Byte.SIZE | i, print);
+            states.putIfAbsent((long) state[nodes.first() + i] << Byte.SIZE | i, fingerprint);
         }
         int inNetwork = state[network.first()];
         boolean isSet = network.table() instanceof SetTable;
@@ -94,7 +94,7 @@ final class Recorder {
             for (int i = 0; i < names.length; i++) {
                 if (to == null || to.equals(names[i]) || TlcValues.isSet(to)) {
                     long place = (long) state[nodes.first() + i] << Byte.SIZE | i;
-                    arrivals.putIfAbsent(place << 28 | message, print);
+                    arrivals.putIfAbsent(place << 28 | message, fingerprint);
                 }
             }
         }
@@ -118,9 +118,9 @@ final class Recorder {
      * Records the steps from a state that one part of the relation defines.
      *
      * @param source names the part
-     * @param sight what the evaluation has seen. It must include the acting node, because the code sees that, too.
+     * @param tracker what the evaluation has seen. It must include the acting node, because the code sees that, too.
      */
-    void record(String source, Sight sight, int[] state, Move[] moves) {
+    void record(String source, ReadTracker tracker, int[] state, Move[] moves) {
         Map<Long, List<Move>> byEvent = new LinkedHashMap<>();
         for (Move move : moves) {
             int happening = move.valueOf(event.first());
@@ -136,9 +136,9 @@ final class Recorder {
                 }
             }
             if (acting >= 0) {
-                sight.require(nodes.first() + acting);
+                tracker.require(nodes.first() + acting);
                 if (!(network.table() instanceof SetTable)) {
-                    sight.require(network.first());
+                    tracker.require(network.first());
                 }
                 move.isLocal = true;
                 byEvent.computeIfAbsent(

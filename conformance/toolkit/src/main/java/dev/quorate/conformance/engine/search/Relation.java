@@ -37,7 +37,7 @@ final class Relation {
     private final Expressions expressions;
     private final Tool tool;
     private final Layout layout;
-    private final Sight sight;
+    private final ReadTracker tracker;
     private final Formula.Evaluator guards;
     private final List<Branch> branches = new ArrayList<>();
     private final Recorder recorder;
@@ -61,7 +61,7 @@ final class Relation {
         this.expressions = expressions;
         tool = expressions.tool();
         layout = expressions.layout();
-        sight = new Sight(layout, false);
+        tracker = new ReadTracker(layout, false);
         guards = Formula.Evaluator.of(expressions);
         for (Action action : actions) {
             split(action.pred, action.con, action, branches);
@@ -85,7 +85,7 @@ final class Relation {
         private final Action action;
 
         Leaf(SemanticNode formula, Context context, Action whole) {
-            super(sight, false);
+            super(tracker, false);
             action = new Action(formula, context, whole.getOpDef());
         }
 
@@ -98,14 +98,14 @@ final class Relation {
 
         @Override
         Move[] evaluate(int[] state, int[] same) {
-            TLCState from = sight.before(state);
+            TLCState from = tracker.before(state);
             StateVec next = tool.getNextStates(action, from);
             Move[] moves = new Move[next.size()];
             for (int i = 0; i < moves.length; i++) {
                 moves[i] = move(from, next.elementAt(i), action.pred);
             }
             if (recorder != null && moves.length > 0) {
-                recorder.record(action.pred.getLocation() + " " + action.con, sight, state, moves);
+                recorder.record(action.pred.getLocation() + " " + action.con, tracker, state, moves);
             }
             return moves;
         }
@@ -121,7 +121,7 @@ final class Relation {
         private final Long2ObjectOpenHashMap<Branch[]> known = new Long2ObjectOpenHashMap<>();
 
         Choice(OpApplNode formula, Context context, Action whole) {
-            super(sight, false);
+            super(tracker, false);
             this.formula = formula;
             this.context = context;
             this.whole = whole;
@@ -137,8 +137,8 @@ final class Relation {
         @Override
         Branch[] evaluate(int[] state, int[] same) {
             List<Branch> found = new ArrayList<>();
-            for (Context each : expressions.contexts(formula, context, sight.before(state))) {
-                found.addAll(List.of(known.computeIfAbsent(printOf(each), print -> of(each))));
+            for (Context each : expressions.contexts(formula, context, tracker.before(state))) {
+                found.addAll(List.of(known.computeIfAbsent(fingerprintOf(each), fingerprint -> of(each))));
             }
             return found.toArray(new Branch[0]);
         }
@@ -149,14 +149,14 @@ final class Relation {
             return found.toArray(new Branch[0]);
         }
 
-        private long printOf(Context element) {
-            long print = 0;
+        private long fingerprintOf(Context element) {
+            long fingerprint = 0;
             for (FormalParamNode[] names : formula.getBdedQuantSymbolLists()) {
                 for (FormalParamNode name : names) {
-                    print = Fingerprint.pair(print, TlcValues.fingerprint(element.lookup(name)));
+                    fingerprint = Fingerprint.pair(fingerprint, TlcValues.fingerprint(element.lookup(name)));
                 }
             }
-            return print;
+            return fingerprint;
         }
     }
 

@@ -156,23 +156,23 @@ final class SelfCheck {
     /** The state that a step leads to. TLC's own {@code equals} fails on values of different types. */
     private static final class Step {
         private final TLCState to;
-        private final List<Long> prints;
+        private final List<Long> fingerprints;
 
         Step(TLCState to) {
             this.to = to;
-            prints = Arrays.stream(to.getVars())
+            fingerprints = Arrays.stream(to.getVars())
                     .map(variable -> TlcValues.fingerprint(to.lookup(variable.getName())))
                     .toList();
         }
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof Step step && prints.equals(step.prints);
+            return other instanceof Step step && fingerprints.equals(step.fingerprints);
         }
 
         @Override
         public int hashCode() {
-            return prints.hashCode();
+            return fingerprints.hashCode();
         }
 
         @Override

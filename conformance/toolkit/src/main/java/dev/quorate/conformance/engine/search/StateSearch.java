@@ -118,7 +118,8 @@ final class StateSearch {
         live = tool.livenessIsTrue() ? null : new LiveGraph();
         liveness = live == null
                 ? null
-                : new Liveness(new Formula.Evaluator(expressions, new Sight(layout, false)), relation, live, selfCheck);
+                : new Liveness(
+                        new Formula.Evaluator(expressions, new ReadTracker(layout, false)), relation, live, selfCheck);
         sums = new long[layout.symmetry.size()];
         stepSums = new long[sums.length];
         next = new int[layout.cells.length];
@@ -191,13 +192,13 @@ final class StateSearch {
         for (int i = 0; i < initial.size(); i++) {
             generated++;
             int[] state = layout.numbers(initial.elementAt(i));
-            long print = print(state);
+            long fingerprint = fingerprint(state);
             boolean isIn = rules.allow(state);
-            boolean isNew = !isIn || states.add(print, print);
+            boolean isNew = !isIn || states.add(fingerprint, fingerprint);
             if (isIn && isNew) {
                 depth = 1;
                 if (live != null) {
-                    live.add(print, state, true);
+                    live.add(fingerprint, state, true);
                 }
                 found.addElements(found.size(), state);
             }
@@ -217,10 +218,10 @@ final class StateSearch {
         }
     }
 
-    private long print(int[] state) {
+    private long fingerprint(int[] state) {
         long[] sums = new long[layout.symmetry.size()];
-        layout.prints(state, sums);
-        return layout.print(state, sums);
+        layout.fingerprints(state, sums);
+        return layout.fingerprint(state, sums);
     }
 
     /** Expands the states of a level. */
@@ -235,15 +236,15 @@ final class StateSearch {
     }
 
     private void expand(int[] state) {
-        layout.prints(state, sums);
-        long print = layout.print(state, sums);
+        layout.fingerprints(state, sums);
+        long fingerprint = layout.fingerprint(state, sums);
         if (recorder != null) {
-            recorder.expand(state, print);
+            recorder.expand(state, fingerprint);
         }
         moves.clear();
         relation.steps(state, moves::add);
         if (events != null) {
-            events.record(state, print, moves);
+            events.record(state, fingerprint, moves);
         }
         boolean isDeadlock = checksDeadlock && moves.isEmpty();
         boolean isSample = isDeadlock || selfCheck.isDue();
@@ -252,16 +253,16 @@ final class StateSearch {
         }
         for (Move move : moves) {
             move.applyBriefly(layout, state, next);
-            step(state, print, move, isSample);
+            step(state, fingerprint, move, isSample);
         }
         if (isDeadlock) {
-            stop("deadlock", () -> pathTo(print));
+            stop("deadlock", () -> pathTo(fingerprint));
         }
     }
 
-    private long printOfNext(int[] state) {
-        layout.prints(state, sums, next, stepSums);
-        return layout.print(next, stepSums);
+    private long fingerprintOfNext(int[] state) {
+        layout.fingerprints(state, sums, next, stepSums);
+        return layout.fingerprint(next, stepSums);
     }
 
     /**
@@ -276,7 +277,7 @@ final class StateSearch {
         if (isSample) {
             selfCheck.ofConstraints(state, next, isIn);
         }
-        long to = isIn ? printOfNext(state) : 0;
+        long to = isIn ? fingerprintOfNext(state) : 0;
         boolean isNew = !isIn || isNew(from, move, to);
         if (live != null && isIn) {
             if (isNew) {
@@ -322,10 +323,10 @@ final class StateSearch {
     }
 
     /** The path to a state, extended by one step. */
-    private List<Map<String, Value>> pathTo(long print, int[] last) {
+    private List<Map<String, Value>> pathTo(long fingerprint, int[] last) {
         int[] end = last.clone();
         layout.settle(end);
-        List<Map<String, Value>> path = pathTo(print);
+        List<Map<String, Value>> path = pathTo(fingerprint);
         path.add(layout.values(end));
         return path;
     }
@@ -334,30 +335,30 @@ final class StateSearch {
      * The path on which a state was found first. TLC stores only fingerprints, and rebuilds the states from them. If
      * several steps lead to the next fingerprint, it shows the first. This method does the same.
      */
-    private List<Map<String, Value>> pathTo(long print) {
+    private List<Map<String, Value>> pathTo(long fingerprint) {
         List<Map<String, Value>> path = new ArrayList<>();
-        follow(print, path);
+        follow(fingerprint, path);
         return path;
     }
 
     /** Adds the states on the path to a state, and returns the last one. */
-    private int[] follow(long print, List<Map<String, Value>> path) {
-        Deque<Long> prints = new ArrayDeque<>();
-        for (long at = print; ; at = states.before(at)) {
-            prints.push(at);
+    private int[] follow(long fingerprint, List<Map<String, Value>> path) {
+        Deque<Long> fingerprints = new ArrayDeque<>();
+        for (long at = fingerprint; ; at = states.before(at)) {
+            fingerprints.push(at);
             if (states.before(at) == at) {
                 break;
             }
         }
 
-        long first = prints.pop();
+        long first = fingerprints.pop();
         int[] at = null;
         for (int i = 0; i < initial.size() && at == null; i++) {
             int[] state = layout.numbers(initial.elementAt(i));
-            at = print(state) == first ? state : null;
+            at = fingerprint(state) == first ? state : null;
         }
         path.add(layout.values(at));
-        for (long each : prints) {
+        for (long each : fingerprints) {
             at = successor(at, each);
             path.add(layout.values(at));
         }
@@ -407,7 +408,7 @@ final class StateSearch {
         relation.steps(state, move -> {
             if (successor[0] == null) {
                 move.apply(layout, state, to);
-                if (print(to) == wanted) {
+                if (fingerprint(to) == wanted) {
                     successor[0] = to.clone();
                 }
             }

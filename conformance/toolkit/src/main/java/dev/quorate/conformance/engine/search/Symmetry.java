@@ -37,11 +37,11 @@ final class Symmetry {
     }
 
     /** The fingerprints of a value, one for each renaming. */
-    long[] prints(Value value) {
-        long[] prints = new long[size()];
-        for (int i = 0; i < prints.length; i++) {
-            prints[i] = TlcValues.fingerprint(rename(value, i));
+    long[] fingerprints(Value value) {
+        long[] fingerprints = new long[size()];
+        for (int i = 0; i < fingerprints.length; i++) {
+            fingerprints[i] = TlcValues.fingerprint(rename(value, i));
         }
-        return prints;
+        return fingerprints;
     }
 }

@@ -27,7 +27,7 @@ class ValueTable {
     private int[] renamed = new int[0];
 
     /** The fingerprints of all values in a row. Each value has one fingerprint for each renaming. */
-    private long[] prints = new long[64];
+    private long[] fingerprints = new long[64];
 
     /** Values are in TLC's order if their ranks are. A rank is 0 if it is not known yet. */
     private long[] ranks = new long[0];
@@ -60,22 +60,22 @@ class ValueTable {
 
     /** The number of a value. A new value gets the next free number. */
     int number(Value value) {
-        long print = TlcValues.fingerprint(value);
-        int known = numbers.get(print);
+        long fingerprint = TlcValues.fingerprint(value);
+        int known = numbers.get(fingerprint);
         return known >= 0 ? known : add((Value) TlcMaker.whole(value, null));
     }
 
     private int add(Value value) {
         value.deepNormalize();
         admit(value);
-        long[] renamings = symmetry.prints(value);
+        long[] renamings = symmetry.fingerprints(value);
         int number = numbers.size();
         numbers.put(renamings[0], number);
         int at = number * renamings.length;
-        if (at + renamings.length > prints.length) {
-            prints = Arrays.copyOf(prints, Math.max(prints.length * 2, at + renamings.length));
+        if (at + renamings.length > fingerprints.length) {
+            fingerprints = Arrays.copyOf(fingerprints, Math.max(fingerprints.length * 2, at + renamings.length));
         }
-        System.arraycopy(renamings, 0, prints, at, renamings.length);
+        System.arraycopy(renamings, 0, fingerprints, at, renamings.length);
         values.add(value);
         added(number);
         return number;
@@ -139,7 +139,7 @@ class ValueTable {
         int at = number * symmetry.size() + renaming;
         int after = number(symmetry.rename(value(number), renaming));
         if (at >= renamed.length) {
-            renamed = Arrays.copyOf(renamed, prints.length);
+            renamed = Arrays.copyOf(renamed, fingerprints.length);
         }
         renamed[at] = after + 1;
         return after;
@@ -244,7 +244,7 @@ class ValueTable {
     }
 
     /** The fingerprint of a value after a renaming. Renaming 0 is the identity. */
-    final long print(int number, int renaming) {
-        return prints[number * symmetry.size() + renaming];
+    final long fingerprint(int number, int renaming) {
+        return fingerprints[number * symmetry.size() + renaming];
     }
 }

@@ -1,7 +1,7 @@
 /**
  * The engine's search through the state graph.
  *
- * <p>Start at {@code ModelSearch}. {@code Sight} hides parts of a state from TLC and notices which parts an evaluation
+ * <p>Start at {@code ModelSearch}. {@code ReadTracker} hides parts of a state from TLC and notices which parts an evaluation
  * needs. {@code Memo} then stores the result under the values of just these parts.
  *
  * <p>TLC keeps static state. So that several models can be checked at once, each search has its own copy of TLC's

@@ -1,4 +1,4 @@
-package dev.quorate.server.ensemble;
+package dev.quorate.server.service;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
@@ -40,9 +40,9 @@ import java.util.function.Supplier;
  * requests, messages and the passing of time into events, and carries out the messages that result. Its timers decide
  * when something is tried, and never whether it is safe.
  *
- * <p>The other methods run in the turns of the replica. Only those of {@link Ensemble} may be called by any thread.
+ * <p>The other methods run in the turns of the replica. Only those of {@link ReplicatedService} may be called by any thread.
  */
-public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Service {
+public final class ForwardingService<C, A, S> implements ReplicatedService<C, A, S>, Service {
     /** If the oldest command has no answer for this many microseconds, all are sent again. */
     private static final long RETRY = 2_000_000;
 
@@ -62,7 +62,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
     private final Mailbox<Input> mailbox;
     private final ForwardingCodec peers;
     private final Supplier<ReplicaStatus> status;
-    private final long patience;
+    private final long timeout;
     private final long quota;
     private final LongSupplier millis;
     private final ClientProtocol<C, A, S> protocol;
@@ -102,7 +102,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
     private record Read(long question, Runnable caughtUp) {}
 
     /**
-     * Creates an ensemble that serves nobody yet.
+     * Creates a service that serves nobody yet.
      *
      * @param protocol the protocol of the clients
      * @param status the status of the replica after its last turn
@@ -112,7 +112,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
      * @param random the source of random numbers. It must not repeat those of an earlier process
      * @param millis the time of day, in milliseconds since 1970
      */
-    public ReplicatedEnsemble(
+    public ForwardingService(
             ClientProtocol<C, A, S> protocol,
             NodeId self,
             Mailbox<Input> mailbox,
@@ -132,8 +132,8 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
         rules = protocol.machine();
         machine = new AppliedState<>(rules, new Applying());
         chores = protocol.chores();
-        patience = tickMillis * 1000L;
-        core = new Forwarding(patience);
+        timeout = tickMillis * 1000L;
+        core = new Forwarding(timeout);
         node = core.step(core.initial(self), new Event.Restart(self, random.getAsLong()))
                 .state();
     }
@@ -251,7 +251,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
     }
 
     private void askLeader() {
-        askAt = now + patience / 4;
+        askAt = now + timeout / 4;
         step(new Event.Ask(self, now, take(touched), take(wanted)));
     }
 
@@ -276,7 +276,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
         }
         step(new Event.Advance(self, now, machine.applied()));
         if (node.serving()) {
-            listener.get().servesFor(node.reads().contact() + patience - now);
+            listener.get().servesFor(node.reads().contact() + timeout - now);
         }
         listener.ifPresent(Listener::turnEnded);
         if (now >= resendAt) {
@@ -285,7 +285,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
         }
         long next = Math.min(resendAt, nextQuestion());
         if (node.serving()) {
-            next = Math.min(next, node.reads().contact() + patience + 1);
+            next = Math.min(next, node.reads().contact() + timeout + 1);
         }
         if (leads() && !machine.isLoading()) {
             look();
@@ -426,7 +426,7 @@ public final class ReplicatedEnsemble<C, A, S> implements Ensemble<C, A, S>, Ser
             clients.interrupted(
                     cause instanceof Event.Interrupt
                             ? "a snapshot replaces the state of this server"
-                            : "no contact with a leader for " + patience / 1000 + " ms");
+                            : "no contact with a leader for " + timeout / 1000 + " ms");
         }
     }
 }

@@ -16,15 +16,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The network of a state, represented by the fingerprints of its messages. */
-abstract sealed class NetworkPrints {
+abstract sealed class NetworkFingerprints {
     /** The messages as TLC's own values, and their fingerprints. */
     private final Object[] messages;
 
-    private final long[] prints;
+    private final long[] fingerprints;
 
-    private NetworkPrints(Object[] messages, long[] prints) {
+    private NetworkFingerprints(Object[] messages, long[] fingerprints) {
         this.messages = messages;
-        this.prints = prints;
+        this.fingerprints = fingerprints;
     }
 
     /**
@@ -71,59 +71,59 @@ abstract sealed class NetworkPrints {
     /**
      * Converts the value of {@code network}, which is a set of messages or a function from pairs of nodes to sequences.
      */
-    static NetworkPrints of(Object network) {
+    static NetworkFingerprints of(Object network) {
         return TlcValues.isSet(network)
                 ? new InSet(network, new Object[0], new long[0])
                 : new InChannels(network, Map.of(), new Object[0], new long[0]);
     }
 
     /** The network of a successor, which shares most messages with this one. */
-    abstract NetworkPrints next(Object network);
+    abstract NetworkFingerprints next(Object network);
 
     /** Whether a step that receives and sends these messages leads to the other network. */
-    abstract boolean leadsTo(NetworkPrints to, Sent sent, long received);
+    abstract boolean leadsTo(NetworkFingerprints to, Sent sent, long received);
 
     /**
      * The messages that a step to the other network sends. Sometimes this is ambiguous; then the messages of the code
      * decide.
      */
-    abstract Set<Value> sent(NetworkPrints to, Sent byCode, Object node);
+    abstract Set<Value> sent(NetworkFingerprints to, Sent byCode, Object node);
 
     /** The fingerprint of an event, which may contain one of these messages. */
-    final long print(Object event) {
-        return TlcValues.fingerprint(event, messages, prints);
+    final long fingerprint(Object event) {
+        return TlcValues.fingerprint(event, messages, fingerprints);
     }
 
     /** The fingerprint of a message, which is probably one of these. */
-    final long printOfMessage(Object message) {
-        return TlcValues.known(message, messages, prints);
+    final long fingerprintOfMessage(Object message) {
+        return TlcValues.known(message, messages, fingerprints);
     }
 
-    private static long[] prints(Object[] messages, Object[] known, long[] knownPrints) {
-        long[] prints = new long[messages.length];
+    private static long[] fingerprints(Object[] messages, Object[] known, long[] knownFingerprints) {
+        long[] fingerprints = new long[messages.length];
         for (int i = 0; i < messages.length; i++) {
-            prints[i] = TlcValues.known(messages[i], known, knownPrints);
+            fingerprints[i] = TlcValues.known(messages[i], known, knownFingerprints);
         }
-        return prints;
+        return fingerprints;
     }
 
     /** A network that is a set of messages. */
-    private static final class InSet extends NetworkPrints {
+    private static final class InSet extends NetworkFingerprints {
         private final long[] sorted;
 
-        private InSet(Object network, Object[] known, long[] knownPrints) {
-            this(TlcValues.elements(network), known, knownPrints);
+        private InSet(Object network, Object[] known, long[] knownFingerprints) {
+            this(TlcValues.elements(network), known, knownFingerprints);
         }
 
-        private InSet(Object[] messages, Object[] known, long[] knownPrints) {
-            super(messages, prints(messages, known, knownPrints));
-            sorted = super.prints.clone();
+        private InSet(Object[] messages, Object[] known, long[] knownFingerprints) {
+            super(messages, fingerprints(messages, known, knownFingerprints));
+            sorted = super.fingerprints.clone();
             Arrays.sort(sorted);
         }
 
         @Override
-        NetworkPrints next(Object network) {
-            return new InSet(network, super.messages, super.prints);
+        NetworkFingerprints next(Object network) {
+            return new InSet(network, super.messages, super.fingerprints);
         }
 
         private boolean has(long message) {
@@ -132,7 +132,7 @@ abstract sealed class NetworkPrints {
 
         /** The network gains the sent messages, and may lose the received one. */
         @Override
-        boolean leadsTo(NetworkPrints to, Sent sent, long received) {
+        boolean leadsTo(NetworkFingerprints to, Sent sent, long received) {
             if (!(to instanceof InSet after)) {
                 return false;
             }
@@ -158,11 +158,11 @@ abstract sealed class NetworkPrints {
          * A message that was already in the network may have been sent again. It counts as sent if the code sends it.
          */
         @Override
-        Set<Value> sent(NetworkPrints to, Sent byCode, Object node) {
+        Set<Value> sent(NetworkFingerprints to, Sent byCode, Object node) {
             Set<Value> sent = new LinkedHashSet<>();
             for (Object message : to.messages) {
-                long print = to.printOfMessage(message);
-                if (!has(print) || byCode.contains(print)) {
+                long fingerprint = to.fingerprintOfMessage(message);
+                if (!has(fingerprint) || byCode.contains(fingerprint)) {
                     sent.add(TlcValues.toValue(message));
                 }
             }
@@ -171,17 +171,17 @@ abstract sealed class NetworkPrints {
     }
 
     /** A {@link FifoNetwork}: a function from pairs of nodes to sequences of messages. */
-    private static final class InChannels extends NetworkPrints {
+    private static final class InChannels extends NetworkFingerprints {
         /** The sequence on each channel. States share most of their sequences, which are compared by identity. */
         private final Map<Channel<Long>, Sequence> sequences;
 
         private final FifoNetwork<Long, Long> channels;
 
         /** TLC's value for a sequence, and the fingerprints of its messages. */
-        private record Sequence(Object value, List<Long> prints) {}
+        private record Sequence(Object value, List<Long> fingerprints) {}
 
-        private InChannels(Object network, Map<Channel<Long>, Sequence> known, Object[] messages, long[] prints) {
-            this(sequences(network, known, messages, prints));
+        private InChannels(Object network, Map<Channel<Long>, Sequence> known, Object[] messages, long[] fingerprints) {
+            this(sequences(network, known, messages, fingerprints));
         }
 
         private InChannels(Map<Channel<Long>, Sequence> sequences) {
@@ -190,17 +190,17 @@ abstract sealed class NetworkPrints {
                             .flatMap(sequence -> Arrays.stream(TlcValues.values(sequence.value)))
                             .toArray(),
                     sequences.values().stream()
-                            .flatMap(sequence -> sequence.prints.stream())
+                            .flatMap(sequence -> sequence.fingerprints.stream())
                             .mapToLong(Long::longValue)
                             .toArray());
             this.sequences = sequences;
             Map<Channel<Long>, List<Long>> open = new LinkedHashMap<>();
-            sequences.forEach((channel, sequence) -> open.put(channel, sequence.prints));
+            sequences.forEach((channel, sequence) -> open.put(channel, sequence.fingerprints));
             channels = new FifoNetwork<>(open);
         }
 
         private static Map<Channel<Long>, Sequence> sequences(
-                Object network, Map<Channel<Long>, Sequence> known, Object[] messages, long[] prints) {
+                Object network, Map<Channel<Long>, Sequence> known, Object[] messages, long[] fingerprints) {
             Object[] pairs = TlcValues.keys(network);
             Object[] values = TlcValues.values(network);
             Map<Channel<Long>, Sequence> sequences = new LinkedHashMap<>();
@@ -210,26 +210,28 @@ abstract sealed class NetworkPrints {
                 Sequence before = known.get(channel);
                 sequences.put(
                         channel,
-                        before != null && before.value == values[i] ? before : sequence(values[i], messages, prints));
+                        before != null && before.value == values[i]
+                                ? before
+                                : sequence(values[i], messages, fingerprints));
             }
             return sequences;
         }
 
-        private static Sequence sequence(Object value, Object[] known, long[] knownPrints) {
+        private static Sequence sequence(Object value, Object[] known, long[] knownFingerprints) {
             return new Sequence(
                     value,
-                    Arrays.stream(prints(TlcValues.values(value), known, knownPrints))
+                    Arrays.stream(fingerprints(TlcValues.values(value), known, knownFingerprints))
                             .boxed()
                             .toList());
         }
 
         @Override
-        NetworkPrints next(Object network) {
-            return new InChannels(network, sequences, super.messages, super.prints);
+        NetworkFingerprints next(Object network) {
+            return new InChannels(network, sequences, super.messages, super.fingerprints);
         }
 
         @Override
-        boolean leadsTo(NetworkPrints to, Sent sent, long received) {
+        boolean leadsTo(NetworkFingerprints to, Sent sent, long received) {
             return to instanceof InChannels after
                     && sent.traffic()
                             .filter(traffic -> traffic.received().stream().allMatch(channels::delivers))
@@ -241,14 +243,14 @@ abstract sealed class NetworkPrints {
          * The new messages at the end of the node's channels. If a channel was reset, these are all of its messages.
          */
         @Override
-        Set<Value> sent(NetworkPrints to, Sent byCode, Object node) {
+        Set<Value> sent(NetworkFingerprints to, Sent byCode, Object node) {
             long name = TlcValues.fingerprint(node);
             Set<Value> sent = new LinkedHashSet<>();
             ((InChannels) to).sequences.forEach((channel, after) -> {
                 if (channel.from() == name) {
                     List<Long> old = channels.open().getOrDefault(channel, List.of());
-                    int kept = old.size() <= after.prints.size()
-                                    && after.prints.subList(0, old.size()).equals(old)
+                    int kept = old.size() <= after.fingerprints.size()
+                                    && after.fingerprints.subList(0, old.size()).equals(old)
                             ? old.size()
                             : 0;
                     Object[] messages = TlcValues.values(after.value);

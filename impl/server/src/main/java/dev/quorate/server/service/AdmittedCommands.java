@@ -1,4 +1,4 @@
-package dev.quorate.server.ensemble;
+package dev.quorate.server.service;
 
 import dev.quorate.core.Command;
 import dev.quorate.server.replica.Input;

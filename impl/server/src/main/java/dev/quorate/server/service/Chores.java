@@ -1,4 +1,4 @@
-package dev.quorate.server.ensemble;
+package dev.quorate.server.service;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.quorate.server.ensemble;
+package dev.quorate.server.service;
 
 import io.netty.util.concurrent.EventExecutor;
 import java.security.SecureRandom;

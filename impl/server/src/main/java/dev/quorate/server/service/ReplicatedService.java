@@ -1,4 +1,4 @@
-package dev.quorate.server.ensemble;
+package dev.quorate.server.service;
 
 import java.util.Map;
 import java.util.function.Consumer;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * @param <A> the answers to them
  * @param <S> the state; immutable, so that any thread can read it
  */
-public interface Ensemble<C, A, S> {
+public interface ReplicatedService<C, A, S> {
     /** Hears what happens on this server. */
     interface Listener<C, A, S> {
         /**

@@ -1,6 +1,6 @@
 package dev.quorate.server.zookeeper;
 
-import dev.quorate.server.ensemble.Ensemble;
+import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.Session;
 import dev.quorate.zookeeper.State;
@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** A cluster of one server, in memory. */
-final class LocalEnsemble implements Ensemble<Transaction, Outcome, State>, AutoCloseable {
+final class LocalService implements ReplicatedService<Transaction, Outcome, State>, AutoCloseable {
     private volatile boolean isFull;
     private static final long CHECK_MILLIS = 50;
 

@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
  * servers which come back lack much of it. Afterwards, every value must be the last one. Each value follows from the
  * number of its write, so that nothing has to be remembered.
  */
-public final class Ballast implements AutoCloseable {
+public final class BulkData implements AutoCloseable {
     private static final long HEAP = 256L << 20;
     /** Room for the keys of other clients, besides the large state. */
     private static final long SMALL_KEYS = 32L << 20;
@@ -45,7 +45,7 @@ public final class Ballast implements AutoCloseable {
     private volatile Optional<RuntimeException> failure = Optional.empty();
 
     /** @param endpoints where the servers listen for clients */
-    public Ballast(List<InetSocketAddress> endpoints, long bytes) {
+    public BulkData(List<InetSocketAddress> endpoints, long bytes) {
         values = Math.max(1, bytes / VALUE_BYTES);
         try {
             client = EtcdClient.open(endpoints, Optional.empty(), TIMEOUT);

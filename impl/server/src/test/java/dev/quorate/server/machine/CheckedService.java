@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.Command;
-import dev.quorate.server.ensemble.Ensemble;
+import dev.quorate.server.service.ReplicatedService;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** A cluster that applies each command at once, and checks what must hold for everything that enters a log. */
-public final class CheckedEnsemble<C, A, S> implements Ensemble<C, A, S> {
+public final class CheckedService<C, A, S> implements ReplicatedService<C, A, S> {
     private final Machine<S, Executed<C, A>> machine;
     private final CommandFormat<C> format;
     private final Predicate<Executed<C, A>> isInvalid;
@@ -23,7 +23,7 @@ public final class CheckedEnsemble<C, A, S> implements Ensemble<C, A, S> {
     private S state;
 
     /** @param isInvalid whether the answer to a command shows that it fails in every state */
-    public CheckedEnsemble(
+    public CheckedService(
             Machine<S, Executed<C, A>> machine, CommandFormat<C> format, Predicate<Executed<C, A>> isInvalid) {
         this.machine = machine;
         this.format = format;

@@ -12,14 +12,14 @@ import java.util.function.Supplier;
  *
  * @param <T> the type of the results
  */
-final class Aside<T> {
+final class BackgroundTask<T> {
     private final Executor background;
     private final Runnable finished;
     private boolean idle = true;
     private volatile Optional<Supplier<T>> result = Optional.empty();
 
     /** @param finished called on the background thread when there is a result; lets the replica take another turn */
-    Aside(Executor background, Runnable finished) {
+    BackgroundTask(Executor background, Runnable finished) {
         this.background = background;
         this.finished = finished;
     }

@@ -22,7 +22,7 @@ import tlc2.value.impl.Value;
  * <p>A {@link Look} reads one part: a cell, a field of the record in a cell, or whether the set in a cell contains an
  * element, either before or after the step. It can also ask whether the step leaves a cell or a field unchanged.
  */
-final class Sight {
+final class ReadTracker {
     private final Layout layout;
 
     /** Whether the fields of records are shown individually. */
@@ -117,7 +117,7 @@ final class Sight {
         }
     }
 
-    Sight(Layout layout, boolean byField) {
+    ReadTracker(Layout layout, boolean byField) {
         this.layout = layout;
         this.byField = byField;
         for (Time time : Time.values()) {

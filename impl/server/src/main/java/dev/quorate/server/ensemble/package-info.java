@@ -1,6 +1,0 @@
-/**
- * A cluster, as the front end for a client protocol sees it. {@link dev.quorate.server.ensemble.Ensemble} is what it uses,
- * and {@link dev.quorate.server.ensemble.ClientProtocol} what the protocol decides. The rules are those of
- * {@link dev.quorate.forwarding.Forwarding}.
- */
-package dev.quorate.server.ensemble;
