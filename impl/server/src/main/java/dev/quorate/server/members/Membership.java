@@ -61,8 +61,11 @@ public final class Membership implements Service {
     /** Tasks from other threads for the next turn. */
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
-    /** The generation with which each server fully takes part, by its own account. */
-    private final Map<NodeId, Integer> generations = new ConcurrentHashMap<>();
+    /**
+     * The data folder with which each server fully takes part, by its own account. Its generation would not do: two
+     * leaders may admit the same folder one after the other, and the server keeps the first number.
+     */
+    private final Map<NodeId, Long> joinedWith = new ConcurrentHashMap<>();
 
     /** Whether the others were told that this server does not fully take the place of another one yet. */
     private boolean toldRecovering;
@@ -128,7 +131,7 @@ public final class Membership implements Service {
     /** Whether another member fully takes part with the data folder that it has now. Any thread may ask. */
     public boolean hasJoined(NodeId id) {
         Optional<Member> member = roster.member(id);
-        return member.filter(known -> known.generation() == generations.getOrDefault(id, 0))
+        return member.filter(known -> !known.isRemoved() && known.folder() == joinedWith.getOrDefault(id, 0L))
                 .isPresent();
     }
 
@@ -197,9 +200,7 @@ public final class Membership implements Service {
             if (applicant != null && isOut(id)) {
                 Member before = roster.member(id).orElse(Member.NOBODY);
                 long term = replica.map(one -> one.status().term()).orElse(0L);
-                if (change(roster.with(id, before.next(applicant.folder(), applicant.address(), term)))) {
-                    applicants.remove(id);
-                }
+                change(roster.with(id, before.next(applicant.folder(), applicant.address(), term)));
             }
         });
     }
@@ -312,8 +313,8 @@ public final class Membership implements Service {
         if (notice.asks()) {
             untold.add(notice.from());
         }
-        if (!notice.recovering()) {
-            generations.put(notice.from(), notice.sender().generation());
+        if (notice.hasJoined() && !notice.recovering()) {
+            joinedWith.put(notice.from(), notice.sender().folder());
         }
         if (joined) {
             // Others may know that this server was replaced or removed. Then they refuse it, but it stays who it is.
@@ -393,6 +394,12 @@ public final class Membership implements Service {
     }
 
     private void follow(NodeId id, Optional<Member> before, Member now) {
+        if (!now.isRemoved() && !before.map(Member::generation).equals(Optional.of(now.generation()))) {
+            // Somebody has admitted a folder. To admit the old applicant now could throw out a server that has
+            // joined.
+            // One that still waits will introduce itself again.
+            applicants.remove(id);
+        }
         if (now.isRemoved()) {
             network.disconnect(id);
             return;

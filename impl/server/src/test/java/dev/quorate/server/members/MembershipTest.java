@@ -1,0 +1,65 @@
+package dev.quorate.server.members;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.core.NodeId;
+import dev.quorate.server.net.Introduction;
+import dev.quorate.server.replica.Mailbox;
+import dev.quorate.server.replica.Service;
+import dev.quorate.server.wire.Decoder;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Server 3 has lost its disk, and server 2 admits its new folder. Server 1 hears of it later. */
+class MembershipTest {
+    private static final NodeId ONE = new NodeId("1");
+    private static final NodeId TWO = new NodeId("2");
+    private static final NodeId THREE = new NodeId("3");
+    private static final long NEW_FOLDER = 33;
+    private static final Roster FOUNDED = new Roster(
+            Set.of(ONE, TWO, THREE),
+            Map.of(
+                    ONE,
+                    new Member(1, 1, "a:1", 0),
+                    TWO,
+                    new Member(1, 2, "b:1", 0),
+                    THREE,
+                    new Member(1, 3, "c:1", 0)));
+
+    private final ServerConnections silent = (ServerConnections) Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {ServerConnections.class}, (proxy, method, arguments) -> null);
+    private final Membership one =
+            new Membership(ONE, FOUNDED, Optional.of(FOUNDED), silent, roster -> {}, new Mailbox<>(10));
+
+    @Test
+    void aServerThatAnotherOneHasAdmittedIsNoApplicantAnyMore() {
+        one.introduced(THREE, new Introduction(NEW_FOLDER, 0, "c:1"));
+        assertEquals(Set.of(THREE), one.applicants().keySet());
+        hears(TWO, 2);
+        assertEquals(Map.of(), one.applicants());
+    }
+
+    @Test
+    void aServerTakesPartAlthoughItWasAdmittedTwice() {
+        hears(TWO, 3);
+        hears(THREE, 0);
+        assertFalse(one.hasJoined(THREE));
+        hears(THREE, 2);
+        assertTrue(one.hasJoined(THREE));
+    }
+
+    /** @param generation the one that the sender gives the new folder */
+    private void hears(NodeId from, int generation) {
+        Roster roster = FOUNDED.with(THREE, new Member(generation, NEW_FOLDER, "c:1", 0));
+        Decoder in = new Decoder(ByteBuffer.wrap(new Notice(from, roster, 1, false, false, false).encode()));
+        assertEquals(Service.Kind.MEMBERS, Service.Kind.read(in));
+        one.receive(from, in);
+        one.turn(0);
+    }
+}
