@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * All specs and models in a folder. A spec is {@code FOLDER/MODULE.tla}; its models are
  * {@code FOLDER/models/MODEL.cfg}, and the entries of {@code FOLDER/models/faults.yaml}. Modules that only models need may be in
- * that folder, too.
+ * that folder, too. So may trace specs, whose configurations {@code TraceSPEC.cfg} are no models.
  *
  * @param root the folder that contains the folders of the specs
  * @param models all models, sorted by spec, size and name
@@ -40,7 +40,7 @@ public record Catalog(Path root, List<Model> models) {
             Path files = folder.resolve(MODELS);
             if (Files.isDirectory(files)) {
                 List<Model> plain = list(files).stream()
-                        .filter(file -> file.toString().endsWith(".cfg"))
+                        .filter(file -> file.getFileName().toString().matches("(?!Trace[A-Z]).*\\.cfg"))
                         .map(file -> ModelFile.read(file, modules))
                         .toList();
                 models.addAll(plain);

@@ -140,7 +140,7 @@ public final class Sources {
         }
         Map<String, Operator> operators = operators(model.get().module());
         return REPLACEMENT
-                .matcher(read(model.get().file()))
+                .matcher(model.get().text())
                 .results()
                 .filter(found -> operators.containsKey(found.group(1)) && operators.containsKey(found.group(2)))
                 .filter(found -> operators.get(found.group(2)).comment().startsWith("For " + found.group(1)))
