@@ -139,6 +139,7 @@ final class SnapshotTransfers implements Service {
             if (stalled || !from.equals(other)) {
                 from = other;
                 stalled = false;
+                retry = RETRY;
                 lastNews = now;
                 requested = received;
             }
