@@ -8,6 +8,7 @@ import dev.quorate.conformance.tlc.TlcOptions;
 import dev.quorate.conformance.trace.Traces;
 import dev.quorate.conformance.transition.ConformanceReport;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -36,9 +37,11 @@ public final class ProtocolModel {
      * @throws AssertionError if the protocol does something else than the spec, or the spec violates a property
      */
     public ConformanceReport isFollowedBy(Binding<?, ?, ?> protocol) {
-        // The spec may use those in the folders beside its own.
-        Path specs = Catalog.folderOf(model.module()).getParent();
-        List<Path> library = new Catalog(specs, List.of()).library();
+        // The spec may use those in the folders beside its own. They must not hide its own modules.
+        Path own = Catalog.folderOf(model.module());
+        List<Path> library =
+                new ArrayList<>(List.of(model.module().toAbsolutePath().getParent(), own));
+        library.addAll(new Catalog(own.getParent(), List.of()).library());
         Checks checks = new Checks(library, new Traces(OUTPUT), TlcOptions.DEFAULT, OUTPUT);
         ModelOutcome outcome = checks.conform(model, protocol, progress -> {});
         if (outcome.status() != Status.OK) {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +29,8 @@ public record Catalog(Path root, List<Model> models) {
     /**
      * Reads all models.
      *
-     * @throws BadInputException if the folder does not exist or has no models, or if a model is invalid
+     * @throws BadInputException if the folder does not exist or has no models, if a model is invalid, or if two modules
+     *     have the same name
      */
     public static Catalog read(Path root) {
         if (!Files.isDirectory(root)) {
@@ -40,7 +42,7 @@ public record Catalog(Path root, List<Model> models) {
             Path files = folder.resolve(MODELS);
             if (Files.isDirectory(files)) {
                 List<Model> plain = list(files).stream()
-                        .filter(file -> file.getFileName().toString().matches("(?!Trace[A-Z]).*\\.cfg"))
+                        .filter(Catalog::isModel)
                         .map(file -> ModelFile.read(file, modules))
                         .toList();
                 models.addAll(plain);
@@ -62,7 +64,31 @@ public record Catalog(Path root, List<Model> models) {
                         "two models are called " + model.id() + ": " + other.file() + " and " + model.file());
             }
         }
-        return new Catalog(root, List.copyOf(models));
+        Catalog catalog = new Catalog(root, List.copyOf(models));
+        catalog.refuseEqualNames();
+        return catalog;
+    }
+
+    private static boolean isModel(Path file) {
+        String name = file.getFileName().toString();
+        return name.endsWith(".cfg")
+                && (!name.startsWith("Trace") || ModelFile.readText(file).contains("@expect"));
+    }
+
+    /** TLC takes the first module of a name that it finds. So a model could check another spec than its own. */
+    private void refuseEqualNames() {
+        Map<Path, Path> modules = new HashMap<>();
+        library().stream()
+                .flatMap(folder -> list(folder).stream())
+                .filter(file -> file.toString().endsWith(".tla"))
+                .forEach(file -> {
+                    Path other = modules.put(file.getFileName(), file);
+                    if (other != null) {
+                        throw new BadInputException(
+                                "two modules have the same name, and TLC would take one for the other: " + other
+                                        + " and " + file + "; rename one of them");
+                    }
+                });
     }
 
     /** The folders in which TLC looks for modules. */

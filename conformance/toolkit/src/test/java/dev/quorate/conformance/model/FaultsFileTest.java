@@ -75,6 +75,20 @@ class FaultsFileTest {
         assertEquals(List.of("Node", "Label"), List.copyOf(late.constants().keySet()));
     }
 
+    @Test
+    void aSecondDocumentIsNotSkipped() {
+        assertThrows(
+                BadInputException.class,
+                () -> read("clock/late: {about: A, like: small, violates: Early}\n---\nclock/later: {}"));
+    }
+
+    /** Otherwise the models of a changed copy of a spec would check the original. */
+    @Test
+    void twoModulesOfOneNameAreRefused() throws IOException {
+        Files.writeString(Files.createDirectory(specs.resolve("another")).resolve("Clock.tla"), "");
+        aMistakeIsNamed("clock/late: {about: A, like: small, violates: Early}", "two modules have the same name");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             clock/late: {about: A, like: smal, violates: Early}                       | no configuration file of clock/smal
