@@ -11,6 +11,7 @@ import dev.quorate.history.History;
 import dev.quorate.history.HistoryReport;
 import dev.quorate.history.Models;
 import dev.quorate.history.Verdict;
+import dev.quorate.torture.simulation.SimulatedClient.Workload;
 import dev.quorate.torture.tracing.TracedProtocol;
 import dev.quorate.torture.workload.ClientHistory;
 import java.util.ArrayList;
@@ -166,7 +167,11 @@ public final class ClusterSimulation {
         cluster.servers.forEach(SimulatedServer::start);
         for (int i = 0; i < world.profile.get(Setting.CLIENTS); i++) {
             clients.add(new SimulatedClient(
-                    i, i < world.profile.get(Setting.READERS), cluster, history.new Recorder(), random.split()));
+                    i,
+                    i < world.profile.get(Setting.READERS) ? Workload.READS : Workload.ALL,
+                    cluster,
+                    history.new Recorder(),
+                    random.split()));
         }
         plan.forEach(fault -> world.agenda.in(fault.time(), () -> faults.strike(fault)));
         world.agenda.in(end, faults::stop);
@@ -188,8 +193,8 @@ public final class ClusterSimulation {
         }
         faults.tell("bare majorities", "the faults stop, and only " + Faults.names(left) + " run");
         cluster.advertised = left;
-        SimulatedClient fresh =
-                new SimulatedClient(clients.size(), false, cluster, history.new Recorder(), random.split());
+        SimulatedClient fresh = new SimulatedClient(
+                clients.size(), Workload.WRITE_FIRST, cluster, history.new Recorder(), random.split());
         clients.add(fresh);
         long start = world.now();
         if (!world.await(() -> fresh.writes() > 0, PROGRESS_TIMEOUTS * ELECTION_TIMEOUT)) {

@@ -37,13 +37,21 @@ final class SimulatedClient {
     private Optional<ClientLink> link = Optional.empty();
     private Optional<Operation> open = Optional.empty();
     private boolean isReady;
-    private final boolean onlyReads;
+    private final Workload workload;
     private boolean isDraining;
 
     /** Counts what the client has waited for, so that a timeout knows whether it is still needed. */
     private long waits;
 
     private long writes;
+
+    /** Which requests a client sends. */
+    enum Workload {
+        ALL,
+        READS,
+        /** It begins with a write that cannot be refused. So the time until its first write is the cluster's alone. */
+        WRITE_FIRST
+    }
 
     /** A lease or session. */
     private static final class Tenure {
@@ -52,7 +60,7 @@ final class SimulatedClient {
     }
 
     SimulatedClient(
-            int number, boolean onlyReads, Cluster cluster, ClientHistory.Recorder history, SplittableRandom random) {
+            int number, Workload workload, Cluster cluster, ClientHistory.Recorder history, SplittableRandom random) {
         this.number = number;
         this.cluster = cluster;
         this.history = history;
@@ -60,7 +68,7 @@ final class SimulatedClient {
         world = cluster.world;
         session = cluster.servesZooKeeper ? new ZooKeeperSession() : new EtcdSession();
         operations = new RandomOperations(number, random, () -> KEYS);
-        this.onlyReads = onlyReads;
+        this.workload = workload;
         cluster.agreement.observe(this::observe);
         connect();
     }
@@ -138,7 +146,7 @@ final class SimulatedClient {
 
     private void send(ClientLink used) {
         Operation operation = Stream.generate(operations::next)
-                .filter(one -> session.supports(one) && (!onlyReads || one instanceof Get))
+                .filter(one -> session.supports(one) && wants(one))
                 .findFirst()
                 .orElseThrow();
         open = Optional.of(operation);
@@ -153,6 +161,16 @@ final class SimulatedClient {
             end(reply);
             next(used);
         });
+    }
+
+    /** ZooKeeper refuses to set a znode that does not exist. */
+    private boolean wants(Operation operation) {
+        return switch (workload) {
+            case ALL -> true;
+            case READS -> operation instanceof Get;
+            case WRITE_FIRST ->
+                writes > 0 || !(operation instanceof Get || (cluster.servesZooKeeper && operation instanceof Put));
+        };
     }
 
     /** The first rule fires at the cause of a stale read, even if no other leader has written anything. */
