@@ -53,9 +53,11 @@ public final class Jdk {
     }
 
     public static boolean isSealed(Class<?> type) {
-        // TeaVM fails when it is asked for the members of an interface without any, such as Comparable.
+        // TeaVM fails when it is asked for the members of an interface without any, such as Comparable, or the
+        // generated one with the withX methods.
         return type.isInterface()
                 && !type.getName().startsWith("java.")
+                && !type.getName().endsWith("Builder$With")
                 && !permitted(type).isEmpty();
     }
 
