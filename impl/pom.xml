@@ -15,6 +15,7 @@
   <modules>
     <module>consensus</module>
     <module>machines</module>
+    <module>testing</module>
     <module>server</module>
     <module>junit</module>
   </modules>

@@ -13,9 +13,14 @@
 
   <dependencies>
     <dependency>
-      <!-- Optional, because the jar contains it. -->
+      <!-- Optional, because the jar contains it, and the next one. -->
       <groupId>dev.quorate</groupId>
       <artifactId>quorate-server</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
+      <artifactId>quorate-testing</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

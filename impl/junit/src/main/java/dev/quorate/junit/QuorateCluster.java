@@ -2,9 +2,9 @@ package dev.quorate.junit;
 
 import dev.quorate.server.ServerConfig;
 import dev.quorate.server.admin.Addresses;
-import dev.quorate.server.cli.Ports;
 import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.zookeeper.ClientPort;
+import dev.quorate.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

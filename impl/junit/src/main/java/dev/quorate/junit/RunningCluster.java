@@ -1,12 +1,14 @@
 package dev.quorate.junit;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.Server;
 import dev.quorate.server.ServerConfig;
 import dev.quorate.server.UsageException;
-import dev.quorate.server.cli.Await;
-import dev.quorate.server.cli.Proxy;
-import dev.quorate.server.cli.Proxy.Condition;
+import dev.quorate.testing.Await;
+import dev.quorate.testing.Proxy;
+import dev.quorate.testing.Proxy.Condition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -16,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +29,6 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The servers of a cluster, and the faults between them. Every connection goes through a {@link Proxy}: one for each
@@ -286,10 +286,8 @@ final class RunningCluster {
     synchronized void close() {
         all().forEach(this::kill);
         links.values().forEach(Proxy::close);
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot delete the cluster's folder " + folder + ": " + e, e);
         }

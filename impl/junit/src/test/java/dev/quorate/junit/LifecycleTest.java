@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.quorate.server.admin.Addresses;
-import dev.quorate.server.cli.Await;
 import dev.quorate.server.etcd.EtcdClient;
+import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
-import dev.quorate.server.cli.Await;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.replica.Replica;
+import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.quorate.core.NodeId;
-import dev.quorate.server.cli.Await;
 import dev.quorate.server.replica.Replica;
+import dev.quorate.testing.Await;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;

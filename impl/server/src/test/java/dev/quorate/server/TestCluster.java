@@ -2,13 +2,13 @@ package dev.quorate.server;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Addresses;
-import dev.quorate.server.cli.Await;
-import dev.quorate.server.cli.Proxy;
 import dev.quorate.server.cli.ServerCommands;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.ReplicaStatus;
+import dev.quorate.testing.Await;
+import dev.quorate.testing.Proxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

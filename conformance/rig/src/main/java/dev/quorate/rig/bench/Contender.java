@@ -1,7 +1,7 @@
 package dev.quorate.rig.bench;
 
-import dev.quorate.server.cli.LocalServer;
-import dev.quorate.server.cli.ServerProgram;
+import dev.quorate.rig.processes.LocalServer;
+import dev.quorate.rig.processes.ServerProgram;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;

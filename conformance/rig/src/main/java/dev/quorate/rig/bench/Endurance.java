@@ -1,11 +1,11 @@
 package dev.quorate.rig.bench;
 
 import dev.quorate.conformance.model.Folders;
+import dev.quorate.rig.processes.ChildProcess;
+import dev.quorate.rig.processes.LocalServer;
 import dev.quorate.rig.processes.Metrics;
-import dev.quorate.server.cli.ChildProcess;
-import dev.quorate.server.cli.LocalServer;
-import dev.quorate.server.cli.Processes;
-import dev.quorate.server.cli.QuorateProgram;
+import dev.quorate.rig.processes.Processes;
+import dev.quorate.rig.processes.QuorateProgram;
 import dev.quorate.server.etcd.EtcdClient;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.quorate.rig.bench;
 
 import dev.quorate.rig.processes.Load;
-import dev.quorate.server.cli.Await;
+import dev.quorate.testing.Await;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;

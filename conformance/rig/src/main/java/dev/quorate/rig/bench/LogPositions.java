@@ -1,7 +1,7 @@
 package dev.quorate.rig.bench;
 
-import dev.quorate.server.cli.Processes;
-import dev.quorate.server.cli.QuorateProgram;
+import dev.quorate.rig.processes.Processes;
+import dev.quorate.rig.processes.QuorateProgram;
 import dev.quorate.server.replica.ReplicaStatus;
 
 /** Follows the logs of our servers, which may be too busy to answer at once. */

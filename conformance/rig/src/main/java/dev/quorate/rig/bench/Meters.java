@@ -1,8 +1,8 @@
 package dev.quorate.rig.bench;
 
+import dev.quorate.rig.processes.ChildProcess;
 import dev.quorate.rig.processes.Metrics;
-import dev.quorate.server.cli.ChildProcess;
-import dev.quorate.server.cli.Processes;
+import dev.quorate.rig.processes.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.quorate.rig.bench;
 
 import dev.quorate.rig.processes.BulkData;
-import dev.quorate.server.cli.Processes;
-import dev.quorate.server.cli.QuorateProgram;
-import dev.quorate.server.cli.ServerProgram.Role;
+import dev.quorate.rig.processes.Processes;
+import dev.quorate.rig.processes.QuorateProgram;
+import dev.quorate.rig.processes.ServerProgram.Role;
 import dev.quorate.server.replica.TurnEvent;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.quorate.rig.bench;
 
-import dev.quorate.server.cli.Await;
-import dev.quorate.server.cli.ChildProcess;
-import dev.quorate.server.cli.LocalServer;
-import dev.quorate.server.cli.Processes;
+import dev.quorate.rig.processes.ChildProcess;
+import dev.quorate.rig.processes.LocalServer;
+import dev.quorate.rig.processes.Processes;
+import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.quorate.rig.processes;
 
-import dev.quorate.server.cli.Await;
 import dev.quorate.server.etcd.CallException;
 import dev.quorate.server.etcd.EtcdClient;
+import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

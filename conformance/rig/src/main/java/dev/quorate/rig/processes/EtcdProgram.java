@@ -2,8 +2,6 @@ package dev.quorate.rig.processes;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.quorate.server.cli.LocalServer;
-import dev.quorate.server.cli.ServerProgram;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,7 @@
 package dev.quorate.rig.processes;
 
-import dev.quorate.server.cli.ChildProcess;
-import dev.quorate.server.cli.Processes;
-import dev.quorate.server.cli.Proxy.Condition;
-import dev.quorate.server.cli.QuorateProgram;
-import dev.quorate.server.cli.ServerProgram.Role;
+import dev.quorate.rig.processes.ServerProgram.Role;
+import dev.quorate.testing.Proxy.Condition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

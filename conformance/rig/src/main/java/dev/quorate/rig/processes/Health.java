@@ -1,7 +1,6 @@
 package dev.quorate.rig.processes;
 
 import dev.quorate.conformance.model.Folders;
-import dev.quorate.server.cli.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

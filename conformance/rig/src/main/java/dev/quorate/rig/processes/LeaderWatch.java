@@ -1,7 +1,6 @@
 package dev.quorate.rig.processes;
 
 import dev.quorate.server.admin.AdminClient;
-import dev.quorate.server.cli.Processes;
 import dev.quorate.server.replica.ReplicaStatus;
 import java.io.IOException;
 import java.time.Duration;

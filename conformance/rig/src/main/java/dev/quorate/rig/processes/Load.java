@@ -1,6 +1,6 @@
 package dev.quorate.rig.processes;
 
-import dev.quorate.server.cli.Await;
+import dev.quorate.testing.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

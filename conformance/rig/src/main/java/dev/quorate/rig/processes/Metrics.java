@@ -1,6 +1,5 @@
 package dev.quorate.rig.processes;
 
-import dev.quorate.server.cli.LocalServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,11 +2,8 @@ package dev.quorate.rig.processes;
 
 import dev.quorate.conformance.model.Folders;
 import dev.quorate.rig.processes.FaultSchedule.Kind;
-import dev.quorate.server.cli.Await;
-import dev.quorate.server.cli.ChildProcess;
-import dev.quorate.server.cli.Processes;
-import dev.quorate.server.cli.QuorateProgram;
 import dev.quorate.server.replica.ReplicaStatus;
+import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,8 +1,6 @@
 package dev.quorate.rig.processes;
 
-import dev.quorate.server.cli.Await;
-import dev.quorate.server.cli.ChildProcess;
-import dev.quorate.server.cli.Processes;
+import dev.quorate.testing.Await;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;

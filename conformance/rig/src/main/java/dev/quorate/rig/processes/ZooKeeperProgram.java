@@ -2,10 +2,7 @@ package dev.quorate.rig.processes;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.quorate.server.cli.ChildProcess;
-import dev.quorate.server.cli.LocalServer;
-import dev.quorate.server.cli.Ports;
-import dev.quorate.server.cli.ServerProgram;
+import dev.quorate.testing.Ports;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.rig.processes.Load;
-import dev.quorate.server.cli.Await;
+import dev.quorate.testing.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package dev.quorate.rig.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.server.cli.Processes;
-import dev.quorate.server.cli.QuorateProgram;
+import dev.quorate.rig.processes.Processes;
+import dev.quorate.rig.processes.QuorateProgram;
 import dev.quorate.suite.page.Browser;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,9 +3,9 @@ package dev.quorate.rig.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.server.cli.Ports;
 import dev.quorate.server.cli.ServerCommands;
 import dev.quorate.suite.Repository;
+import dev.quorate.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

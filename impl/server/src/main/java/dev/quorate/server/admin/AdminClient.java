@@ -7,7 +7,6 @@ import dev.quorate.server.wire.Decoder.MalformedException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -83,7 +82,7 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
     /**
      * Writes a backup of the cluster.
      *
-     * @throws UncheckedIOException if no server can begin one in time, or that server fails meanwhile
+     * @throws NoAnswerException if no server can begin one in time, or that server fails meanwhile
      */
     public void backup(OutputStream out) throws IOException {
         Answered<Response.BackupBegun> begun = find(new Request.BeginBackup(), Response.BackupBegun.class);
@@ -111,8 +110,8 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
         } catch (InterruptedException e) {
             throw new InterruptedIOException("interrupted");
         }
-        String message = "the backup from " + Addresses.text(server) + " broke off: " + why + "; save it again";
-        throw new UncheckedIOException(message, new IOException(message));
+        throw new NoAnswerException(
+                "the backup from " + Addresses.text(server) + " broke off: " + why + "; save it again");
     }
 
     private record Answered<R>(InetSocketAddress server, R response) {}
@@ -125,7 +124,7 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
      * Asks the servers one after the other, until one can answer. The same request may reach several of them.
      *
      * @throws IllegalArgumentException if the request is refused, and it is of no use to repeat it
-     * @throws UncheckedIOException if no server can answer in time
+     * @throws NoAnswerException if no server can answer in time
      */
     private <R extends Response> Answered<R> find(Request request, Class<R> expected) {
         long end = System.nanoTime() + timeout.toNanos();
@@ -156,8 +155,7 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
             }
             pause(PAUSE_MILLIS);
         }
-        String message = "no answer within " + timeout.toSeconds() + " s; the last server: " + why;
-        throw new UncheckedIOException(message, new IOException(message));
+        throw new NoAnswerException("no answer within " + timeout.toSeconds() + " s; the last server: " + why);
     }
 
     @Override

@@ -5,8 +5,6 @@ import dev.quorate.server.admin.Request.MemberStep;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.admin.Response.MemberStatus;
 import dev.quorate.server.replica.Configuration.Role;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,7 +16,7 @@ import java.util.function.Predicate;
  * continues when it is repeated.
  *
  * <p>The methods return when the change is done. They throw an {@link IllegalArgumentException} if it is not possible, an
- * {@link UnsupportedOperationException} if the protocol cannot do it, and an {@link UncheckedIOException} if it takes too
+ * {@link UnsupportedOperationException} if the protocol cannot do it, and a {@link NoAnswerException} if it takes too
  * long.
  */
 public final class MemberChanges {
@@ -145,8 +143,7 @@ public final class MemberChanges {
                 progress.accept(doing);
             }
             if (System.nanoTime() - start > limit.toNanos()) {
-                String message = "not done within " + limit.toSeconds() + " s, while " + doing;
-                throw new UncheckedIOException(message, new IOException(message));
+                throw new NoAnswerException("not done within " + limit.toSeconds() + " s, while " + doing);
             }
             step.get().action().run();
             client.pause(LOOK_MILLIS);

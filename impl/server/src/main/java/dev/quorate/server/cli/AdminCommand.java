@@ -2,6 +2,7 @@ package dev.quorate.server.cli;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.MemberChanges;
+import dev.quorate.server.admin.NoAnswerException;
 import dev.quorate.server.admin.Response;
 import dev.quorate.server.admin.Response.MemberStatus;
 import dev.quorate.server.replica.Configuration.Role;
@@ -49,7 +50,7 @@ final class AdminCommand {
                 .filter(member -> member.condition() == Response.Condition.NEW)
                 .count();
         if (2 * lost > voters.size()) {
-            throw Await.failure(lost + " of " + voters.size()
+            throw new NoAnswerException(lost + " of " + voters.size()
                     + " servers have empty data folders, so none of them can be replaced");
         }
     }

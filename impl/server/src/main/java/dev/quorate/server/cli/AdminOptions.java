@@ -4,6 +4,7 @@ import static dev.quorate.server.storage.DiskException.LOST_MAJORITY;
 
 import dev.quorate.server.UsageException;
 import dev.quorate.server.admin.AdminClient;
+import dev.quorate.server.admin.NoAnswerException;
 import dev.quorate.server.zookeeper.Authentication;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -71,7 +72,7 @@ final class AdminOptions {
                 servers(), name, tls.files(), superuser(), timeout().orElse(ANSWER))) {
             return action.applyAsInt(client);
         } catch (UncheckedIOException e) {
-            throw Await.failure(
+            throw new NoAnswerException(
                     e.getMessage().contains(LOST_MAJORITY) ? e.getMessage() : e.getMessage() + ". " + LOST_MAJORITY);
         } catch (IOException | IllegalArgumentException | UnsupportedOperationException e) {
             throw new UsageException(e.getMessage(), e);

@@ -16,7 +16,7 @@ final class ClientOptions {
     static final int FIRST_PORT = 2379;
 
     /** The servers of {@code serve --local 3}. */
-    private static final String LOCAL = "127.0.0.1:2379,127.0.0.1:2380,127.0.0.1:2381";
+    static final String LOCAL = "127.0.0.1:2379,127.0.0.1:2380,127.0.0.1:2381";
 
     @Option(
             scope = ScopeType.INHERIT,

@@ -1,13 +1,13 @@
 package dev.quorate.server.cli;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.quorate.server.storage.FileDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /** Creates a file or a folder that gets its name when it is complete. Nothing is left after a failure or Ctrl-C. */
 final class Draft {
@@ -47,19 +47,11 @@ final class Draft {
                 disk.rename(aside.resolve("draft"), place);
                 disk.forceFolder(parent);
             } finally {
-                delete(aside);
+                MoreFiles.deleteRecursively(aside, RecursiveDeleteOption.ALLOW_INSECURE);
             }
         } finally {
             tidy.complete(true);
             forget(stop);
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 

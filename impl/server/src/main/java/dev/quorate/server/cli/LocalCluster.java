@@ -1,9 +1,12 @@
 package dev.quorate.server.cli;
 
+import static dev.quorate.server.cli.ServerCommands.say;
+
 import dev.quorate.server.UsageException;
 import dev.quorate.server.admin.Addresses;
-import dev.quorate.server.cli.ServerProgram.Role;
+import dev.quorate.server.admin.AdminClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -11,12 +14,16 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Runs a cluster on this machine. Each server is a process, so that one can be killed while the others continue. */
 final class LocalCluster {
@@ -24,47 +31,83 @@ final class LocalCluster {
     private static final String PROGRAM = System.getProperty("quorate.program", "quorate");
 
     private static final int MAX_SERVERS = 9;
+    private static final int FIRST_SIGNAL = 128;
     private static final long LOOK_MILLIS = 100;
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final long TIMEOUT_SECONDS = 20;
 
-    private final QuorateProgram program;
+    private final List<Integer> ids;
     private final Path data;
-    private final Processes cluster;
+    private final String name;
+    private final String protocol;
+    private final boolean isZooKeeper;
+    private final Ports first;
+    private final Map<Integer, Process> running = new ConcurrentSkipListMap<>();
+    private volatile boolean isStopping;
 
-    /** Prepares a cluster whose servers have consecutive ports. */
-    LocalCluster(QuorateProgram program, int size, Path data, int firstPort, int firstHttp, int firstClient)
-            throws IOException {
+    /** The ports of one server. Those of the next server follow them. */
+    record Ports(int peers, int clients, int http) {}
+
+    LocalCluster(int size, Path data, String name, String protocol, boolean isZooKeeper, Ports first) {
         UsageException.checkRange("--local", size, 1, MAX_SERVERS);
-        this.program = program;
+        ids = IntStream.rangeClosed(1, size).boxed().toList();
         this.data = data;
-        cluster = new Processes(
-                program,
-                IntStream.range(0, size)
-                        .mapToObj(i -> new LocalServer(i + 1, data, firstPort + i, firstClient + i, firstHttp + i))
-                        .toList());
+        this.name = name;
+        this.protocol = protocol;
+        this.isZooKeeper = isZooKeeper;
+        this.first = first;
     }
 
-    /** Starts the servers and reports what happens to them, until all have ended or this process is stopped. */
-    int run() {
-        for (LocalServer server : cluster.servers()) {
-            checkFree("--port", server.peerPort());
-            checkFree("--http", server.httpPort());
-            checkFree(program.clients(), server.clientPort());
+    private Ports ports(int id) {
+        return new Ports(first.peers + id - 1, first.clients + id - 1, first.http + id - 1);
+    }
+
+    private String addresses(Function<Integer, String> each) {
+        return ids.stream().map(each).collect(Collectors.joining(","));
+    }
+
+    private String peerAddress(int id) {
+        return "127.0.0.1:" + ports(id).peers;
+    }
+
+    private String clientsOption() {
+        return isZooKeeper ? "--zookeeper" : "--etcd";
+    }
+
+    private Path log(int id) {
+        return data.resolve(id + ".log");
+    }
+
+    /**
+     * Starts the servers and reports what happens to them, until all have ended or this process is stopped.
+     *
+     * @param jvm further options of each server's JVM
+     * @param options further options of each server
+     */
+    int run(List<String> jvm, List<String> options) throws IOException {
+        for (int id : ids) {
+            checkFree("--port", ports(id).peers);
+            checkFree("--http", ports(id).http);
+            checkFree(clientsOption(), ports(id).clients);
         }
-        ServerCommands.say(
+        String earlier = makeFolder() ? " (from an earlier run)" : "";
+        say(
                 "starting %d servers with %s; data in %s%s",
-                cluster.size(),
-                program.protocol(),
-                data.toAbsolutePath().normalize(),
-                makeFolder() ? " (from an earlier run)" : "");
-        IntStream.range(0, cluster.size()).forEach(this::start);
-        Optional<ChildProcess> failed = awaitLeader();
-        if (failed.isPresent()) {
-            cluster.finish(TIMEOUT.toSeconds());
-            System.err.println(failed.get().failure().orElse("stopped"));
-            return failed.get().exitStatus();
+                ids.size(), protocol, data.toAbsolutePath().normalize(), earlier);
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
+        for (int id : ids) {
+            start(id, jvm, arguments(id, options));
         }
-        return watch();
+        try (AdminClient client = AdminClient.open(List.of(), name, Optional.empty(), Duration.ZERO)) {
+            Optional<Integer> failed = awaitLeader(client);
+            if (failed.isPresent()) {
+                System.err.println(isStopping ? "stopped" : ending(failed.get()));
+                stop();
+                return running.get(failed.get()).exitValue();
+            }
+            watch(client, options);
+        }
+        say(isStopping ? "stopped" : "all servers have ended");
+        return ServerCommands.FAILED;
     }
 
     private static void checkFree(String option, int port) {
@@ -89,9 +132,9 @@ final class LocalCluster {
             long found = IntStream.rangeClosed(1, MAX_SERVERS)
                     .filter(id -> Files.isDirectory(data.resolve(String.valueOf(id))))
                     .count();
-            if (found != 0 && found != cluster.size()) {
+            if (found != 0 && found != ids.size()) {
                 throw new UsageException("--data " + data + ": contains a cluster of " + found + ", not of "
-                        + cluster.size() + "; use another folder, or --local " + found);
+                        + ids.size() + "; use another folder, or --local " + found);
             }
             return found > 0;
         } catch (FileAlreadyExistsException e) {
@@ -101,102 +144,132 @@ final class LocalCluster {
         }
     }
 
-    private void start(int index) {
-        LocalServer server = cluster.server(index);
-        cluster.process(index).start();
-        ServerCommands.say(
-                "  server %d  pid %-7d 127.0.0.1:%d  log in %s  http://127.0.0.1:%d/",
-                server.id(),
-                cluster.process(index).pid().orElse(0L),
-                server.peerPort(),
-                server.file("log"),
-                server.httpPort());
+    /** The arguments of {@code quorate} that run a server. */
+    private List<String> arguments(int id, List<String> options) {
+        List<String> arguments = new ArrayList<>(List.of("serve", "--id", String.valueOf(id)));
+        arguments.addAll(List.of("--cluster", addresses(each -> each + "=" + peerAddress(each))));
+        arguments.addAll(List.of("--data", data.resolve(String.valueOf(id)).toString(), "--protocol", protocol));
+        arguments.addAll(options);
+        arguments.addAll(List.of("--http", String.valueOf(ports(id).http)));
+        arguments.addAll(List.of(clientsOption(), String.valueOf(ports(id).clients)));
+        return arguments;
+    }
+
+    /** The garbage collector is that of the script {@code quorate}. The server ends even if this process is killed. */
+    private void start(int id, List<String> jvm, List<String> arguments) throws IOException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        List<String> command = new ArrayList<>(List.of(java, "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50"));
+        command.addAll(jvm);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), ServerCommands.class.getName()));
+        command.addAll(arguments);
+        command.add("--until-input-ends");
+        Process server = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log(id).toFile()))
+                .start();
+        running.put(id, server);
+        say(
+                "  server %d  pid %-7d %s  log in %s  http://127.0.0.1:%d/",
+                id, server.pid(), peerAddress(id), log(id), ports(id).http);
+    }
+
+    /** Asks all servers to exit, and kills those that do not. */
+    private void stop() {
+        isStopping = true;
+        List<Process> all = List.copyOf(running.values());
+        all.forEach(Process::destroy);
+        for (Process server : all) {
+            server.onExit()
+                    .completeOnTimeout(server, TIMEOUT_SECONDS / 2, TimeUnit.SECONDS)
+                    .join();
+            server.destroyForcibly().onExit().join();
+        }
+    }
+
+    private Optional<Integer> ended() {
+        return running.keySet().stream()
+                .filter(id -> !running.get(id).isAlive())
+                .findFirst();
+    }
+
+    /** How a server has ended. Its last line says why, unless that belongs to a stack trace. */
+    private String ending(int id) {
+        String server = "server " + id + " (pid " + running.get(id).pid() + ")";
+        int status = running.get(id).exitValue();
+        if (status > FIRST_SIGNAL) {
+            return server + " was killed by signal " + (status - FIRST_SIGNAL);
+        }
+        try (Stream<String> lines = Files.lines(log(id))) {
+            return server + " exited with status " + status + ": "
+                    + lines.filter(line -> !line.isBlank() && !line.startsWith("\t"))
+                            .reduce("it printed nothing", (earlier, later) -> later);
+        } catch (IOException | UncheckedIOException e) {
+            return server + " exited with status " + status + "; cannot read " + log(id);
+        }
+    }
+
+    /** A server that was restarted by hand may lead, too. */
+    private Optional<Integer> leader(AdminClient client) {
+        return ids.stream()
+                .filter(id -> ServerLine.ask(client, Addresses.parse(peerAddress(id)))
+                        .join()
+                        .leads())
+                .findFirst();
     }
 
     /** Waits until a server leads. Returns a server that has ended before that, if any. */
-    private Optional<ChildProcess> awaitLeader() {
-        long complain = System.nanoTime() + TIMEOUT.toNanos();
-        boolean complained = false;
-        while (true) {
-            Optional<ChildProcess> ended = IntStream.range(0, cluster.size())
-                    .mapToObj(cluster::process)
-                    .filter(process -> !process.isRunning())
-                    .findFirst();
-            Optional<Integer> leader = ended.isPresent() ? Optional.empty() : cluster.find(Role.LEADER);
-            if (ended.isPresent() || leader.isPresent()) {
-                leader.ifPresent(this::greet);
-                return ended;
-            }
-            if (!complained && System.nanoTime() > complain) {
-                ServerCommands.say(
+    private Optional<Integer> awaitLeader(AdminClient client) {
+        long complain = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        for (; ended().isEmpty(); client.pause(LOOK_MILLIS)) {
+            Optional<Integer> leader = leader(client);
+            if (leader.isPresent()) {
+                greet(leader.get());
+                return Optional.empty();
+            } else if (System.nanoTime() > complain) {
+                say(
                         "no leader after %d s; still waiting. If the machine is not overloaded, see the logs",
-                        TIMEOUT.toSeconds());
-                complained = true;
+                        TIMEOUT_SECONDS);
+                complain = Long.MAX_VALUE;
             }
-            Await.sleep(LOOK_MILLIS);
         }
+        return ended();
     }
 
     private void greet(int leader) {
-        int id = leader + 1;
-        String where = cluster.server(0).peerPort() == ClusterInputs.FIRST_PORT && cluster.size() == 3
-                ? ""
-                : " --cluster "
-                        + peerPorts().stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
-        String clientServers = String.join(",", cluster.addresses());
-        String kill = "  kill -9 "
-                + cluster.process(leader).pid().map(String::valueOf).orElse("PID");
-        ServerCommands.say("server %d is the leader. In another terminal:", id);
-        if (program.clients().equals("--zookeeper")) {
-            ServerCommands.say("  zkCli.sh -server %s", clientServers);
-            ServerCommands.say(kill);
+        String clients = addresses(id -> "127.0.0.1:" + ports(id).clients);
+        String kill = "  kill -9 " + running.get(leader).pid();
+        say("server %d is the leader. In another terminal:", leader);
+        if (isZooKeeper) {
+            say("  zkCli.sh -server %s", clients);
+            say(kill);
         } else {
-            String servers = cluster.server(0).clientPort() == ClientOptions.FIRST_PORT && cluster.size() == 3
-                    ? ""
-                    : " --endpoints " + clientServers;
-            ServerCommands.say("  %s client%s put greeting hello", PROGRAM, servers);
-            ServerCommands.say(kill);
-            ServerCommands.say("  %s client%s get greeting", PROGRAM, servers);
+            String endpoints = clients.equals(ClientOptions.LOCAL) ? "" : " --endpoints " + clients;
+            say("  %s client%s put greeting hello", PROGRAM, endpoints);
+            say(kill);
+            say("  %s client%s get greeting", PROGRAM, endpoints);
         }
-        ServerCommands.say("  %s admin status%s", PROGRAM, where);
+        String peers = addresses(this::peerAddress);
+        say("  %s admin status%s", PROGRAM, peers.equals(ClusterInputs.LOCAL) ? "" : " --cluster " + peers);
         // The page of a follower, because the leader will be killed.
-        ServerCommands.say(
-                "Watch the cluster at http://127.0.0.1:%d/", cluster.server(0).httpPort() + (id == 1 ? 1 : 0));
-        ServerCommands.say("Ctrl-C stops all servers.");
+        say("Watch the cluster at http://127.0.0.1:%d/", ports(leader == 1 ? 2 : 1).http);
+        say("Ctrl-C stops all servers.");
     }
 
-    private List<Integer> peerPorts() {
-        return cluster.servers().stream().map(LocalServer::peerPort).toList();
-    }
-
-    private int watch() {
-        Set<Integer> alive = IntStream.range(0, cluster.size()).boxed().collect(Collectors.toCollection(TreeSet::new));
+    private void watch(AdminClient client, List<String> options) {
         boolean lookForLeader = false;
-        while (!alive.isEmpty()) {
-            Await.sleep(LOOK_MILLIS);
-            for (int server : List.copyOf(alive)) {
-                if (!cluster.process(server).isRunning()) {
-                    alive.remove(server);
-                    lookForLeader = true;
-                    cluster.process(server).failure().ifPresent(failure -> {
-                        ServerCommands.say("%s. Restart it with:", failure);
-                        ServerCommands.say(
-                                "  %s %s",
-                                PROGRAM, String.join(" ", program.arguments(cluster.server(server), peerPorts())));
-                    });
-                }
+        for (; !running.isEmpty() && !isStopping; client.pause(LOOK_MILLIS)) {
+            Optional<Integer> ended = ended();
+            if (ended.isPresent() && !isStopping) {
+                say("%s. Restart it with:", ending(ended.get()));
+                say("  %s %s", PROGRAM, String.join(" ", arguments(ended.get(), options)));
+                running.remove(ended.get());
+                lookForLeader = true;
             }
-            Optional<Integer> leader = lookForLeader ? cluster.find(Role.LEADER) : Optional.empty();
-            if (leader.isPresent()) {
-                lookForLeader = false;
-                String pid = cluster.process(leader.get())
-                        .pid()
-                        .map(number -> " (pid " + number + ")")
-                        .orElse("");
-                ServerCommands.say("server %d is the leader now%s", leader.get() + 1, pid);
-            }
+            Optional<Integer> leader = lookForLeader ? leader(client) : Optional.empty();
+            leader.ifPresent(id -> say(
+                    "server %d is the leader now%s",
+                    id, running.containsKey(id) ? " (pid " + running.get(id).pid() + ")" : ""));
+            lookForLeader &= leader.isEmpty();
         }
-        ServerCommands.say(cluster.failures().size() < cluster.size() ? "stopped" : "all servers have ended");
-        return ServerCommands.FAILED;
     }
 }

@@ -218,23 +218,13 @@ final class ServeCommand implements Callable<Integer> {
                     + " it cannot be combined with --id, --cluster, --bind, --advertise, --trace, --tls-..."
                     + " or a host in --http");
         }
-        QuorateProgram program = QuorateProgram.named(
-                        name,
-                        protocol,
-                        zookeeper == null ? "--etcd" : "--zookeeper",
-                        System.getProperty("java.class.path"))
-                .withJvm(server -> QuorateProgram.COLLECTOR)
-                .withJvm(server -> heap == 0 ? List.of() : List.of("-Xmx" + heap))
-                .withOptions(server -> forEach())
-                .withHttp();
+        LocalCluster.Ports first = new LocalCluster.Ports(
+                port == null ? ClusterInputs.FIRST_PORT : port,
+                zookeeper == null ? localPort(etcd, ClientOptions.FIRST_PORT, 1) : zookeeper,
+                localPort(pages().map(InetSocketAddress::getPort).orElse(null), ClusterInputs.FIRST_HTTP, 2));
         return new LocalCluster(
-                        program,
-                        local,
-                        data == null ? Path.of("quorate-data") : data,
-                        port == null ? ClusterInputs.FIRST_PORT : port,
-                        localPort(pages().map(InetSocketAddress::getPort).orElse(null), ClusterInputs.FIRST_HTTP, 2),
-                        zookeeper == null ? localPort(etcd, ClientOptions.FIRST_PORT, 1) : zookeeper)
-                .run();
+                        local, data == null ? Path.of("quorate-data") : data, name, protocol, zookeeper != null, first)
+                .run(heap == 0 ? List.of() : List.of("-Xmx" + heap), forEach());
     }
 
     /** The first of some ports of {@code --local}. All of them follow {@code --port}, in groups as large as the cluster. */
@@ -248,6 +238,9 @@ final class ServeCommand implements Callable<Integer> {
     /** The options that each server of {@code --local} gets, too. */
     private List<String> forEach() {
         List<String> options = new ArrayList<>();
+        if (!name.equals("quorate")) {
+            options.addAll(List.of("--name", name));
+        }
         if (log != LogLevel.INFO) {
             options.addAll(List.of("--log", log.name()));
         }

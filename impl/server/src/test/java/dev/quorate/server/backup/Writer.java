@@ -1,6 +1,6 @@
 package dev.quorate.server.backup;
 
-import dev.quorate.server.cli.Await;
+import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,6 +1,6 @@
 package dev.quorate.server.peers;
 
-import dev.quorate.server.cli.Await;
+import dev.quorate.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.quorate.server.peers;
 
 import dev.quorate.core.NodeId;
-import dev.quorate.server.cli.Await;
+import dev.quorate.testing.Await;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

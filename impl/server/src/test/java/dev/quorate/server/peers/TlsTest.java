@@ -15,8 +15,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Connector;
-import dev.quorate.server.cli.Await;
 import dev.quorate.server.peers.TestAuthority.Purpose;
+import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

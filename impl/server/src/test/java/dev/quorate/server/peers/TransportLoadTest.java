@@ -7,7 +7,7 @@ import static dev.quorate.server.peers.Nodes.config;
 import static dev.quorate.server.peers.Nodes.nowhere;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.server.cli.Await;
+import dev.quorate.testing.Await;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;

@@ -14,8 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
-import dev.quorate.server.cli.Await;
-import dev.quorate.server.cli.Proxy;
+import dev.quorate.testing.Await;
+import dev.quorate.testing.Proxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.server.backup.Site;
 import dev.quorate.server.backup.Writer;
-import dev.quorate.server.cli.Await;
+import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -3,11 +3,11 @@ package dev.quorate.conformance.etcd;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quorate.rig.processes.ChildProcess;
 import dev.quorate.rig.processes.EtcdProgram;
-import dev.quorate.server.cli.ChildProcess;
-import dev.quorate.server.cli.Processes;
-import dev.quorate.server.cli.QuorateProgram;
-import dev.quorate.server.cli.ServerProgram;
+import dev.quorate.rig.processes.Processes;
+import dev.quorate.rig.processes.QuorateProgram;
+import dev.quorate.rig.processes.ServerProgram;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;

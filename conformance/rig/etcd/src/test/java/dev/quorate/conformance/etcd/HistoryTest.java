@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.conformance.etcd.Cluster.Product;
 import dev.quorate.rig.processes.FaultyCluster;
 import dev.quorate.rig.processes.ProcessFaults;
-import dev.quorate.server.cli.QuorateProgram;
+import dev.quorate.rig.processes.QuorateProgram;
 import dev.quorate.suite.watches.Problem;
 import dev.quorate.suite.watches.etcd.HistoryChecker;
 import dev.quorate.suite.watches.etcd.Observation;

@@ -4,9 +4,9 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.quorate.server.cli.Await;
-import dev.quorate.server.cli.ChildProcess;
-import dev.quorate.server.cli.Ports;
+import dev.quorate.rig.processes.ChildProcess;
+import dev.quorate.testing.Await;
+import dev.quorate.testing.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -3,12 +3,12 @@ package dev.quorate.conformance.etcd;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.quorate.conformance.etcd.KubeApiServer.Listing;
-import dev.quorate.server.cli.ChildProcess;
-import dev.quorate.server.cli.Processes;
-import dev.quorate.server.cli.Proxy;
-import dev.quorate.server.cli.Proxy.Condition;
-import dev.quorate.server.cli.QuorateProgram;
-import dev.quorate.server.cli.ServerProgram.Role;
+import dev.quorate.rig.processes.ChildProcess;
+import dev.quorate.rig.processes.Processes;
+import dev.quorate.rig.processes.QuorateProgram;
+import dev.quorate.rig.processes.ServerProgram.Role;
+import dev.quorate.testing.Proxy;
+import dev.quorate.testing.Proxy.Condition;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package dev.quorate.conformance.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.rig.processes.ChildProcess;
 import dev.quorate.rig.processes.FaultyCluster;
 import dev.quorate.rig.processes.ProcessFaults;
+import dev.quorate.rig.processes.Processes;
+import dev.quorate.rig.processes.QuorateProgram;
 import dev.quorate.rig.processes.ZooKeeperProgram;
-import dev.quorate.server.cli.ChildProcess;
-import dev.quorate.server.cli.Processes;
-import dev.quorate.server.cli.QuorateProgram;
 import dev.quorate.suite.watches.Problem;
 import dev.quorate.suite.watches.zookeeper.HistoryChecker;
 import dev.quorate.suite.watches.zookeeper.Observation;

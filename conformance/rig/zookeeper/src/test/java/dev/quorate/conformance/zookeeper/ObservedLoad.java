@@ -1,10 +1,10 @@
 package dev.quorate.conformance.zookeeper;
 
 import dev.quorate.rig.processes.Load;
-import dev.quorate.server.cli.Await;
 import dev.quorate.suite.watches.zookeeper.Observation;
 import dev.quorate.suite.watches.zookeeper.Observation.Replied;
 import dev.quorate.suite.watches.zookeeper.Request;
+import dev.quorate.testing.Await;
 import dev.quorate.zookeeper.Acl;
 import dev.quorate.zookeeper.CreateMode;
 import dev.quorate.zookeeper.Operation;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorate.server.admin.Addresses;
-import dev.quorate.server.cli.Await;
 import dev.quorate.server.service.OneServer;
 import dev.quorate.server.service.ServerView.Member;
+import dev.quorate.testing.Await;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

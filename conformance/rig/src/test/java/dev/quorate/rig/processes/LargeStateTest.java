@@ -1,11 +1,8 @@
-package dev.quorate.server;
+package dev.quorate.rig.processes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.quorate.server.cli.LocalServer;
-import dev.quorate.server.cli.Processes;
-import dev.quorate.server.cli.QuorateProgram;
-import dev.quorate.server.cli.ServerProgram.Role;
+import dev.quorate.rig.processes.ServerProgram.Role;
 import dev.quorate.server.etcd.CallException;
 import dev.quorate.server.etcd.EtcdClient;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.quorate.server.cli;
+package dev.quorate.testing;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,5 +1,6 @@
-package dev.quorate.server.cli;
+package dev.quorate.rig.processes;
 
+import dev.quorate.testing.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

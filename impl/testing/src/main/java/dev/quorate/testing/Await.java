@@ -1,4 +1,4 @@
-package dev.quorate.server.cli;
+package dev.quorate.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,7 +52,8 @@ public final class Await {
         }
     }
 
-    static String late(String what, Duration timeout) {
+    /** The message for a condition that did not hold in time. */
+    public static String late(String what, Duration timeout) {
         return "still waiting after " + timeout.toSeconds() + " s until " + what;
     }
 

@@ -1,6 +1,7 @@
-package dev.quorate.server.cli;
+package dev.quorate.rig.processes;
 
 import dev.quorate.server.admin.AdminClient;
+import dev.quorate.server.cli.ServerCommands;
 import dev.quorate.server.replica.ReplicaStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,8 +31,8 @@ public record QuorateProgram(
         Function<LocalServer, List<String>> options)
         implements ServerProgram {
 
-    /** The class that runs the server's commands. It is named here because the commands depend on this package. */
-    public static final String MAIN = "dev.quorate.server.cli.ServerCommands";
+    /** The class that runs the server's commands. */
+    public static final String MAIN = ServerCommands.class.getName();
 
     /** The garbage collector for servers, as in the script {@code quorate}. */
     public static final List<String> COLLECTOR = List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50");
@@ -69,8 +70,8 @@ public record QuorateProgram(
                 .toList();
     }
 
-    /** The arguments of {@code quorate} that run a server. */
-    public List<String> arguments(LocalServer server, List<Integer> peerPorts) {
+    @Override
+    public List<String> command(LocalServer server, List<Integer> peerPorts) {
         String cluster = IntStream.range(0, peerPorts.size())
                 .mapToObj(i -> (i + 1) + "=127.0.0.1:" + peerPorts.get(i))
                 .collect(Collectors.joining(","));
@@ -79,12 +80,7 @@ public record QuorateProgram(
         arguments.addAll(name.equals(DEFAULT_NAME) ? List.of() : List.of("--name", name));
         arguments.addAll(options.apply(server));
         arguments.addAll(List.of(clients, String.valueOf(server.clientPort())));
-        return arguments;
-    }
 
-    @Override
-    public List<String> command(LocalServer server, List<Integer> peerPorts) {
-        List<String> arguments = new ArrayList<>(arguments(server, peerPorts));
         arguments.add("--until-input-ends");
         return ChildProcess.java(jvm.apply(server), classPath, MAIN, arguments);
     }

@@ -1,9 +1,9 @@
-package dev.quorate.server.cli;
+package dev.quorate.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.quorate.server.cli.Proxy.Condition;
+import dev.quorate.testing.Proxy.Condition;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

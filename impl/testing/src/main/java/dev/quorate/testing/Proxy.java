@@ -1,6 +1,5 @@
-package dev.quorate.server.cli;
+package dev.quorate.testing;
 
-import dev.quorate.server.admin.Addresses;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -48,7 +47,8 @@ public final class Proxy implements AutoCloseable {
         try {
             entry = new ServerSocket(address.getPort(), MAX_SOCKETS, address.getAddress());
         } catch (IOException e) {
-            throw new IOException("cannot listen on " + Addresses.text(address) + ": " + e.getMessage(), e);
+            throw new IOException(
+                    "cannot listen on " + address.getHostString() + ":" + address.getPort() + ": " + e.getMessage(), e);
         }
         acceptor = start(this::accept);
     }

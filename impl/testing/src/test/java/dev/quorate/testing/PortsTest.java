@@ -1,4 +1,4 @@
-package dev.quorate.server.cli;
+package dev.quorate.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

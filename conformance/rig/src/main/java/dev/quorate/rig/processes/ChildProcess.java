@@ -1,4 +1,4 @@
-package dev.quorate.server.cli;
+package dev.quorate.rig.processes;
 
 import java.io.IOException;
 import java.io.PrintWriter;

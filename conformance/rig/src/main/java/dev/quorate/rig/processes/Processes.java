@@ -1,7 +1,9 @@
-package dev.quorate.server.cli;
+package dev.quorate.rig.processes;
 
-import dev.quorate.server.cli.Proxy.Condition;
-import dev.quorate.server.cli.ServerProgram.Role;
+import dev.quorate.rig.processes.ServerProgram.Role;
+import dev.quorate.testing.Await;
+import dev.quorate.testing.Proxy;
+import dev.quorate.testing.Proxy.Condition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -2,9 +2,9 @@ package dev.quorate.server.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.quorate.server.cli.Processes;
-import dev.quorate.server.cli.QuorateProgram;
-import dev.quorate.server.cli.ServerProgram.Role;
+import dev.quorate.rig.processes.Processes;
+import dev.quorate.rig.processes.QuorateProgram;
+import dev.quorate.rig.processes.ServerProgram.Role;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
