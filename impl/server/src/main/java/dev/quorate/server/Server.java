@@ -4,7 +4,6 @@ import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.grpc.GrpcServer;
-import dev.quorate.server.peers.NettyChannels;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.server.peers.TransportLimits;
 import dev.quorate.server.replica.Pace;
@@ -80,8 +79,6 @@ public final class Server implements AutoCloseable {
         zookeeper = openZooKeeper();
         undo.push(() -> zookeeper.ifPresent(ClientPort::close));
         etcd = openEtcd();
-        config.etcd().ifPresent(port -> NettyChannels.warnIfOpen(port.bind(), port.tls()));
-        config.zookeeper().ifPresent(port -> NettyChannels.warnIfOpen(port.bind(), port.tls()));
         // Must come last, because the replica starts here and uses the fields above.
         thread = new ReplicaThread(replica, this::failed);
     }

@@ -1,15 +1,13 @@
 package dev.quorate.server.grpc;
 
 import dev.quorate.server.peers.NettyChannels;
+import dev.quorate.server.peers.Port;
 import dev.quorate.server.peers.ProtocolDetection;
 import dev.quorate.server.peers.Tls;
 import dev.quorate.server.peers.TlsContext;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import java.io.IOException;
@@ -25,9 +23,7 @@ public final class GrpcPort implements AutoCloseable {
 
     private final Methods methods;
     private final GrpcServer grpc;
-    private final EventLoopGroup group = NettyChannels.threads(1, "quorate-grpc");
-    private final ChannelGroup connections = new DefaultChannelGroup(group.next(), true);
-    private Channel server;
+    private final Port port = new Port(1, "quorate-grpc");
 
     /** Creates a port that does not listen yet. It closes the server when it is closed. */
     public GrpcPort(Methods methods, GrpcServer grpc) {
@@ -37,7 +33,7 @@ public final class GrpcPort implements AutoCloseable {
 
     /** The thread that serves all clients. */
     public EventLoop thread() {
-        return group.next();
+        return port.thread();
     }
 
     /**
@@ -47,17 +43,16 @@ public final class GrpcPort implements AutoCloseable {
      */
     public void listen(InetSocketAddress address, Optional<Tls> files) throws IOException {
         Optional<TlsContext> tls = Tls.load(files);
-        server = NettyChannels.listen(group, address, channel -> accept(channel, tls));
-        tls.ifPresent(context -> context.renewWith(group));
+        port.listen(address, tls, channel -> accept(channel, tls));
     }
 
     private void accept(Channel channel, Optional<TlsContext> tls) {
-        if (connections.size() >= MAX_CONNECTIONS) {
+        if (port.connections() >= MAX_CONNECTIONS) {
             grpc.log.warn("connections", "refused a connection, because there are " + MAX_CONNECTIONS + " already");
             NettyChannels.close(channel);
             return;
         }
-        connections.add(channel);
+
         ChannelPipeline pipeline = channel.pipeline();
         tls.ifPresent(context -> pipeline.addLast(context.acceptor(channel, HANDSHAKE)));
         pipeline.addLast(
@@ -75,17 +70,13 @@ public final class GrpcPort implements AutoCloseable {
 
     /** The address that this port listens on. */
     public InetSocketAddress address() {
-        return (InetSocketAddress) server.localAddress();
+        return port.address();
     }
 
     /** Closes the port and all connections. */
     @Override
     public void close() {
-        if (server != null) {
-            server.close().awaitUninterruptibly();
-        }
-        connections.close().awaitUninterruptibly();
+        port.close();
         grpc.close();
-        group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

@@ -1,6 +1,10 @@
 package dev.quorate.server.peers;
 
+import static dev.quorate.server.peers.Printable.name;
+
 import dev.quorate.core.NodeId;
+import dev.quorate.server.peers.Refusal.Reason;
+import io.netty.channel.Channel;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -11,56 +15,47 @@ import java.util.Optional;
 final class Admission {
     private Admission() {}
 
-    /**
-     * Returns why a connection is refused, or empty if it is accepted. The identity is present if, and only if, the
-     * connection uses TLS.
-     */
-    static Optional<Refusal> check(Transport.Config here, Hello hello, Optional<CertificateIdentity> identity) {
+    static void check(Transport.Config here, Hello hello, Channel channel) throws RefusedException {
         if (!hello.cluster().equals(here.cluster())) {
-            return refuse(
-                    Refusal.Reason.CLUSTER,
-                    "expected cluster " + Printable.name(hello.cluster()) + ", but the node belongs to "
-                            + Printable.name(here.cluster()));
+            throw new RefusedException(
+                    Reason.CLUSTER,
+                    "expected cluster " + name(hello.cluster()) + ", but the node belongs to " + name(here.cluster()));
         }
-        if (!hello.to().equals(here.self().name())) {
-            return refuse(
-                    Refusal.Reason.WRONG_NODE,
-                    "expected node " + Printable.name(hello.to()) + ", but this is the address of node "
-                            + Printable.name(here.self().name()));
-        }
+        checkNode(hello.to(), here.self());
         if (!hello.protocol().equals(here.protocol())) {
-            return refuse(
-                    Refusal.Reason.PROTOCOL,
-                    "expected protocol " + Printable.name(hello.protocol()) + ", but the node runs "
-                            + Printable.name(here.protocol()));
+            throw new RefusedException(
+                    Reason.PROTOCOL,
+                    "expected protocol " + name(hello.protocol()) + ", but the node runs " + name(here.protocol()));
+        } else if (hello.from().isEmpty()) {
+            throw new RefusedException(Reason.UNKNOWN_PEER, "unknown node ''");
+        } else if (hello.from().equals(here.self().name())) {
+            throw new RefusedException(
+                    Reason.OWN_ID, "two nodes have the id " + name(hello.from()) + "; give each its own");
         }
-        return checkPeer(here, hello, identity);
+        checkCertificate(channel, new NodeId(hello.from()));
     }
 
-    private static Optional<Refusal> checkPeer(
-            Transport.Config here, Hello hello, Optional<CertificateIdentity> identity) {
-        if (hello.from().isEmpty()) {
-            return refuse(Refusal.Reason.UNKNOWN_PEER, "unknown node ''");
-        } else if (hello.from().equals(here.self().name())) {
-            return refuse(
-                    Refusal.Reason.OWN_ID,
-                    "two nodes have the id " + Printable.name(hello.from()) + "; give each its own");
-        } else if (identity.isPresent() && !identity.get().isNode(new NodeId(hello.from()))) {
-            return refuse(
-                    Refusal.Reason.CERTIFICATE,
-                    "node " + Printable.name(hello.from()) + " has the wrong certificate: " + identity.get());
+    static void checkNode(String wanted, NodeId found) throws RefusedException {
+        if (!wanted.equals(found.name())) {
+            throw new RefusedException(
+                    Reason.WRONG_NODE,
+                    "expected node " + name(wanted) + ", but this is the address of node " + name(found.name()));
         }
-        return Optional.empty();
+    }
+
+    /** With TLS, the certificate at the other end must belong to the node. */
+    static void checkCertificate(Channel channel, NodeId node) throws RefusedException {
+        Optional<CertificateIdentity> identity = TlsContext.identity(channel);
+        if (identity.isPresent() && !identity.get().isNode(node)) {
+            throw new RefusedException(
+                    Reason.CERTIFICATE, "node " + name(node.name()) + " has the wrong certificate: " + identity.get());
+        }
     }
 
     /** The refusal of a node that is not in the cluster. */
-    static Refusal unknown(String node, Collection<NodeId> peers) {
-        return new Refusal(
-                Refusal.Reason.UNKNOWN_PEER,
-                "unknown node " + Printable.name(node) + "; expected one of " + Printable.of(peers.toString(), 100));
-    }
-
-    private static Optional<Refusal> refuse(Refusal.Reason reason, String text) {
-        return Optional.of(new Refusal(reason, text));
+    static RefusedException unknown(String node, Collection<NodeId> peers) {
+        return new RefusedException(
+                Reason.UNKNOWN_PEER,
+                "unknown node " + name(node) + "; expected one of " + Printable.of(peers.toString(), 100));
     }
 }

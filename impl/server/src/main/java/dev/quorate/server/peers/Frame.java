@@ -2,9 +2,12 @@ package dev.quorate.server.peers;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** One frame. On the wire it consists of the length of the rest (4 bytes), the type (1) and the payload. */
-final class Frame {
+@SuppressWarnings("ArrayRecordComponent") // Nobody compares frames, and a copy would cost time.
+record Frame(FrameType type, byte[] payload) {
     /** The size of the length and the type. */
     static final int HEADER_BYTES = 5;
 
@@ -13,20 +16,15 @@ final class Frame {
     /** Maximum payload during the handshake. */
     static final int HANDSHAKE_BYTES = 1280;
 
-    private final FrameType type;
-    private final byte[] payload;
-
-    Frame(FrameType type, byte[] payload) {
-        this.type = type;
-        this.payload = payload;
+    /** A frame with the bytes that were put into a buffer. */
+    static Frame of(FrameType type, ByteBuffer written) {
+        return new Frame(type, Arrays.copyOf(written.array(), written.position()));
     }
 
-    FrameType type() {
-        return type;
-    }
-
-    byte[] payload() {
-        return payload;
+    void expect(FrameType expected) throws RefusedException {
+        if (type != expected) {
+            throw new RefusedException(Refusal.Reason.MALFORMED, "expected a " + expected + " frame, found " + type);
+        }
     }
 
     static void writeHeader(ByteBuf to, FrameType type, int payloadBytes) {

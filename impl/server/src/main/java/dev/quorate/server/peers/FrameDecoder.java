@@ -32,11 +32,6 @@ final class FrameDecoder extends ByteToMessageDecoder {
         stopped = true;
     }
 
-    /** Stops the decoder of a channel. */
-    static void stop(ChannelHandlerContext context) {
-        Optional.ofNullable(context.pipeline().get(FrameDecoder.class)).ifPresent(FrameDecoder::stop);
-    }
-
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (stopped) {

@@ -5,29 +5,25 @@ import java.util.Optional;
 /** The type of a frame, which is the first byte after its length. */
 enum FrameType {
     /** The first frame of the connecting side. */
-    HELLO(1),
+    HELLO,
     /** The connection is accepted. */
-    WELCOME(2),
+    WELCOME,
     /** The connection is refused, with a reason. */
-    REFUSAL(3),
+    REFUSAL,
     /** A payload. */
-    DATA(4),
+    DATA,
     /** A heartbeat without content. */
-    PING(5);
+    PING;
 
-    private static final FrameType[] BY_CODE = {null, HELLO, WELCOME, REFUSAL, DATA, PING};
+    private static final FrameType[] ALL = values();
 
-    private final byte code;
-
-    FrameType(int code) {
-        this.code = (byte) code;
-    }
-
+    /** The types are numbered from 1, in this order. */
+    @SuppressWarnings("EnumOrdinal")
     byte code() {
-        return code;
+        return (byte) (ordinal() + 1);
     }
 
     static Optional<FrameType> of(byte code) {
-        return code > 0 && code < BY_CODE.length ? Optional.of(BY_CODE[code]) : Optional.empty();
+        return code > 0 && code <= ALL.length ? Optional.of(ALL[code - 1]) : Optional.empty();
     }
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Detects dead connections. Each side sends a ping when it has sent nothing else for a while. It closes a connection on
  * which nothing has arrived for longer. Any bytes count, not only whole frames, so a long frame on a slow line keeps
- * the connection open.
+ * the connection open. Before that, it limits the time for the handshake.
  */
 final class Heartbeat extends ChannelDuplexHandler {
     private final TransportLimits limits;
@@ -26,12 +26,17 @@ final class Heartbeat extends ChannelDuplexHandler {
     }
 
     @Override
-    public void handlerAdded(ChannelHandlerContext added) {
-        context = added;
+    public void channelActive(ChannelHandlerContext active) {
+        context = active;
+        long millis = limits.handshake().toMillis();
+        RefusedException late = new RefusedException(Refusal.Reason.TOO_SLOW, "no handshake within " + millis + " ms");
+        ticks = context.executor().schedule(() -> context.fireExceptionCaught(late), millis, TimeUnit.MILLISECONDS);
+        context.fireChannelActive();
     }
 
     /** Starts after the handshake. Called on the channel's thread. */
     void start() {
+        stop();
         long period = limits.heartbeat().toNanos();
         lastTick = System.nanoTime();
         lastHeard = lastTick;
@@ -56,12 +61,7 @@ final class Heartbeat extends ChannelDuplexHandler {
         writing.write(bytes, promise);
     }
 
-    @Override
-    public void channelInactive(ChannelHandlerContext inactive) {
-        stop();
-        inactive.fireChannelInactive();
-    }
-
+    /** Netty removes the handlers of a connection that has ended. */
     @Override
     public void handlerRemoved(ChannelHandlerContext removed) {
         stop();

@@ -1,7 +1,9 @@
 package dev.quorate.server.peers;
 
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 
 /**
  * The first frame on a connection: who is connecting, and what it speaks.
@@ -41,9 +43,7 @@ record Hello(
         putName(bytes, to);
         bytes.putLong(instance).putInt(frameBytes);
         introduction.write(bytes);
-        byte[] payload = new byte[bytes.position()];
-        bytes.flip().get(payload);
-        return new Frame(FrameType.HELLO, payload);
+        return Frame.of(FrameType.HELLO, bytes);
     }
 
     /** Decodes a hello. Checks the magic number and the version first, because the rest depends on the version. */
@@ -62,20 +62,23 @@ record Hello(
         if (kind != PEER) {
             throw new RefusedException(Refusal.Reason.MALFORMED, "unknown kind of connection: " + kind);
         }
-        String cluster = name(bytes);
-        String protocol = name(bytes);
-        String from = name(bytes);
-        String to = name(bytes);
-        if (bytes.remaining() < Long.BYTES + Integer.BYTES) {
-            throw new RefusedException(Refusal.Reason.MALFORMED, "the first frame has the wrong length");
+        return whole(
+                bytes,
+                in -> new Hello(
+                        name(in), name(in), name(in), name(in), in.getLong(), in.getInt(), Introduction.read(in)));
+    }
+
+    /** Reads the rest of a frame of the handshake. */
+    static <T> T whole(ByteBuffer bytes, Function<ByteBuffer, T> read) throws RefusedException {
+        try {
+            T value = read.apply(bytes);
+            if (!bytes.hasRemaining()) {
+                return value;
+            }
+        } catch (BufferUnderflowException | IllegalArgumentException e) {
+            // Reported below.
         }
-        long instance = bytes.getLong();
-        int frameBytes = Math.max(0, bytes.getInt());
-        Introduction introduction = Introduction.read(bytes);
-        if (bytes.hasRemaining()) {
-            throw new RefusedException(Refusal.Reason.MALFORMED, "the first frame has the wrong length");
-        }
-        return new Hello(cluster, protocol, from, to, instance, frameBytes, introduction);
+        throw new RefusedException(Refusal.Reason.MALFORMED, "the first frame has the wrong length");
     }
 
     static void putName(ByteBuffer to, String name) {
@@ -83,12 +86,8 @@ record Hello(
         to.put((byte) bytes.length).put(bytes);
     }
 
-    static String name(ByteBuffer from) throws RefusedException {
-        int length = from.hasRemaining() ? from.get() & 0xff : -1;
-        if (length < 0 || length > from.remaining()) {
-            throw new RefusedException(Refusal.Reason.MALFORMED, "a name in the first frame is incomplete");
-        }
-        byte[] bytes = new byte[length];
+    static String name(ByteBuffer from) {
+        byte[] bytes = new byte[from.get() & 0xff];
         from.get(bytes);
         return new String(bytes, StandardCharsets.UTF_8);
     }

@@ -19,10 +19,7 @@ public record Introduction(long folder, int generation, String address) {
         Hello.putName(to, address);
     }
 
-    static Introduction read(ByteBuffer from) throws RefusedException {
-        if (from.remaining() < Long.BYTES + Integer.BYTES) {
-            throw new RefusedException(Refusal.Reason.MALFORMED, "the first frame has the wrong length");
-        }
+    static Introduction read(ByteBuffer from) {
         return new Introduction(from.getLong(), Math.max(0, from.getInt()), Hello.name(from));
     }
 }

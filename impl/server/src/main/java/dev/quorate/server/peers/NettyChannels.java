@@ -1,10 +1,8 @@
 package dev.quorate.server.peers;
 
 import io.netty.bootstrap.Bootstrap;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundInvoker;
@@ -12,17 +10,14 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens sockets, with the same options for all, and has the operations on a channel that nobody waits for. The result of
@@ -31,7 +26,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class NettyChannels {
     /** How many bytes Netty buffers for one socket before the channel is not writable; see {@link Outbox}. */
-    private static final WriteBufferWaterMark HELD = new WriteBufferWaterMark(128 * 1024, 512 * 1024);
+    static final WriteBufferWaterMark HELD = new WriteBufferWaterMark(128 * 1024, 512 * 1024);
 
     private NettyChannels() {}
 
@@ -40,47 +35,14 @@ public final class NettyChannels {
         return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
     }
 
-    /**
-     * Starts to listen, and passes on each new connection.
-     *
-     * @throws IOException if that is not possible; the message says why
-     */
-    public static Channel listen(EventLoopGroup group, InetSocketAddress address, Consumer<Channel> accept)
-            throws IOException {
-        ChannelFuture bound = new ServerBootstrap()
-                .group(group)
-                .channel(NioServerSocketChannel.class)
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .option(ChannelOption.SO_BACKLOG, 1024)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, HELD)
-                .childHandler(initializer(accept))
-                .bind(address)
-                .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            throw new IOException(
-                    "cannot listen on " + Printable.address(address) + ": "
-                            + bound.cause().getMessage(),
-                    bound.cause());
-        }
-        return bound.channel();
-    }
-
-    /** Says so in the log if other machines can use a port without a certificate. */
-    public static void warnIfOpen(InetSocketAddress bind, Optional<Tls> tls) {
-        boolean isLocal = bind.getAddress() != null && bind.getAddress().isLoopbackAddress();
-        if (!isLocal && tls.isEmpty()) {
-            LoggerFactory.getLogger(NettyChannels.class)
-                    .warn(
-                            "listening on {} without TLS: anybody who can reach this port can read and change all data",
-                            Printable.address(bind));
-        }
-    }
-
-    static ChannelFuture connect(
-            EventLoopGroup group, InetSocketAddress address, Duration timeout, Consumer<Channel> setUp) {
-        return new Bootstrap()
+    /** Starts to connect. Once it has connected, only the handlers of the channel hear of its end. */
+    static void connect(
+            EventLoopGroup group,
+            InetSocketAddress address,
+            Duration timeout,
+            Consumer<Channel> setUp,
+            Consumer<Throwable> failed) {
+        new Bootstrap()
                 .group(group)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) timeout.toMillis())
@@ -88,10 +50,11 @@ public final class NettyChannels {
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, HELD)
                 .handler(initializer(setUp))
-                .connect(address);
+                .connect(address)
+                .addListener(done -> Optional.ofNullable(done.cause()).ifPresent(failed));
     }
 
-    private static ChannelInitializer<Channel> initializer(Consumer<Channel> setUp) {
+    static ChannelInitializer<Channel> initializer(Consumer<Channel> setUp) {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {

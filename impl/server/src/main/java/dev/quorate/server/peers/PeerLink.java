@@ -2,9 +2,6 @@ package dev.quorate.server.peers;
 
 import dev.quorate.core.NodeId;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -13,20 +10,16 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** The outgoing connection to one peer. Connects again whenever it fails or ends, until it is closed. */
 final class PeerLink {
-    private final NodeId peer;
-    private final Supplier<Hello> hello;
+    final NodeId peer;
+    private final Transport transport;
     private final EventLoop loop;
-    private final Dialler dialler;
-    private final Transport.Handler handler;
     private final Outbox outbox;
     private final Backoff backoff =
             new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2), ThreadLocalRandom.current());
-    private final TransportStatistics counters;
-    private final RateLimitedLog log;
+
     private final AtomicBoolean unflushed = new AtomicBoolean();
 
     /** The addresses where the peer may be. They are tried in turn. */
@@ -34,29 +27,17 @@ final class PeerLink {
 
     // Only for the loop's thread.
     private int attempts;
+    private String address = "";
     private Optional<Channel> channel = Optional.empty();
     private String lastFailure = "";
     private boolean closed;
 
-    PeerLink(
-            NodeId peer,
-            List<InetSocketAddress> addresses,
-            Supplier<Hello> hello,
-            EventLoop loop,
-            Optional<TlsContext> tls,
-            TransportLimits limits,
-            Transport.Handler handler,
-            TransportStatistics counters,
-            RateLimitedLog log) {
+    PeerLink(Transport transport, NodeId peer, List<InetSocketAddress> addresses, EventLoop loop) {
+        this.transport = transport;
         this.peer = peer;
         this.addresses = addresses;
-        this.hello = hello;
         this.loop = loop;
-        this.dialler = new Dialler(loop, limits, tls);
-        this.handler = handler;
-        this.outbox = new Outbox(limits.peerQueueBytes());
-        this.counters = counters;
-        this.log = log;
+        outbox = new Outbox(transport.config.limits().peerQueueBytes());
     }
 
     void start() {
@@ -76,11 +57,11 @@ final class PeerLink {
     /** Adds a payload to the queue. It is sent at the next {@link #flush} or earlier. */
     Outbox.Offer send(byte[] payload) {
         Outbox.Offer offer = outbox.offer(payload);
-        counters.offered(offer, payload.length);
+        transport.counters.offered(offer, payload.length);
         if (offer == Outbox.Offer.TAKEN) {
             unflushed.lazySet(true);
         } else if (offer == Outbox.Offer.TOO_LARGE) {
-            log.warn(
+            transport.log.warn(
                     "too large",
                     "dropped a message of " + payload.length + " bytes to node " + peer + ": longer than it accepts");
         }
@@ -89,8 +70,13 @@ final class PeerLink {
 
     void flush() {
         if (unflushed.get() && unflushed.getAndSet(false)) {
-            loop.execute(() -> channel.ifPresent(outbox::drain));
+            loop.execute(this::drain);
         }
+    }
+
+    /** Only for the loop's thread. */
+    void drain() {
+        channel.ifPresent(outbox::drain);
     }
 
     boolean isConnected() {
@@ -113,55 +99,33 @@ final class PeerLink {
             return;
         }
         List<InetSocketAddress> known = addresses;
-        InetSocketAddress address = known.get(attempts % known.size());
-        Hello introducing = hello.get();
-        dialler.dial(address, introducing, peer, new Dialler.Attempt() {
-            @Override
-            public void check(Welcome welcome) throws RefusedException {
-                Optional<Refusal> refusal = handler.introduced(peer, welcome.introduction());
-                if (refusal.isPresent()) {
-                    throw new RefusedException(refusal.get());
-                }
-            }
-
-            @Override
-            public void refused(Refusal refusal) {
-                handler.refused(peer, refusal);
-            }
-
-            @Override
-            public ChannelHandler established(Channel dialled, FrameDecoder decoder, Welcome welcome) {
-                return up(dialled, address, Math.min(introducing.frameBytes(), welcome.frameBytes()));
-            }
-
-            @Override
-            public void failed(Throwable cause) {
-                attempts++;
-                failedBecause(address, dialler.explain(cause));
-            }
-        });
+        InetSocketAddress next = known.get(attempts % known.size());
+        address = Printable.address(next);
+        DialledConnection connection = new DialledConnection(transport, this);
+        NettyChannels.connect(loop, next, transport.config.limits().handshake(), connection::setUp, this::failed);
     }
 
-    private ChannelHandler up(Channel dialled, InetSocketAddress address, int frameBytes) {
+    /** The handshake has succeeded. */
+    void up(Channel dialled, int frameBytes) {
         channel = Optional.of(dialled);
         backoff.reset();
         lastFailure = "";
         outbox.open(frameBytes);
-        log.info("link up", "connected to node " + peer + " at " + Printable.address(address));
-        tell(handler::connected);
+        transport.log.info("link up", "connected to node " + peer + " at " + address);
+        tell(transport.handler::connected);
         if (closed) {
             NettyChannels.close(dialled);
         }
-        return new End();
     }
 
-    private void down(String reason) {
+    /** The established connection has ended. */
+    void down(String reason) {
         channel = Optional.empty();
-        counters.droppedAway.add(outbox.close());
+        transport.counters.droppedAway.add(outbox.close());
         if (!closed) {
-            log.info("link down", "lost the connection to node " + peer + ": " + reason);
+            transport.log.info("link down", "lost the connection to node " + peer + ": " + reason);
         }
-        tell(handler::disconnected);
+        tell(transport.handler::disconnected);
         dialAgain();
     }
 
@@ -170,18 +134,19 @@ final class PeerLink {
         try {
             listener.accept(peer);
         } catch (RuntimeException e) {
-            log.error("fault", "unexpected exception while reporting the connection to node " + peer, e);
+            transport.log.error("fault", "unexpected exception while reporting the connection to node " + peer, e);
         }
     }
 
-    /** Logs a failure, unless it has the same reason as the last one. */
-    private void failedBecause(InetSocketAddress address, String reason) {
+    /** An attempt has failed. Logs that, unless it has the same reason as the last one. */
+    void failed(Throwable cause) {
+        attempts++;
+        String reason = ConnectionErrors.of(cause, transport.tls);
         if (!closed && !reason.equals(lastFailure)) {
             lastFailure = reason;
-            log.warn(
+            transport.log.warn(
                     "link failed",
-                    "could not connect to node " + peer + " at " + Printable.address(address) + ": " + reason
-                            + "; will keep trying");
+                    "could not connect to node " + peer + " at " + address + ": " + reason + "; will keep trying");
         }
         dialAgain();
     }
@@ -189,37 +154,6 @@ final class PeerLink {
     private void dialAgain() {
         if (!closed) {
             NettyChannels.later(loop, this::dial, backoff.next().toNanos());
-        }
-    }
-
-    /** Handles the connection. The peer sends nothing on it except heartbeats. */
-    private final class End extends ChannelInboundHandlerAdapter {
-        private String reason = "the peer closed it";
-
-        @Override
-        public void channelRead(ChannelHandlerContext context, Object message) throws RefusedException {
-            Frame frame = (Frame) message;
-            if (frame.type() == FrameType.REFUSAL) {
-                throw new RefusedException(Refusal.decode(frame.payload()));
-            } else if (frame.type() != FrameType.PING) {
-                throw new RefusedException(Refusal.Reason.MALFORMED, "unexpected frame: " + frame.type());
-            }
-        }
-
-        @Override
-        public void channelWritabilityChanged(ChannelHandlerContext context) {
-            outbox.drain(context.channel());
-        }
-
-        @Override
-        public void channelInactive(ChannelHandlerContext context) {
-            down(reason);
-        }
-
-        @Override
-        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            reason = ConnectionErrors.of(cause);
-            NettyChannels.close(context);
         }
     }
 }

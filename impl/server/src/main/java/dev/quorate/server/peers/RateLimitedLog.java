@@ -2,6 +2,7 @@ package dev.quorate.server.peers;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
@@ -23,34 +24,25 @@ public final class RateLimitedLog {
     }
 
     public void info(String kind, String message) {
-        String suffix = admit(kind);
-        if (suffix != null) {
-            log.info("{}{}", message, suffix);
-        }
+        admit(kind, message).ifPresent(log::info);
     }
 
     public void warn(String kind, String message) {
-        String suffix = admit(kind);
-        if (suffix != null) {
-            log.warn("{}{}", message, suffix);
-        }
+        admit(kind, message).ifPresent(log::warn);
     }
 
     /** Logs with a stack trace, for bugs in this process. */
     public void error(String kind, String message, Throwable fault) {
-        String suffix = admit(kind);
-        if (suffix != null) {
-            log.error(message + suffix, fault);
-        }
+        admit(kind, message).ifPresent(line -> log.error(line, fault));
     }
 
-    /** Returns what to append to the line, or null if the line must be left out. */
-    private synchronized String admit(String kind) {
+    /** Returns the line, unless it must be left out. */
+    private synchronized Optional<String> admit(String kind, String message) {
         Window window = windows.computeIfAbsent(kind, k -> new Window(nanoTime.getAsLong()));
         long now = nanoTime.getAsLong();
         if (now - window.startNanos < MINUTE_NANOS && window.lines >= LINES) {
             window.leftOut++;
-            return null;
+            return Optional.empty();
         }
         String suffix = window.leftOut == 0 ? "" : " (and " + window.leftOut + " more of this kind, not shown)";
         if (now - window.startNanos >= MINUTE_NANOS) {
@@ -59,7 +51,7 @@ public final class RateLimitedLog {
             window.leftOut = 0;
         }
         window.lines++;
-        return suffix;
+        return Optional.of(message + suffix);
     }
 
     private static final class Window {

@@ -1,6 +1,8 @@
 package dev.quorate.server.peers;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 
 /**
  * The reason why a connection was refused. It is sent to the other side, as a code for programs and a text for people.
@@ -47,12 +49,10 @@ public record Refusal(Reason reason, String text) {
         }
 
         private static Reason of(int code) {
-            for (Reason reason : values()) {
-                if (reason.code == code) {
-                    return reason;
-                }
-            }
-            return UNKNOWN;
+            return Stream.of(values())
+                    .filter(reason -> reason.code == code)
+                    .findFirst()
+                    .orElse(UNKNOWN);
         }
     }
 
@@ -62,10 +62,11 @@ public record Refusal(Reason reason, String text) {
 
     Frame frame() {
         byte[] characters = text.getBytes(StandardCharsets.UTF_8);
-        byte[] payload = new byte[characters.length + 1];
-        payload[0] = (byte) reason.code;
-        System.arraycopy(characters, 0, payload, 1, characters.length);
-        return new Frame(FrameType.REFUSAL, payload);
+        return Frame.of(
+                FrameType.REFUSAL,
+                ByteBuffer.allocate(1 + characters.length)
+                        .put((byte) reason.code)
+                        .put(characters));
     }
 
     static Refusal decode(byte[] payload) {

@@ -2,6 +2,7 @@ package dev.quorate.server.peers;
 
 import java.io.IOException;
 import java.io.Serial;
+import java.util.Optional;
 
 /** A connection was refused, by the other side or by this one. */
 public final class RefusedException extends IOException {
@@ -17,6 +18,12 @@ public final class RefusedException extends IOException {
 
     RefusedException(Refusal.Reason reason, String text) {
         this(new Refusal(reason, text));
+    }
+
+    static void throwIf(Optional<Refusal> refusal) throws RefusedException {
+        if (refusal.isPresent()) {
+            throw new RefusedException(refusal.get());
+        }
     }
 
     /** The reason. */

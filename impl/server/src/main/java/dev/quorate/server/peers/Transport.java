@@ -2,10 +2,6 @@ package dev.quorate.server.peers;
 
 import dev.quorate.core.NodeId;
 import io.netty.channel.Channel;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,9 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,9 +25,14 @@ public final class Transport implements Peers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Transport.class);
     private static final int THREADS = 2;
 
-    private final EventLoopGroup group;
-    private final Channel server;
-    private final Acceptor acceptor;
+    final Config config;
+    final Handler handler;
+    final Optional<TlsContext> tls;
+    final TransportStatistics counters = new TransportStatistics();
+    final RateLimitedLog log = new RateLimitedLog(LOG, System::nanoTime);
+    final Map<NodeId, Incoming> incoming = new ConcurrentSkipListMap<>();
+
+    private final Port port;
     private final Map<NodeId, PeerLink> links = new ConcurrentSkipListMap<>();
 
     /** Tells this process from others with the same name. */
@@ -67,10 +66,8 @@ public final class Transport implements Peers, AutoCloseable {
             checkName("the cluster's name", cluster);
             checkName("the protocol's name", protocol);
             checkName("a node's name", self.name());
-            NodeId own = self;
-            peers = peers.entrySet().stream()
-                    .filter(peer -> !peer.getKey().equals(own))
-                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> a, TreeMap::new));
+            peers = new TreeMap<>(peers);
+            peers.remove(self);
             peers.keySet().forEach(peer -> checkName("a node's name", peer.name()));
         }
     }
@@ -112,10 +109,11 @@ public final class Transport implements Peers, AutoCloseable {
         default void streamClosed(NodeId from) {}
     }
 
-    private Transport(EventLoopGroup group, Channel server, Acceptor acceptor) {
-        this.group = group;
-        this.server = server;
-        this.acceptor = acceptor;
+    private Transport(Config config, Handler handler) throws IOException {
+        this.config = config;
+        this.handler = handler;
+        tls = loadTls(config);
+        port = new Port(THREADS, "quorate-net-" + config.self());
     }
 
     /**
@@ -125,28 +123,12 @@ public final class Transport implements Peers, AutoCloseable {
      * @throws IOException if it cannot listen on the address or use a TLS file; the message says which and why
      */
     public static Transport open(Config config, Handler handler, Consumer<Channel> grpc) throws IOException {
-        Optional<TlsContext> tls = loadTls(config);
-        RateLimitedLog log = new RateLimitedLog(LOG, System::nanoTime);
-        ChannelGroup accepted = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
-        Map<NodeId, Incoming> incoming = new ConcurrentSkipListMap<>();
-        config.peers().keySet().forEach(peer -> incoming.put(peer, new Incoming(peer, handler)));
-        EventLoopGroup group = NettyChannels.threads(THREADS, "quorate-net-" + config.self());
-        Acceptor acceptor =
-                new Acceptor(config, handler, grpc, incoming, new TransportStatistics(), log, tls, accepted);
-        Transport transport = new Transport(group, listen(config, group, acceptor), acceptor);
+        Transport transport = new Transport(config, handler);
+        config.peers().keySet().forEach(peer -> transport.incoming.put(peer, new Incoming(peer, handler)));
+        transport.port.listen(
+                config.bind(), transport.tls, channel -> AcceptedConnection.begin(transport, channel, grpc));
         config.peers().forEach((peer, address) -> transport.connect(peer, List.of(address)));
-        tls.ifPresent(context -> context.renewWith(group));
-        NettyChannels.warnIfOpen(config.bind(), config.tls());
         return transport;
-    }
-
-    private static Channel listen(Config config, EventLoopGroup group, Acceptor acceptor) throws IOException {
-        try {
-            return NettyChannels.listen(group, config.bind(), acceptor::accept);
-        } catch (IOException e) {
-            group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
-            throw e;
-        }
     }
 
     private static Optional<TlsContext> loadTls(Config config) throws IOException {
@@ -173,28 +155,18 @@ public final class Transport implements Peers, AutoCloseable {
      */
     @Override
     public void connect(NodeId peer, List<InetSocketAddress> addresses) {
-        acceptor.incoming().computeIfAbsent(peer, node -> new Incoming(node, acceptor.handler()));
+        incoming.computeIfAbsent(peer, node -> new Incoming(node, handler));
         PeerLink known = links.get(peer);
         if (known != null) {
             known.moved(addresses);
             return;
         }
-        PeerLink link = new PeerLink(
-                peer,
-                addresses,
-                () -> hello(peer),
-                group.next(),
-                acceptor.tls(),
-                acceptor.config().limits(),
-                acceptor.handler(),
-                acceptor.counters(),
-                acceptor.log());
+        PeerLink link = new PeerLink(this, peer, addresses, port.thread());
         links.put(peer, link);
         link.start();
     }
 
-    private Hello hello(NodeId peer) {
-        Config config = acceptor.config();
+    Hello hello(NodeId peer) {
         return new Hello(
                 config.cluster(),
                 config.protocol(),
@@ -202,7 +174,7 @@ public final class Transport implements Peers, AutoCloseable {
                 peer.name(),
                 instance,
                 config.limits().peerFrameBytes(),
-                acceptor.handler().introduction());
+                handler.introduction());
     }
 
     /**
@@ -211,14 +183,14 @@ public final class Transport implements Peers, AutoCloseable {
      */
     @Override
     public void reset(NodeId peer) {
-        Optional.ofNullable(acceptor.incoming().get(peer)).ifPresent(Incoming::reset);
+        Optional.ofNullable(incoming.get(peer)).ifPresent(Incoming::reset);
         link(peer).ifPresent(PeerLink::reset);
     }
 
     /** Closes both connections with a node that is no longer a peer. */
     @Override
     public void disconnect(NodeId peer) {
-        Optional.ofNullable(acceptor.incoming().remove(peer)).ifPresent(Incoming::reset);
+        Optional.ofNullable(incoming.remove(peer)).ifPresent(Incoming::reset);
         Optional.ofNullable(links.remove(peer)).ifPresent(PeerLink::close);
     }
 
@@ -268,12 +240,12 @@ public final class Transport implements Peers, AutoCloseable {
 
     /** The address that this node listens on. */
     public InetSocketAddress address() {
-        return (InetSocketAddress) server.localAddress();
+        return port.address();
     }
 
     /** The statistics since the start. They continue to count. */
     public TransportStatistics statistics() {
-        return acceptor.counters();
+        return counters;
     }
 
     /**
@@ -282,9 +254,7 @@ public final class Transport implements Peers, AutoCloseable {
      */
     @Override
     public void close() {
-        server.close().awaitUninterruptibly();
         links.values().forEach(PeerLink::close);
-        acceptor.accepted().close().awaitUninterruptibly();
-        group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
+        port.close();
     }
 }

@@ -16,17 +16,12 @@ record Welcome(NodeId node, int frameBytes, Introduction introduction) {
         Hello.putName(bytes, node.name());
         bytes.putInt(frameBytes);
         introduction.write(bytes);
-        byte[] payload = new byte[bytes.position()];
-        bytes.flip().get(payload);
-        return new Frame(FrameType.WELCOME, payload);
+        return Frame.of(FrameType.WELCOME, bytes);
     }
 
     static Welcome decode(byte[] payload) throws RefusedException {
-        ByteBuffer bytes = ByteBuffer.wrap(payload);
-        String name = Hello.name(bytes);
-        if (name.isEmpty() || bytes.remaining() < Integer.BYTES) {
-            throw new RefusedException(Refusal.Reason.MALFORMED, "malformed WELCOME frame");
-        }
-        return new Welcome(new NodeId(name), Math.max(0, bytes.getInt()), Introduction.read(bytes));
+        return Hello.whole(
+                ByteBuffer.wrap(payload),
+                in -> new Welcome(new NodeId(Hello.name(in)), Math.max(0, in.getInt()), Introduction.read(in)));
     }
 }

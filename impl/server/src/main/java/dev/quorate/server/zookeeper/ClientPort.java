@@ -2,6 +2,7 @@ package dev.quorate.server.zookeeper;
 
 import dev.quorate.server.peers.ConnectionErrors;
 import dev.quorate.server.peers.NettyChannels;
+import dev.quorate.server.peers.Port;
 import dev.quorate.server.peers.RateLimitedLog;
 import dev.quorate.server.peers.Tls;
 import dev.quorate.server.peers.TlsContext;
@@ -12,17 +13,14 @@ import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.State;
 import dev.quorate.zookeeper.Transaction;
 import io.netty.channel.Channel;
-import io.netty.channel.EventLoopGroup;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.netty.util.concurrent.EventExecutorGroup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -84,7 +82,7 @@ public final class ClientPort implements AutoCloseable {
     private final PortStatistics statistics = new PortStatistics();
     private final RateLimitedLog log = new RateLimitedLog(LOG, System::nanoTime);
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
-    private Channel server;
+    private Optional<Port> socket = Optional.empty();
     private int unread;
 
     /**
@@ -117,15 +115,10 @@ public final class ClientPort implements AutoCloseable {
             Optional<InetSocketAddress> proxy)
             throws IOException {
         Optional<TlsContext> tls = Tls.load(config.tls());
-        EventLoopGroup group = NettyChannels.threads(1, "quorate-zookeeper");
-        ClientPort port = new ClientPort(config, service, view, FrontEndHost.of(group.next()));
-        try {
-            port.server = NettyChannels.listen(group, config.bind(), channel -> port.accept(channel, tls));
-        } catch (IOException e) {
-            port.close();
-            throw e;
-        }
-        tls.ifPresent(context -> context.renewWith(group));
+        Port socket = new Port(1, "quorate-zookeeper");
+        ClientPort port = new ClientPort(config, service, view, FrontEndHost.of(socket.thread()));
+        port.socket = Optional.of(socket);
+        socket.listen(config.bind(), tls, channel -> port.accept(channel, tls));
         port.start(proxy.orElse(port.address()));
         return port;
     }
@@ -224,18 +217,12 @@ public final class ClientPort implements AutoCloseable {
 
     /** The address that this port listens on. */
     public InetSocketAddress address() {
-        return (InetSocketAddress) server.localAddress();
+        return socket.orElseThrow().address();
     }
 
     /** Closes the port and all connections. */
     @Override
     public void close() {
-        EventExecutorGroup group = frontEnd.host().thread().parent();
-        if (server != null) {
-            server.close().awaitUninterruptibly();
-            group.submit(() -> List.copyOf(connections).forEach(ClientConnection::close))
-                    .awaitUninterruptibly();
-        }
-        group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
+        socket.ifPresent(Port::close);
     }
 }

@@ -107,7 +107,7 @@ class HandshakeTest {
 
     @Test
     void malformedHellosAreRefused() throws IOException {
-        assertRefused(new Frame(FrameType.DATA, new byte[10]), Refusal.Reason.MALFORMED, "first, found DATA");
+        assertRefused(new Frame(FrameType.DATA, new byte[10]), Refusal.Reason.MALFORMED, "a HELLO frame, found DATA");
         byte[] whole = hello("1", "2", 7).frame().payload();
         for (int length = 7; length < whole.length; length++) {
             byte[] cut = java.util.Arrays.copyOf(whole, length);

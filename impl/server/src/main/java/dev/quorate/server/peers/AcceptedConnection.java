@@ -1,0 +1,146 @@
+package dev.quorate.server.peers;
+
+import dev.quorate.core.NodeId;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A connection that another node has opened. It begins with a {@link Hello} and our answer. Then the peer only sends. */
+final class AcceptedConnection extends ChannelInboundHandlerAdapter {
+    /**
+     * How long a refused connection stays open, so that the other side can read the reason. If it were closed at once,
+     * with unread bytes, the other side would only see a reset.
+     */
+    private static final long LINGER_NANOS = 500_000_000;
+
+    private final Transport transport;
+    private final Heartbeat heartbeat;
+    private final FrameDecoder decoder = new FrameDecoder(Frame.HANDSHAKE_BYTES);
+    private final String address;
+
+    /** Empty during the handshake. */
+    private Optional<Incoming> incoming = Optional.empty();
+
+    private String peer = "";
+    private String reason = "the peer closed it";
+    private boolean isRefused;
+
+    private AcceptedConnection(Transport transport, Channel channel) {
+        this.transport = transport;
+        heartbeat = new Heartbeat(transport.config.limits());
+        address = Printable.address(channel.remoteAddress());
+    }
+
+    /** Sets up a connection: TLS if it is configured, heartbeats, frames, and the handshake. */
+    static void begin(Transport transport, Channel channel, Consumer<Channel> grpc) {
+        TransportLimits limits = transport.config.limits();
+        if (transport.counters.handshakes.incrementAndGet() > limits.handshakes()) {
+            transport.counters.handshakes.decrementAndGet();
+            transport.counters.refused.increment();
+            transport.log.warn("handshakes", "closed a connection at once: too many others are in their handshake");
+            NettyChannels.close(channel);
+            return;
+        }
+        transport.tls.ifPresent(tls -> channel.pipeline().addLast(tls.acceptor(channel, limits.handshake())));
+        AcceptedConnection connection = new AcceptedConnection(transport, channel);
+        channel.pipeline().addLast(new ProtocolDetection(grpc), connection.heartbeat, connection.decoder, connection);
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        if (incoming.isEmpty()) {
+            transport.counters.handshakes.decrementAndGet();
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) throws RefusedException {
+        Frame frame = (Frame) message;
+        if (incoming.isEmpty()) {
+            frame.expect(FrameType.HELLO);
+            welcome(context, Hello.decode(frame.payload()));
+        } else if (frame.type() != FrameType.PING) {
+            frame.expect(FrameType.DATA);
+            transport.counters.received(frame.payload().length);
+            incoming.get().deliver(context.channel(), frame.payload());
+        }
+    }
+
+    private void welcome(ChannelHandlerContext context, Hello hello) throws RefusedException {
+        Transport.Config here = transport.config;
+        Admission.check(here, hello, context.channel());
+        NodeId node = new NodeId(hello.from());
+        RefusedException.throwIf(transport.handler.introduced(node, hello.introduction()));
+        Incoming known = transport.incoming.get(node);
+        if (known == null) {
+            throw Admission.unknown(hello.from(), transport.incoming.keySet());
+        }
+        RefusedException.throwIf(known.claim(context.channel(), heartbeat, hello.instance()));
+        // The node may have been replaced meanwhile. If it is replaced from now on, this connection is reset.
+        RefusedException.throwIf(transport.handler.introduced(node, hello.introduction()));
+
+        incoming = Optional.of(known);
+        transport.counters.handshakes.decrementAndGet();
+        peer = "node " + node + " at " + address;
+        transport.log.info("peer came", "accepted a connection from " + peer);
+        int frameBytes = here.limits().peerFrameBytes();
+        NettyChannels.send(context, new Welcome(here.self(), frameBytes, transport.handler.introduction()).frame());
+        decoder.limit(frameBytes);
+        heartbeat.start();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
+            exceptionCaught(context, handshake.cause());
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        decoder.stop();
+        if (incoming.isPresent()) {
+            end(context, cause);
+        } else if (!isRefused) {
+            refuse(context, cause);
+        }
+    }
+
+    private void refuse(ChannelHandlerContext context, Throwable cause) {
+        isRefused = true;
+        transport.counters.refused.increment();
+        if (cause instanceof RefusedException refused) {
+            Refusal refusal = refused.refusal();
+            transport.log.warn(refusal.reason().name(), "refused a connection from " + address + ": " + refusal.text());
+            NettyChannels.send(context, refusal.frame());
+            NettyChannels.later(context.executor(), () -> NettyChannels.close(context), LINGER_NANOS);
+        } else {
+            String why = ConnectionErrors.of(cause, transport.tls);
+            transport.log.warn("handshake", "handshake with " + address + " failed: " + why);
+            NettyChannels.close(context);
+        }
+    }
+
+    /** Closes an established connection, and tells the other side why if it is to blame. */
+    private void end(ChannelHandlerContext context, Throwable cause) {
+        reason = ConnectionErrors.of(cause);
+        if (cause instanceof RefusedException refused) {
+            // The other side may find the connection closed first.
+            NettyChannels.send(context, refused.refusal().frame());
+        } else if (ConnectionErrors.isFault(cause)) {
+            transport.log.error("fault", "unexpected exception while handling a payload from " + peer, cause);
+        }
+        NettyChannels.close(context);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        if (incoming.isPresent()) {
+            incoming.get().gone(context.channel());
+            transport.log.info("peer gone", "lost the connection from " + peer + ": " + reason);
+        }
+    }
+}
