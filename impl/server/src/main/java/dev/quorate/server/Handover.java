@@ -1,14 +1,13 @@
 package dev.quorate.server;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Reply;
 import dev.quorate.server.replica.Turns;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,26 +36,16 @@ record Handover(Turns replica) {
         if (!replica.mailbox().offer(new Input.Transfer(peer, reply::complete))) {
             return false;
         }
-        try {
-            LOG.info(
-                    "{}: asked {} to take over the leadership", replica.status().node(), peer);
-            return reply.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS) instanceof Reply.Begun;
-        } catch (TimeoutException | ExecutionException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        LOG.info("{}: asked {} to take over the leadership", replica.status().node(), peer);
+        return reply.completeOnTimeout(new Reply.Refused("no answer"), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                        .join()
+                instanceof Reply.Begun;
     }
 
     private boolean hasLeft() {
         long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
-        try {
-            while (replica.status().leads() && System.nanoTime() < until) {
-                Thread.sleep(LOOK_MILLIS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        while (replica.status().leads() && System.nanoTime() < until) {
+            Uninterruptibles.sleepUninterruptibly(LOOK_MILLIS, TimeUnit.MILLISECONDS);
         }
         return !replica.status().leads();
     }

@@ -5,6 +5,7 @@ import dev.quorate.server.admin.Response;
 import dev.quorate.server.grpc.GrpcServer;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.server.peers.TransportStatistics;
+import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.Turns;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
@@ -15,26 +16,21 @@ import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /** The metrics of one server. Thread-safe. */
 final class Metrics implements AutoCloseable {
-    private static final Duration[] LATENCIES = {
-        Duration.ofNanos(250_000),
-        Duration.ofNanos(500_000),
-        Duration.ofMillis(1),
-        Duration.ofMillis(2),
-        Duration.ofMillis(5),
-        Duration.ofMillis(10),
-        Duration.ofMillis(25),
-        Duration.ofMillis(100),
-        Duration.ofMillis(500),
-        Duration.ofSeconds(2)
-    };
+    private static final Duration[] LATENCIES = LongStream.of(
+                    250, 500, 1_000, 2_000, 5_000, 10_000, 25_000, 100_000, 500_000, 2_000_000)
+            .mapToObj(micros -> Duration.of(micros, ChronoUnit.MICROS))
+            .toArray(Duration[]::new);
     private static final double[] BATCHES = {1, 2, 4, 8, 16, 32, 64, 128, 256, 1024, 4096};
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -97,27 +93,16 @@ final class Metrics implements AutoCloseable {
                 "leads",
                 "1 if this server is the leader, else 0",
                 () -> replica.status().leads() ? 1 : 0);
-        gauge("term", "current term, ballot or epoch", () -> replica.status().term());
-        gauge(
-                "last.index",
-                "index of the last log entry",
-                () -> replica.status().lastIndex());
-        gauge(
-                "commit.index",
-                "index of the last committed entry",
-                () -> replica.status().commitIndex());
-        gauge(
-                "applied.index",
-                "index of the last applied entry",
-                () -> replica.status().applied());
+        gauge("term", "current term, ballot or epoch", replica, ReplicaStatus::term);
+        gauge("last.index", "index of the last log entry", replica, ReplicaStatus::lastIndex);
+        gauge("commit.index", "index of the last committed entry", replica, ReplicaStatus::commitIndex);
+        gauge("applied.index", "index of the last applied entry", replica, ReplicaStatus::applied);
         gauge(
                 "snapshot.index",
                 "index of the last entry that the snapshot covers",
-                () -> replica.status().snapshotIndex());
-        gauge(
-                "state.bytes",
-                "size of the keys and values in memory",
-                () -> replica.status().stateBytes());
+                replica,
+                ReplicaStatus::snapshotIndex);
+        gauge("state.bytes", "size of the keys and values in memory", replica, ReplicaStatus::stateBytes);
         gauge("quota.bytes", "maximum size of the keys and values", server.config.replica()::quota);
         gauge(
                 "alarms",
@@ -164,6 +149,10 @@ final class Metrics implements AutoCloseable {
         FunctionCounter.builder("quorate.network." + name, value, LongAdder::doubleValue)
                 .description(description)
                 .register(registry);
+    }
+
+    private void gauge(String name, String description, Turns replica, Function<ReplicaStatus, Number> part) {
+        gauge(name, description, () -> part.apply(replica.status()));
     }
 
     private void gauge(String name, String description, Supplier<Number> value, String... tags) {

@@ -39,7 +39,8 @@ public final class UnreplicatedServer {
                     ClientPort.Config.of(address, Optional.empty(), Optional.empty())
                             .withConnectionsPerAddress(Contenders.MAX_CLIENTS),
                     new Memory<>(new TreeMachine()),
-                    new Alone());
+                    new Alone(),
+                    Optional.empty());
         } else {
             EtcdPort.open(
                     new EtcdPort.Config(address, Optional.empty()),

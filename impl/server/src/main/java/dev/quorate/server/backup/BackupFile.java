@@ -2,6 +2,8 @@ package dev.quorate.server.backup;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.quorate.etcd.KeyValue;
 import dev.quorate.etcd.Leases;
@@ -21,7 +23,6 @@ import java.io.UTFDataFormatException;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
@@ -58,14 +59,12 @@ public final class BackupFile {
     }
 
     private static void checkEnd(Path file) throws IOException {
-        MessageDigest checksum = Backup.checksum();
-        try (InputStream in = Files.newInputStream(file)) {
-            for (long left = Files.size(file) - checksum.getDigestLength(); left > 0; left -= BUFFER_BYTES) {
-                checksum.update(in.readNBytes((int) Math.min(left, BUFFER_BYTES)));
-            }
-            if (!Arrays.equals(checksum.digest(), in.readAllBytes())) {
-                throw corrupt(file);
-            }
+        ByteSource whole = MoreFiles.asByteSource(file);
+        long end = Math.max(0, whole.size() - Backup.CHECKSUM.bits() / Byte.SIZE);
+        if (!Arrays.equals(
+                whole.slice(0, end).hash(Backup.CHECKSUM).asBytes(),
+                whole.slice(end, BUFFER_BYTES).read())) {
+            throw corrupt(file);
         }
     }
 

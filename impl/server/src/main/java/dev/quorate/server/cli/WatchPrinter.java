@@ -1,5 +1,6 @@
 package dev.quorate.server.cli;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.quorate.server.etcd.CallException;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
@@ -9,6 +10,7 @@ import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Prints the changes of some keys. If the server is lost, it goes on at the next one, with the change after the last. */
 final class WatchPrinter {
@@ -45,7 +47,7 @@ final class WatchPrinter {
                     WatchRequest.newBuilder().setCreateRequest(watch).build(),
                     this::take);
             CompletableFuture.anyOf(enough, lost.exceptionally(why -> null)).join();
-            pause();
+            Uninterruptibles.sleepUninterruptibly(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         }
         refusal.ifPresent(why -> {
             throw why;
@@ -69,14 +71,6 @@ final class WatchPrinter {
         next = Math.max(next, response.getHeader().getRevision() + 1);
         if (left == 0) {
             enough.complete(null);
-        }
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(PAUSE_MILLIS);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

@@ -33,9 +33,8 @@ final class AuthService {
             methods.add(
                     SERVICE + name,
                     AuthDisableRequest.getDefaultInstance(),
-                    (request, call) -> call.reply(AuthDisableResponse.newBuilder()
-                            .setHeader(frontEnd.header())
-                            .build()));
+                    (request, call) ->
+                            call.reply(AuthDisableResponse.newBuilder().setHeader(frontEnd.header())));
         }
         methods.add(SERVICE + "Authenticate", AuthDisableRequest.getDefaultInstance(), (request, call) -> {
             throw Errors.of(Code.FAILED_PRECONDITION, "authentication is not enabled");

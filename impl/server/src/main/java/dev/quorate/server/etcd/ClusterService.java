@@ -18,21 +18,9 @@ import java.util.List;
 import java.util.Set;
 
 /** Lists and changes the members of the cluster. */
-final class ClusterService {
+record ClusterService(FrontEnd frontEnd, ServerView view, boolean isSecure) {
     /** A field that the messages do not know: whether only a server that is up to date may list the members. */
     private static final int LINEARIZABLE = 1;
-
-    private final FrontEnd frontEnd;
-    private final ServerView view;
-
-    /** How clients' addresses begin. */
-    private final String scheme;
-
-    ClusterService(FrontEnd frontEnd, boolean isSecure) {
-        this.frontEnd = frontEnd;
-        view = frontEnd.view();
-        scheme = isSecure ? "https://" : "http://";
-    }
 
     void addTo(Methods methods) {
         methods.add("etcdserverpb.Cluster/MemberList", MemberListRequest.getDefaultInstance(), this::list)
@@ -54,10 +42,7 @@ final class ClusterService {
     }
 
     private void list(Call call) {
-        call.reply(MemberListResponse.newBuilder()
-                .setHeader(frontEnd.header())
-                .addAllMembers(members())
-                .build());
+        call.reply(MemberListResponse.newBuilder().setHeader(frontEnd.header()).addAllMembers(members()));
     }
 
     private List<Member> members() {
@@ -65,6 +50,7 @@ final class ClusterService {
     }
 
     private Member message(ServerView.Member member) {
+        String scheme = isSecure ? "https://" : "http://";
         Member.Builder message = Member.newBuilder()
                 .setID(Messages.id(member.name()))
                 .setName(member.name())
@@ -85,7 +71,7 @@ final class ClusterService {
             view.members().stream()
                     .filter(member -> member.address().equals(address))
                     .forEach(member -> response.setMember(message(member)));
-            call.reply(response.build());
+            call.reply(response);
         });
     }
 
@@ -96,8 +82,7 @@ final class ClusterService {
                 call,
                 () -> call.reply(MemberRemoveResponse.newBuilder()
                         .setHeader(frontEnd.header())
-                        .addAllMembers(members())
-                        .build()));
+                        .addAllMembers(members())));
     }
 
     private void promote(MemberPromoteRequest request, Call call) {
@@ -110,7 +95,6 @@ final class ClusterService {
                 call,
                 () -> call.reply(MemberPromoteResponse.newBuilder()
                         .setHeader(frontEnd.header())
-                        .addAllMembers(members())
-                        .build()));
+                        .addAllMembers(members())));
     }
 }

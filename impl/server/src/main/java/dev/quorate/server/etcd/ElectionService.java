@@ -60,8 +60,7 @@ final class ElectionService implements FrontEnd.Listener {
                                 .setName(request.getName())
                                 .setKey(Messages.bytes(own.key()))
                                 .setRev(own.createRevision())
-                                .setLease(own.lease()))
-                        .build())));
+                                .setLease(own.lease())))));
     }
 
     /** A client hears of each leader, and of each value that a leader proclaims. */
@@ -138,9 +137,7 @@ final class ElectionService implements FrontEnd.Listener {
             if (!answer.succeeded()) {
                 throw new StatusException(Code.UNKNOWN, "election: not leader");
             }
-            call.reply(ProclaimResponse.newBuilder()
-                    .setHeader(frontEnd.header(answer.revision()))
-                    .build());
+            call.reply(ProclaimResponse.newBuilder().setHeader(frontEnd.header(answer.revision())));
         });
     }
 
@@ -150,9 +147,7 @@ final class ElectionService implements FrontEnd.Listener {
                 request.getLeader(),
                 new Request.DeleteRange(key, false),
                 call,
-                answer -> call.reply(ResignResponse.newBuilder()
-                        .setHeader(frontEnd.header(answer.revision()))
-                        .build()));
+                answer -> call.reply(ResignResponse.newBuilder().setHeader(frontEnd.header(answer.revision()))));
     }
 
     /** Does something if the client still has the key with which it was elected. */

@@ -1,5 +1,6 @@
 package dev.quorate.server.etcd;
 
+import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.ErrorCode;
 import dev.quorate.server.grpc.StatusException;
 import io.grpc.Status.Code;
@@ -23,6 +24,14 @@ final class Errors {
             case CONNECTION_CLOSED -> Code.UNAVAILABLE;
         };
         return of(status, error.text());
+    }
+
+    /** Returns an answer, unless it is an error. */
+    static Answer checked(Answer answer) {
+        if (answer instanceof Answer.Failed failed) {
+            throw of(failed.error());
+        }
+        return answer;
     }
 
     /** The request has had no effect, and may be tried again. */

@@ -4,7 +4,6 @@ import com.google.protobuf.Parser;
 import io.etcd.jetcd.api.CompactionResponse;
 import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.LeaseRevokeResponse;
 import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
 import io.etcd.jetcd.api.PutResponse;
@@ -31,8 +30,7 @@ public record EtcdMethod<R>(String name, boolean reads, Parser<R> answer) {
             new EtcdMethod<>("Lease/LeaseGrant", false, LeaseGrantResponse.parser());
     public static final EtcdMethod<LeaseRevokeResponse> REVOKE =
             new EtcdMethod<>("Lease/LeaseRevoke", false, LeaseRevokeResponse.parser());
-    public static final EtcdMethod<LeaseKeepAliveResponse> KEEP_ALIVE =
-            new EtcdMethod<>("Lease/LeaseKeepAlive", true, LeaseKeepAliveResponse.parser());
+
     public static final EtcdMethod<LeaseTimeToLiveResponse> TIME_TO_LIVE =
             new EtcdMethod<>("Lease/LeaseTimeToLive", true, LeaseTimeToLiveResponse.parser());
     public static final EtcdMethod<WatchResponse> WATCH = new EtcdMethod<>("Watch/Watch", true, WatchResponse.parser());

@@ -122,7 +122,7 @@ public final class EtcdPort implements AutoCloseable {
         ElectionService elections = new ElectionService(frontEnd, claims);
         new KeyService(frontEnd).addTo(methods);
         new LeaseService(frontEnd, renewals).addTo(methods);
-        new ClusterService(frontEnd, isSecure).addTo(methods);
+        new ClusterService(frontEnd, view, isSecure).addTo(methods);
         new MaintenanceService(frontEnd).addTo(methods);
         AuthService.addTo(methods, frontEnd);
         new LockService(frontEnd, claims).addTo(methods);

@@ -257,14 +257,13 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     }
 
     private Answer checked(Answer answer) {
-        if (answer instanceof Answer.Failed failed) {
-            if (failed.error() == ErrorCode.CONNECTION_CLOSED && connection.isPresent()) {
-                connection = Optional.empty();
-                open();
-            }
-            throw Errors.of(failed.error());
+        if (answer instanceof Answer.Failed failed
+                && failed.error() == ErrorCode.CONNECTION_CLOSED
+                && connection.isPresent()) {
+            connection = Optional.empty();
+            open();
         }
-        return answer;
+        return Errors.checked(answer);
     }
 
     /** Reads a state that includes everything that any client knew to be done when this method was called. */

@@ -10,15 +10,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** The pages that tell load balancers and Kubernetes' probes how this server is. They look like etcd's. */
-final class HealthPages {
+record HealthPages(FrontEnd frontEnd) {
     private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
-
-    private final FrontEnd frontEnd;
-
-    HealthPages(FrontEnd frontEnd) {
-        this.frontEnd = frontEnd;
-    }
 
     void addTo(Methods methods) {
         // A restart would not bring a leader back, so a server without one is alive.

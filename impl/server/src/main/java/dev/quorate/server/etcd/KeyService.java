@@ -21,17 +21,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads and writes keys. */
-final class KeyService {
+record KeyService(FrontEnd frontEnd) {
     /** Maximum size of a request, as in etcd. */
     static final int MAX_BYTES = 3 << 19;
 
     private static final int MANY_KEYS = 1000;
-
-    private final FrontEnd frontEnd;
-
-    KeyService(FrontEnd frontEnd) {
-        this.frontEnd = frontEnd;
-    }
 
     void addTo(Methods methods) {
         methods.add("etcdserverpb.KV/Range", RangeRequest.getDefaultInstance(), this::range)
@@ -49,9 +43,7 @@ final class KeyService {
                 !range.keys().isSingleKey(),
                 call,
                 state -> Reads.range(state, range),
-                answer -> Messages.message((Answer.Found) answer)
-                        .setHeader(frontEnd.header(answer.revision()))
-                        .build());
+                answer -> Messages.message((Answer.Found) answer).setHeader(frontEnd.header(answer.revision())));
     }
 
     private void put(PutRequest request, Call call) {
@@ -59,9 +51,7 @@ final class KeyService {
                 request,
                 Messages.request(request),
                 call,
-                answer -> Messages.message((Answer.Written) answer)
-                        .setHeader(frontEnd.header(answer.revision()))
-                        .build());
+                answer -> Messages.message((Answer.Written) answer).setHeader(frontEnd.header(answer.revision())));
     }
 
     private void deleteRange(DeleteRangeRequest request, Call call) {
@@ -69,16 +59,13 @@ final class KeyService {
                 request,
                 Messages.request(request),
                 call,
-                answer -> Messages.message((Answer.Deleted) answer)
-                        .setHeader(frontEnd.header(answer.revision()))
-                        .build());
+                answer -> Messages.message((Answer.Deleted) answer).setHeader(frontEnd.header(answer.revision())));
     }
 
     private void txn(TxnRequest request, Call call) {
         Request.Txn txn = Messages.request(request);
-        Function<Answer, MessageLite> reply = answer -> Messages.message((Answer.Executed) answer)
-                .setHeader(frontEnd.header(answer.revision()))
-                .build();
+        Function<Answer, MessageLite.Builder> reply =
+                answer -> Messages.message((Answer.Executed) answer).setHeader(frontEnd.header(answer.revision()));
         if (isRead(txn)) {
             RequestChecks.checkValid(txn);
             read(isSerializable(request), false, call, state -> execute(state, txn), reply);
@@ -95,9 +82,7 @@ final class KeyService {
         frontEnd.submit(
                 new Request.Compact(request.getRevision()),
                 call,
-                answer -> call.reply(CompactionResponse.newBuilder()
-                        .setHeader(frontEnd.header(answer.revision()))
-                        .build()));
+                answer -> call.reply(CompactionResponse.newBuilder().setHeader(frontEnd.header(answer.revision()))));
     }
 
     /** @param readsMany whether the read takes long if there are many keys */
@@ -106,12 +91,14 @@ final class KeyService {
             boolean readsMany,
             Call call,
             Function<State, Answer> read,
-            Function<Answer, MessageLite> reply) {
+            Function<Answer, MessageLite.Builder> reply) {
         Consumer<State> answer = state -> {
             if (readsMany && state.store().keys().size() > MANY_KEYS) {
-                frontEnd.aside(call, () -> reply.apply(checked(read.apply(state))));
+                frontEnd.aside(
+                        call,
+                        () -> reply.apply(Errors.checked(read.apply(state))).build());
             } else {
-                call.reply(reply.apply(checked(read.apply(state))));
+                call.reply(reply.apply(Errors.checked(read.apply(state))));
             }
         };
         if (isSerializable) {
@@ -121,14 +108,8 @@ final class KeyService {
         }
     }
 
-    private static Answer checked(Answer answer) {
-        if (answer instanceof Answer.Failed failed) {
-            throw Errors.of(failed.error());
-        }
-        return answer;
-    }
-
-    private void write(MessageLite message, Operation operation, Call call, Function<Answer, MessageLite> reply) {
+    private void write(
+            MessageLite message, Operation operation, Call call, Function<Answer, MessageLite.Builder> reply) {
         if (message.getSerializedSize() > MAX_BYTES) {
             // As in etcd, any other error comes first.
             RequestChecks.checkValid(operation);

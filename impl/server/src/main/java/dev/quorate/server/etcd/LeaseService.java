@@ -18,17 +18,9 @@ import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
 
 /** Grants leases and keeps them alive. */
-final class LeaseService {
+record LeaseService(FrontEnd frontEnd, Renewals renewals) {
     /** Shorter leases could end while the cluster elects a leader. */
     private static final long MIN_TTL = 2;
-
-    private final FrontEnd frontEnd;
-    private final Renewals renewals;
-
-    LeaseService(FrontEnd frontEnd, Renewals renewals) {
-        this.frontEnd = frontEnd;
-        this.renewals = renewals;
-    }
 
     void addTo(Methods methods) {
         methods.add("etcdserverpb.Lease/LeaseGrant", LeaseGrantRequest.getDefaultInstance(), this::grant)
@@ -54,8 +46,7 @@ final class LeaseService {
             call.reply(LeaseGrantResponse.newBuilder()
                     .setHeader(frontEnd.header(answer.revision()))
                     .setID(granted.lease())
-                    .setTTL(granted.ttl())
-                    .build());
+                    .setTTL(granted.ttl()));
         });
     }
 
@@ -63,9 +54,7 @@ final class LeaseService {
         frontEnd.submit(
                 new Request.Revoke(request.getID()),
                 call,
-                answer -> call.reply(LeaseRevokeResponse.newBuilder()
-                        .setHeader(frontEnd.header(answer.revision()))
-                        .build()));
+                answer -> call.reply(LeaseRevokeResponse.newBuilder().setHeader(frontEnd.header(answer.revision()))));
     }
 
     /** A client keeps leases alive. */
@@ -119,7 +108,7 @@ final class LeaseService {
                     lease.keys().forEach(key -> response.addKeys(Messages.bytes(key)));
                 }
             });
-            call.reply(response.build());
+            call.reply(response);
         });
     }
 
@@ -128,8 +117,7 @@ final class LeaseService {
                 call,
                 state -> call.reply(LeaseRevokeResponse.newBuilder()
                         .setHeader(frontEnd.header(state.revision()))
-                        .setUnknownFields(leases(state))
-                        .build()));
+                        .setUnknownFields(leases(state))));
     }
 
     /** The messages do not know this answer: its second field is repeated, and contains the number of a lease. */

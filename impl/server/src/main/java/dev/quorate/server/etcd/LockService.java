@@ -12,14 +12,7 @@ import io.etcd.jetcd.api.lock.UnlockRequest;
 import io.etcd.jetcd.api.lock.UnlockResponse;
 
 /** Locks for clients that do not want to implement them on keys and leases. */
-final class LockService {
-    private final FrontEnd frontEnd;
-    private final NameClaims claims;
-
-    LockService(FrontEnd frontEnd, NameClaims claims) {
-        this.frontEnd = frontEnd;
-        this.claims = claims;
-    }
+record LockService(FrontEnd frontEnd, NameClaims claims) {
 
     void addTo(Methods methods) {
         methods.addWaiting("v3lockpb.Lock/Lock", LockRequest.getDefaultInstance(), this::lock)
@@ -32,10 +25,8 @@ final class LockService {
                 request.getLease(),
                 ByteString.EMPTY,
                 call,
-                own -> call.reply(LockResponse.newBuilder()
-                        .setHeader(frontEnd.header())
-                        .setKey(Messages.bytes(own.key()))
-                        .build())));
+                own -> call.reply(
+                        LockResponse.newBuilder().setHeader(frontEnd.header()).setKey(Messages.bytes(own.key())))));
     }
 
     private void unlock(UnlockRequest request, Call call) {
@@ -43,8 +34,6 @@ final class LockService {
         frontEnd.submit(
                 new Request.DeleteRange(key, false),
                 call,
-                answer -> call.reply(UnlockResponse.newBuilder()
-                        .setHeader(frontEnd.header(answer.revision()))
-                        .build()));
+                answer -> call.reply(UnlockResponse.newBuilder().setHeader(frontEnd.header(answer.revision()))));
     }
 }

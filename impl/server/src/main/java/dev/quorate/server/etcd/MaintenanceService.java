@@ -71,8 +71,7 @@ final class MaintenanceService {
                 .setRaftAppliedIndex(status.applied())
                 .setIsLearner(view.members().stream()
                         .anyMatch(member -> member.isLearner() && member.name().equals(view.id())))
-                .addAllErrors(status.alarms())
-                .build());
+                .addAllErrors(status.alarms()));
     }
 
     /** The only alarm is a full store. It ends when keys are deleted and compacted, and cannot be ended otherwise. */
@@ -85,20 +84,19 @@ final class MaintenanceService {
             response.addAlarms(
                     AlarmMember.newBuilder().setMemberID(Messages.id(view.id())).setAlarm(AlarmType.NOSPACE));
         }
-        call.reply(response.build());
+        call.reply(response);
     }
 
     /** There is nothing to do, because the log and its snapshots are compacted all the time. */
     private void defragment(DefragmentRequest request, Call call) {
-        call.reply(DefragmentResponse.newBuilder().setHeader(frontEnd.header()).build());
+        call.reply(DefragmentResponse.newBuilder().setHeader(frontEnd.header()));
     }
 
     private void hash(HashRequest request, Call call) {
         State state = frontEnd.state();
         call.reply(HashResponse.newBuilder()
                 .setHeader(frontEnd.header(state.revision()))
-                .setHash(Long.hashCode(state.summary().digest()))
-                .build());
+                .setHash(Long.hashCode(state.summary().digest())));
     }
 
     /** Servers with the same keys at a revision have the same hash of it. */
@@ -130,8 +128,6 @@ final class MaintenanceService {
         frontEnd.await(
                 view.transfer(name),
                 call,
-                () -> call.reply(MoveLeaderResponse.newBuilder()
-                        .setHeader(frontEnd.header())
-                        .build()));
+                () -> call.reply(MoveLeaderResponse.newBuilder().setHeader(frontEnd.header())));
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.etcd.Event;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.Watch;
 import dev.quorate.etcd.Watches;
+import io.etcd.jetcd.api.Event.EventType;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -181,10 +182,7 @@ final class WatchHub implements FrontEnd.Listener {
 
     private static io.etcd.jetcd.api.Event create(Event event) {
         return io.etcd.jetcd.api.Event.newBuilder()
-                .setType(
-                        event.now().exists()
-                                ? io.etcd.jetcd.api.Event.EventType.PUT
-                                : io.etcd.jetcd.api.Event.EventType.DELETE)
+                .setType(event.now().exists() ? EventType.PUT : EventType.DELETE)
                 .setKv(Messages.message(event.now()))
                 .build();
     }

@@ -39,4 +39,9 @@ public interface Call {
         send(message);
         end();
     }
+
+    /** Sends the only answer. */
+    default void reply(MessageLite.Builder message) {
+        reply(message.build());
+    }
 }

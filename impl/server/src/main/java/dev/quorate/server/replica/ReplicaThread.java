@@ -1,5 +1,6 @@
 package dev.quorate.server.replica;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.util.function.Consumer;
 
 /** Takes turns in a thread of its own, by the machine's monotonic clock. */
@@ -43,16 +44,8 @@ public final class ReplicaThread implements AutoCloseable {
     public void close() {
         stopped = true;
         turns.mailbox().wake();
-        boolean interrupted = false;
-        while (thread.isAlive() && thread != Thread.currentThread()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+        if (thread != Thread.currentThread()) {
+            Uninterruptibles.joinUninterruptibly(thread);
         }
     }
 }

@@ -8,14 +8,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Loads the applied state from a snapshot: when a replica starts, and when a snapshot has replaced its log. */
-final class StateLoader {
+record StateLoader(
+        NodeId node,
+        AppliedState<?, ?> machine,
+        SnapshotStore snapshots,
+        long headStart,
+        BackgroundTask<Loaded> loading) {
     private static final Logger LOG = LoggerFactory.getLogger(StateLoader.class);
-
-    private final NodeId node;
-    private final AppliedState<?, ?> machine;
-    private final SnapshotStore snapshots;
-    private final long headStart;
-    private final BackgroundTask<Loaded> loading;
 
     /**
      * A snapshot that was read.
@@ -24,19 +23,6 @@ final class StateLoader {
      * @param install replaces the state
      */
     record Loaded(long index, Runnable install) {}
-
-    StateLoader(
-            NodeId node,
-            AppliedState<?, ?> machine,
-            SnapshotStore snapshots,
-            long headStart,
-            BackgroundTask<Loaded> loading) {
-        this.node = node;
-        this.machine = machine;
-        this.snapshots = snapshots;
-        this.headStart = headStart;
-        this.loading = loading;
-    }
 
     /**
      * Loads a snapshot, and returns when the state is complete.

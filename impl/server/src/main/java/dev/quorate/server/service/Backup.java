@@ -1,13 +1,14 @@
 package dev.quorate.server.service;
 
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingOutputStream;
+import com.google.common.io.CountingOutputStream;
 import dev.quorate.server.replica.SnapshotFile;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
@@ -32,13 +33,7 @@ public record Backup<S>(String cluster, ClientMachine<?, ?, S> machine, S state)
     public static final int BLOCK = 512;
 
     /** The checksum at the end of the file. */
-    public static MessageDigest checksum() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
-    }
+    public static final HashFunction CHECKSUM = Hashing.sha256();
 
     /** What the state contains, for people. */
     public String description() {
@@ -62,8 +57,9 @@ public record Backup<S>(String cluster, ClientMachine<?, ?, S> machine, S state)
 
     /** Writes the file, without the need to have it in memory. */
     public void write(OutputStream file) throws IOException {
-        Checked checked = new Checked(file);
-        try (DataOutputStream out = new DataOutputStream(new Compressed(checked))) {
+        HashingOutputStream hashed = new HashingOutputStream(CHECKSUM, file);
+        CountingOutputStream counted = new CountingOutputStream(hashed);
+        try (DataOutputStream out = new DataOutputStream(new Compressed(counted))) {
             out.writeInt(MAGIC);
             out.writeInt(VERSION);
             out.writeUTF(description());
@@ -71,8 +67,8 @@ public record Backup<S>(String cluster, ClientMachine<?, ?, S> machine, S state)
             out.writeUTF(machine.name());
             snapshot().write(machine, Channels.newChannel(out));
         }
-        checked.write(new byte[Math.floorMod(-checked.length, BLOCK)]);
-        file.write(checked.getMessageDigest().digest());
+        hashed.write(new byte[Math.floorMod(-counted.getCount(), BLOCK)]);
+        file.write(hashed.hash().asBytes());
     }
 
     /** Compresses fast, because the server has clients to serve. */
@@ -82,24 +78,15 @@ public record Backup<S>(String cluster, ClientMachine<?, ?, S> machine, S state)
             super(out, 1 << 16);
             def.setLevel(Deflater.BEST_SPEED);
         }
-    }
 
-    /** Keeps the length and the checksum of the arrays that are written, and leaves the file open. */
-    private static final class Checked extends DigestOutputStream {
-
-        private long length;
-
-        Checked(OutputStream out) {
-            super(out, checksum());
-        }
-
+        /** Leaves the file open for its end. */
         @Override
-        public void write(byte[] bytes, int offset, int count) throws IOException {
-            super.write(bytes, offset, count);
-            length += count;
+        public void close() throws IOException {
+            try {
+                finish();
+            } finally {
+                def.end();
+            }
         }
-
-        @Override
-        public void close() {}
     }
 }

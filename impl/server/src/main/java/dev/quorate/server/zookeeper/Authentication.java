@@ -1,9 +1,8 @@
 package dev.quorate.server.zookeeper;
 
+import com.google.common.hash.Hashing;
 import dev.quorate.zookeeper.Identity;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -40,12 +39,9 @@ public record Authentication(Optional<String> superuser) {
     }
 
     /** ZooKeeper's clients compute the same hash for their access control lists. So it has to be SHA-1. */
+    @SuppressWarnings("deprecation")
     private static String hash(byte[] userAndPassword) {
-        try {
-            return Base64.getEncoder()
-                    .encodeToString(MessageDigest.getInstance("SHA-1").digest(userAndPassword));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-1", e);
-        }
+        return Base64.getEncoder()
+                .encodeToString(Hashing.sha1().hashBytes(userAndPassword).asBytes());
     }
 }

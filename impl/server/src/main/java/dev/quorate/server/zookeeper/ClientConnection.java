@@ -31,33 +31,23 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     final ReplyQueue replies;
 
     private final ClientPort port;
-    private final Receiver receiver;
+    private final SessionClient client;
     private final Deque<ByteBuf> packets = new ArrayDeque<>();
     private final Deque<List<? extends Record>> unread = new ArrayDeque<>();
     private Channel channel;
     private boolean paused;
     private boolean continuing;
     private boolean ending;
-    private long received;
-    private long sent;
 
-    /** Handles what a client sends. */
-    interface Receiver {
-        /**
-         * Handles a packet. It is released afterwards.
-         *
-         * @throws IOException if the packet breaks the protocol; the connection is closed
-         */
-        void packet(ByteBuf packet) throws IOException;
+    /** The number of packets. */
+    long received;
 
-        /** The connection has ended. Nothing more will arrive. */
-        void closed();
-    }
+    long sent;
 
     ClientConnection(ClientPort port) {
         this.port = port;
-        replies = new ReplyQueue(port.statistics());
-        receiver = new SessionClient(port, this);
+        replies = new ReplyQueue(port.statistics);
+        client = new SessionClient(port, this);
     }
 
     @Override
@@ -101,9 +91,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         while (!paused && !ending && !packets.isEmpty() && isKeepingUp()) {
             ByteBuf packet = packets.remove();
             received++;
-            port.statistics().received();
+            port.statistics.received++;
             try {
-                receiver.packet(packet);
+                client.packet(packet);
             } catch (IOException | RuntimeException e) {
                 fail(e);
             } finally {
@@ -151,7 +141,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private void write() {
         while (channel.isWritable() && !unread.isEmpty()) {
             sent++;
-            port.statistics().sent();
+            port.statistics.sent++;
             port.limitUnread(-1);
             NettyChannels.write(channel, Packets.write(channel.alloc(), unread.remove()));
         }
@@ -194,7 +184,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         packets.forEach(ByteBuf::release);
         packets.clear();
         forgetUnread();
-        receiver.closed();
+        client.closed();
     }
 
     @Override
@@ -222,14 +212,5 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     InetSocketAddress address() {
         return (InetSocketAddress) channel.remoteAddress();
-    }
-
-    /** The number of packets. */
-    long receivedPackets() {
-        return received;
-    }
-
-    long sentPackets() {
-        return sent;
     }
 }

@@ -74,14 +74,14 @@ public final class ClientPort implements AutoCloseable {
         }
     }
 
-    private final Config config;
+    final Config config;
     private final ServerView view;
 
-    private final FrontEnd frontEnd;
-    private final Reconfiguration reconfiguration;
-    private final PortStatistics statistics = new PortStatistics();
+    final FrontEnd frontEnd;
+    final Reconfiguration reconfiguration;
+    final PortStatistics statistics = new PortStatistics();
     private final RateLimitedLog log = new RateLimitedLog(LOG, System::nanoTime);
-    private final Set<ClientConnection> connections = new LinkedHashSet<>();
+    final Set<ClientConnection> connections = new LinkedHashSet<>();
     private Optional<Port> socket = Optional.empty();
     private int unread;
 
@@ -100,14 +100,9 @@ public final class ClientPort implements AutoCloseable {
     /**
      * Starts to listen. Clients are accepted as soon as the cluster can serve them.
      *
+     * @param proxy if there is one, clients are told its address in place of this port's
      * @throws IOException if it cannot listen on the address or use a TLS file; the message says which and why
      */
-    public static ClientPort open(
-            Config config, ReplicatedService<Transaction, Outcome, State> service, ServerView view) throws IOException {
-        return open(config, service, view, Optional.empty());
-    }
-
-    /** The same. If there is a proxy, clients are told its address in place of this port's. */
     public static ClientPort open(
             Config config,
             ReplicatedService<Transaction, Outcome, State> service,
@@ -177,7 +172,7 @@ public final class ClientPort implements AutoCloseable {
     /** Logs why a connection is closed. */
     void failed(ClientConnection connection, Throwable why) {
         if (ConnectionErrors.isFault(why)) {
-            statistics.fault();
+            statistics.faults.incrementAndGet();
             log.error(
                     "faults", "closed the connection of " + connection.address() + " because of a bug in Quorate", why);
         } else {
@@ -187,27 +182,7 @@ public final class ClientPort implements AutoCloseable {
 
     /** How many connections were closed because of a bug in the server. */
     public long faults() {
-        return statistics.faults();
-    }
-
-    Config config() {
-        return config;
-    }
-
-    FrontEnd frontEnd() {
-        return frontEnd;
-    }
-
-    Reconfiguration reconfiguration() {
-        return reconfiguration;
-    }
-
-    PortStatistics statistics() {
-        return statistics;
-    }
-
-    Set<ClientConnection> connections() {
-        return connections;
+        return statistics.faults.get();
     }
 
     /** The role of this server, as tools expect it. */

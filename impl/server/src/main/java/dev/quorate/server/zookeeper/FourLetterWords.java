@@ -35,16 +35,16 @@ final class FourLetterWords extends SimpleChannelInboundHandler<String> {
             return environment();
         } else if (word.equals("conf")) {
             return configuration();
-        } else if (!port.frontEnd().isAdmitting()) {
+        } else if (!port.frontEnd.isAdmitting()) {
             return "This ZooKeeper instance is not currently serving requests\n";
         }
-        State state = port.frontEnd().state().orElseThrow();
+        State state = port.frontEnd.state().orElseThrow();
         return switch (word) {
             case "srvr" -> "Zookeeper version: " + VERSION + "\n" + summary(state);
             case "stat" -> "Zookeeper version: " + VERSION + "\nClients:\n" + connections() + "\n" + summary(state);
             case "mntr" -> monitoring(state);
             case "cons" -> connections() + "\n";
-            case "wchs" -> port.frontEnd().watchSummary();
+            case "wchs" -> port.frontEnd.watchSummary();
             case "isro" -> "rw";
             default -> word + " is not executed because it is not in the whitelist.\n";
         };
@@ -56,7 +56,7 @@ final class FourLetterWords extends SimpleChannelInboundHandler<String> {
     }
 
     private String configuration() {
-        ClientPort.Config config = port.config();
+        ClientPort.Config config = port.config;
         return "clientPort=" + port.address().getPort()
                 + "\ntickTime=" + config.tickMillis()
                 + "\nminSessionTimeout=" + config.minTimeout()
@@ -65,7 +65,7 @@ final class FourLetterWords extends SimpleChannelInboundHandler<String> {
     }
 
     private String summary(State state) {
-        PortStatistics statistics = port.statistics();
+        PortStatistics statistics = port.statistics;
         return String.format(
                 Locale.ROOT,
                 """
@@ -81,9 +81,9 @@ final class FourLetterWords extends SimpleChannelInboundHandler<String> {
                 statistics.minMillis(),
                 statistics.averageMillis(),
                 statistics.maxMillis(),
-                statistics.receivedPackets(),
-                statistics.sentPackets(),
-                port.connections().size(),
+                statistics.received,
+                statistics.sent,
+                port.connections.size(),
                 outstanding(),
                 state.zxid(),
                 port.mode(),
@@ -91,13 +91,13 @@ final class FourLetterWords extends SimpleChannelInboundHandler<String> {
     }
 
     private int outstanding() {
-        return port.connections().stream()
+        return port.connections.stream()
                 .mapToInt(connection -> connection.replies.size())
                 .sum();
     }
 
     private String connections() {
-        return port.connections().stream()
+        return port.connections.stream()
                 .map(connection -> String.format(
                         Locale.ROOT,
                         " /%s:%d[%d](queued=%d,recved=%d,sent=%d)\n",
@@ -105,25 +105,25 @@ final class FourLetterWords extends SimpleChannelInboundHandler<String> {
                         connection.address().getPort(),
                         connection.isOpen() ? 1 : 0,
                         connection.replies.size(),
-                        connection.receivedPackets(),
-                        connection.sentPackets()))
+                        connection.received,
+                        connection.sent))
                 .collect(Collectors.joining());
     }
 
     private String monitoring(State state) {
-        PortStatistics statistics = port.statistics();
+        PortStatistics statistics = port.statistics;
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("version", VERSION);
         values.put("server_state", port.mode());
         values.put("avg_latency", String.format(Locale.ROOT, "%.1f", statistics.averageMillis()));
         values.put("max_latency", statistics.maxMillis());
         values.put("min_latency", statistics.minMillis());
-        values.put("packets_received", statistics.receivedPackets());
-        values.put("packets_sent", statistics.sentPackets());
-        values.put("num_alive_connections", port.connections().size());
+        values.put("packets_received", statistics.received);
+        values.put("packets_sent", statistics.sent);
+        values.put("num_alive_connections", port.connections.size());
         values.put("outstanding_requests", outstanding());
         values.put("znode_count", state.size());
-        values.put("watch_count", port.frontEnd().watchCount());
+        values.put("watch_count", port.frontEnd.watchCount());
         values.put(
                 "ephemerals_count",
                 state.sessions().byId().values().stream()

@@ -25,8 +25,12 @@ final class Packets {
      * @throws IOException if the packet does not contain such a record
      */
     static <R extends Record> R read(ByteBuf packet, R record) throws IOException {
-        record.deserialize(BinaryInputArchive.getArchive(new ByteBufInputStream(packet)), "");
+        record.deserialize(archive(packet), "");
         return record;
+    }
+
+    static BinaryInputArchive archive(ByteBuf packet) {
+        return BinaryInputArchive.getArchive(new ByteBufInputStream(packet));
     }
 
     /**

@@ -1,60 +1,31 @@
 package dev.quorate.server.zookeeper;
 
+import java.util.LongSummaryStatistics;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counters of a port since the start. Used by the port's thread; any thread may read {@link #faults}. */
 final class PortStatistics {
-    private long received;
-    private long sent;
-    private long answered;
-    private long totalNanos;
-    private long minNanos = Long.MAX_VALUE;
-    private long maxNanos;
-    private final AtomicLong faults = new AtomicLong();
+    /** The number of packets. */
+    long received;
 
-    void received() {
-        received++;
-    }
+    long sent;
 
-    void sent() {
-        sent++;
-    }
-
-    void answered(long nanos) {
-        answered++;
-        totalNanos += nanos;
-        minNanos = Math.min(minNanos, nanos);
-        maxNanos = Math.max(maxNanos, nanos);
-    }
-
-    void fault() {
-        faults.incrementAndGet();
-    }
+    /** How long the answered requests took. */
+    final LongSummaryStatistics nanos = new LongSummaryStatistics();
 
     /** How many connections were closed because of a bug in Quorate. */
-    long faults() {
-        return faults.get();
-    }
-
-    /** The number of packets. */
-    long receivedPackets() {
-        return received;
-    }
-
-    long sentPackets() {
-        return sent;
-    }
+    final AtomicLong faults = new AtomicLong();
 
     long minMillis() {
-        return answered == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(minNanos);
+        return nanos.getCount() == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(nanos.getMin());
     }
 
     double averageMillis() {
-        return answered == 0 ? 0 : totalNanos / 1e6 / answered;
+        return nanos.getAverage() / 1e6;
     }
 
     long maxMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(maxNanos);
+        return TimeUnit.NANOSECONDS.toMillis(Math.max(0, nanos.getMax()));
     }
 }

@@ -15,15 +15,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ClientInfo;
-import org.apache.zookeeper.proto.ExistsRequest;
 import org.apache.zookeeper.proto.ExistsResponse;
 import org.apache.zookeeper.proto.GetACLRequest;
 import org.apache.zookeeper.proto.GetACLResponse;
 import org.apache.zookeeper.proto.GetAllChildrenNumberRequest;
 import org.apache.zookeeper.proto.GetAllChildrenNumberResponse;
-import org.apache.zookeeper.proto.GetChildren2Request;
 import org.apache.zookeeper.proto.GetChildren2Response;
-import org.apache.zookeeper.proto.GetChildrenRequest;
 import org.apache.zookeeper.proto.GetChildrenResponse;
 import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.GetDataResponse;
@@ -35,14 +32,7 @@ import org.apache.zookeeper.proto.WhoAmIResponse;
  * The requests that this server answers from its own state. A request is read from its packet at once, and answered when
  * its turn has come.
  */
-final class ReadRequests {
-    private final FrontEnd frontEnd;
-    private final SessionClient client;
-
-    ReadRequests(FrontEnd frontEnd, SessionClient client) {
-        this.frontEnd = frontEnd;
-        this.client = client;
-    }
+record ReadRequests(FrontEnd frontEnd, SessionClient client) {
 
     /**
      * Reads a request from a packet. The result answers it.
@@ -56,38 +46,11 @@ final class ReadRequests {
     /** @param mayWatch false for the parts of a multi-read, whose watches ZooKeeper ignores */
     private Supplier<ReplyBody> read(OpCode code, ByteBuf packet, boolean mayWatch) throws IOException {
         switch (code) {
-            case EXISTS -> {
-                ExistsRequest exists = Packets.read(packet, new ExistsRequest());
-                String path = Packets.path(exists.getPath());
-                return () -> exists(path, exists.getWatch());
-            }
-            case GET_DATA -> {
+            case EXISTS, GET_DATA, GET_CHILDREN, GET_CHILDREN2 -> {
+                // These requests have the same fields.
                 GetDataRequest get = Packets.read(packet, new GetDataRequest());
                 String path = Packets.path(get.getPath());
-                return () -> reply(
-                        watched(
-                                Reads.getData(state(), path, identities()),
-                                path,
-                                mayWatch && get.getWatch(),
-                                Watches.Type.DATA),
-                        Answer.Data.class,
-                        data -> new GetDataResponse(Records.data(data.data()), Records.record(data.stat())));
-            }
-            case GET_CHILDREN -> {
-                GetChildrenRequest get = Packets.read(packet, new GetChildrenRequest());
-                String path = Packets.path(get.getPath());
-                return () -> reply(
-                        children(path, mayWatch && get.getWatch()),
-                        Answer.Children.class,
-                        children -> new GetChildrenResponse(children.names()));
-            }
-            case GET_CHILDREN2 -> {
-                GetChildren2Request get = Packets.read(packet, new GetChildren2Request());
-                String path = Packets.path(get.getPath());
-                return () -> reply(
-                        children(path, get.getWatch()),
-                        Answer.Children.class,
-                        children -> new GetChildren2Response(children.names(), Records.record(children.stat())));
+                return () -> znode(code, path, mayWatch && get.getWatch());
             }
             case GET_ACL -> {
                 String path =
@@ -132,20 +95,33 @@ final class ReadRequests {
         return client.identities();
     }
 
+    private ReplyBody znode(OpCode code, String path, boolean watch) {
+        if (code == OpCode.EXISTS) {
+            return reply(
+                    watched(exists(path, watch), path, watch, Watches.Type.DATA),
+                    Answer.Exists.class,
+                    exists -> new ExistsResponse(Records.record(exists.stat())));
+        } else if (code == OpCode.GET_DATA) {
+            return reply(
+                    watched(Reads.getData(state(), path, identities()), path, watch, Watches.Type.DATA),
+                    Answer.Data.class,
+                    data -> new GetDataResponse(Records.data(data.data()), Records.record(data.stat())));
+        }
+        return reply(
+                watched(Reads.getChildren(state(), path, identities()), path, watch, Watches.Type.CHILDREN),
+                Answer.Children.class,
+                children -> code == OpCode.GET_CHILDREN
+                        ? new GetChildrenResponse(children.names())
+                        : new GetChildren2Response(children.names(), Records.record(children.stat())));
+    }
+
     /** A client may also watch a path where no znode is. */
-    private ReplyBody exists(String path, boolean watch) {
+    private Answer exists(String path, boolean watch) {
         Answer answer = Reads.exists(state(), path, identities());
         if (watch && answer.equals(new Answer.Failed(ErrorCode.NO_NODE))) {
             frontEnd.watch(client, path, Watches.Type.DATA);
         }
-        return reply(
-                watched(answer, path, watch, Watches.Type.DATA),
-                Answer.Exists.class,
-                exists -> new ExistsResponse(Records.record(exists.stat())));
-    }
-
-    private Answer children(String path, boolean watch) {
-        return watched(Reads.getChildren(state(), path, identities()), path, watch, Watches.Type.CHILDREN);
+        return answer;
     }
 
     /** Sets the watch that the client has asked for, if it may read the znode. */

@@ -47,7 +47,7 @@ final class ReplyQueue {
             Place first = places.removeFirst();
             bytes -= first.requestBytes;
             first.reply.get().run();
-            statistics.answered(System.nanoTime() - first.start);
+            statistics.nanos.accept(System.nanoTime() - first.start);
         }
     }
 

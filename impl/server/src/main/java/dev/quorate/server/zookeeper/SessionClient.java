@@ -27,7 +27,7 @@ import org.apache.zookeeper.proto.WatcherEvent;
  * A client with its session. Its first packet opens a session, or moves an existing one to this connection. The other
  * packets are requests.
  */
-final class SessionClient implements ClientConnection.Receiver {
+final class SessionClient {
     private static final int PASSWORD_BYTES = 16;
     private static final String NO_CONTACT = "this server has no contact with the leader";
 
@@ -54,17 +54,21 @@ final class SessionClient implements ClientConnection.Receiver {
     private boolean closing;
 
     SessionClient(ClientPort port, ClientConnection connection) {
-        frontEnd = port.frontEnd();
-        config = port.config();
+        frontEnd = port.frontEnd;
+        config = port.config;
         authentication = new Authentication(config.superuser());
-        reconfiguration = port.reconfiguration();
+        reconfiguration = port.reconfiguration;
         this.connection = connection;
         reads = new ReadRequests(frontEnd, this);
         watches = new WatchRequests(frontEnd, this);
     }
 
-    @Override
-    public void packet(ByteBuf packet) throws IOException {
+    /**
+     * Handles a packet. It is released afterwards.
+     *
+     * @throws IOException if the packet breaks the protocol; the connection is closed
+     */
+    void packet(ByteBuf packet) throws IOException {
         if (!frontEnd.hasContact()) {
             throw new IOException(NO_CONTACT);
         } else if (session.isEmpty()) {
@@ -268,8 +272,8 @@ final class SessionClient implements ClientConnection.Receiver {
         connection.close();
     }
 
-    @Override
-    public void closed() {
+    /** The connection has ended. Nothing more will arrive. */
+    void closed() {
         session.ifPresent(open -> frontEnd.remove(open.session(), this));
     }
 }

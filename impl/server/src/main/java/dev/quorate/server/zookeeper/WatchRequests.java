@@ -12,22 +12,13 @@ import java.util.function.Supplier;
 import org.apache.zookeeper.proto.AddWatchRequest;
 import org.apache.zookeeper.proto.CheckWatchesRequest;
 import org.apache.zookeeper.proto.ErrorResponse;
-import org.apache.zookeeper.proto.RemoveWatchesRequest;
 import org.apache.zookeeper.proto.SetWatches;
 import org.apache.zookeeper.proto.SetWatches2;
 
 /** The requests that only concern a client's watches. Like {@link ReadRequests}, they are answered by this server. */
-final class WatchRequests {
+record WatchRequests(FrontEnd frontEnd, SessionClient client) {
     /** The event of a watch that fires when its client returns does not say when the change was. */
     private static final long UNKNOWN_ZXID = -1;
-
-    private final FrontEnd frontEnd;
-    private final SessionClient client;
-
-    WatchRequests(FrontEnd frontEnd, SessionClient client) {
-        this.frontEnd = frontEnd;
-        this.client = client;
-    }
 
     /**
      * Reads a request from a packet. The result answers it.
@@ -45,21 +36,12 @@ final class WatchRequests {
                     return ReplyBody.of(new ErrorResponse(ErrorCode.OK.number()));
                 };
             }
-            case CHECK_WATCHES -> {
+            case CHECK_WATCHES, REMOVE_WATCHES -> {
+                // These requests have the same fields.
                 CheckWatchesRequest check = Packets.read(packet, new CheckWatchesRequest());
                 String path = Packets.path(check.getPath());
                 List<Watches.Type> types = types(check.getType());
-                return () -> found(existing(path, types));
-            }
-            case REMOVE_WATCHES -> {
-                RemoveWatchesRequest remove = Packets.read(packet, new RemoveWatchesRequest());
-                String path = Packets.path(remove.getPath());
-                List<Watches.Type> types = types(remove.getType());
-                return () -> {
-                    List<Watches.Type> existing = existing(path, types);
-                    existing.forEach(type -> frontEnd.unwatch(client, path, type));
-                    return found(existing);
-                };
+                return () -> find(path, types, code == OpCode.REMOVE_WATCHES);
             }
             case SET_WATCHES -> {
                 SetWatches set = Packets.read(packet, new SetWatches());
@@ -104,13 +86,13 @@ final class WatchRequests {
         };
     }
 
-    private List<Watches.Type> existing(String path, List<Watches.Type> types) {
-        return types.stream()
+    private ReplyBody find(String path, List<Watches.Type> types, boolean remove) {
+        List<Watches.Type> existing = types.stream()
                 .filter(type -> frontEnd.isWatching(client, path, type))
                 .toList();
-    }
-
-    private static ReplyBody found(List<Watches.Type> existing) {
+        if (remove) {
+            existing.forEach(type -> frontEnd.unwatch(client, path, type));
+        }
         return existing.isEmpty() ? ReplyBody.failed(ErrorCode.NO_WATCHER) : ReplyBody.of();
     }
 

@@ -13,7 +13,6 @@ import org.apache.zookeeper.proto.CheckVersionRequest;
 import org.apache.zookeeper.proto.Create2Response;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.CreateResponse;
-import org.apache.zookeeper.proto.CreateTTLRequest;
 import org.apache.zookeeper.proto.DeleteRequest;
 import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetACLResponse;
@@ -50,24 +49,17 @@ record WriteRequest(OpCode code, Operation operation, List<WriteRequest> parts) 
 
     private static Operation operation(OpCode code, ByteBuf packet) throws IOException, RequestException {
         switch (code) {
-            case CREATE, CREATE2, CREATE_CONTAINER -> {
+            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL -> {
                 CreateRequest create = Packets.read(packet, new CreateRequest());
+                long ttl = code == OpCode.CREATE_TTL ? Packets.archive(packet).readLong("ttl") : NO_TIME_TO_LIVE;
                 return new Operation.Create(
                         Packets.path(create.getPath()),
                         Records.data(create.getData()),
                         Records.acl(create.getAcl()),
                         mode(create.getFlags()),
-                        NO_TIME_TO_LIVE);
+                        ttl);
             }
-            case CREATE_TTL -> {
-                CreateTTLRequest create = Packets.read(packet, new CreateTTLRequest());
-                return new Operation.Create(
-                        Packets.path(create.getPath()),
-                        Records.data(create.getData()),
-                        Records.acl(create.getAcl()),
-                        mode(create.getFlags()),
-                        create.getTtl());
-            }
+
             case DELETE -> {
                 DeleteRequest delete = Packets.read(packet, new DeleteRequest());
                 return new Operation.Delete(Packets.path(delete.getPath()), delete.getVersion());

@@ -62,7 +62,8 @@ class ClientPortProperties {
         return ClientPort.open(
                 new ClientPort.Config(address, 2000, 1000, Optional.empty(), Optional.of(superuser)),
                 service,
-                new OneServer());
+                new OneServer(),
+                Optional.empty());
     }
 
     /** A port closes connections until it has published its address. */
@@ -110,7 +111,7 @@ class ClientPortProperties {
             }
             client.close();
             service.check();
-            assertEquals(0, port.statistics().faults());
+            assertEquals(0, port.faults());
         }
     }
 

@@ -60,7 +60,8 @@ class ClientPortTest {
                         Optional.empty(),
                         Optional.empty()),
                 service,
-                new OneServer());
+                new OneServer(),
+                Optional.empty());
         while (!ask("srvr").contains("Mode")) {
             Thread.onSpinWait();
         }
@@ -151,7 +152,7 @@ class ClientPortTest {
                 client.send(i, OpCode.GET_DATA, new GetDataRequest("/a", false));
             }
             client.skip();
-            long handled = port.statistics().receivedPackets();
+            long handled = port.statistics.received;
             assertTrue(handled < 50, () -> handled + " requests handled, although the client has read one reply");
             for (int i = 2; i <= 500; i++) {
                 assertEquals(i, client.skip().getXid());
@@ -286,7 +287,7 @@ class ClientPortTest {
             replies += isAnswered(request) ? 1 : 0;
         }
         assertTrue(replies > 250, "only " + replies + " replies");
-        assertEquals(0, port.statistics().faults());
+        assertEquals(0, port.faults());
     }
 
     private boolean isAnswered(byte[] request) throws IOException {

@@ -73,8 +73,9 @@ class ConfigurationTest {
         port = ClientPort.open(
                 ClientPort.Config.of(new InetSocketAddress(host, 0), Optional.empty(), Optional.of(SUPERUSER)),
                 service,
-                view);
-        Await.until("the server admits clients", port.frontEnd()::isAdmitting);
+                view,
+                Optional.empty());
+        Await.until("the server admits clients", port.frontEnd::isAdmitting);
         client = new ZooKeeperAdmin(Addresses.text(port.address()), TIMEOUT_MILLIS, event -> {});
         client.addAuthInfo("digest", "super:test".getBytes(UTF_8));
     }
