@@ -108,6 +108,11 @@
       </dependency>
       <dependency>
         <groupId>dev.quorate</groupId>
+        <artifactId>quorate-prover</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quorate</groupId>
         <artifactId>quorate-bugs</artifactId>
         <version>${project.version}</version>
       </dependency>

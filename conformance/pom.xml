@@ -16,6 +16,7 @@
     <module>histories</module>
     <module>checker</module>
     <module>toolkit</module>
+    <module>prover</module>
     <module>bugs</module>
     <module>suite</module>
     <module>rig</module>

@@ -34,6 +34,7 @@ public record Result(
     /** What was checked. */
     public enum Kind {
         MODEL,
+        PROOF,
         TRACE,
         SIMULATION,
         LOG,

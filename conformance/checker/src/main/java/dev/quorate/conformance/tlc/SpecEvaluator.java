@@ -1,20 +1,26 @@
 package dev.quorate.conformance.tlc;
 
 import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.output.EC;
 import tlc2.tool.Action;
+import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
@@ -22,6 +28,7 @@ import tlc2.util.FP64;
 import tlc2.util.Vect;
 import tlc2.value.IValue;
 import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.OpValue;
 import util.ToolIO;
 import util.UniqueString;
 
@@ -46,9 +53,18 @@ public final class SpecEvaluator {
      * @throws BadInputException with TLC's message
      */
     public static SpecEvaluator read(Path module, Path configuration, List<Path> library) {
+        return read(() -> Specs.read(module, configuration, library));
+    }
+
+    /** The same for a model. */
+    public static SpecEvaluator read(Model model, List<Path> library) {
+        return read(() -> Specs.read(model, library));
+    }
+
+    private static SpecEvaluator read(Supplier<Tool> spec) {
         try {
             FP64.Init(0);
-            return new SpecEvaluator(Specs.read(module, configuration, library));
+            return new SpecEvaluator(spec.get());
         } catch (RuntimeException | StackOverflowError e) {
             List<String> errors = ParserMessages.of(Arrays.stream(ToolIO.getAllMessages())
                     .flatMap(String::lines)
@@ -78,6 +94,15 @@ public final class SpecEvaluator {
                 context = context.cons(definition.getParams()[i], arguments.get(i));
             }
             return TlcMaker.whole(tool.eval(definition.getBody(), context, (TLCState) state.state()), null);
+        }
+
+        /** The states to which it leads, if it is an action without parameters. Some variables may have no value. */
+        public List<GraphState> successors(GraphState state) {
+            Action action = new Action(definition.getBody(), Context.Empty, definition);
+            StateVec next = tool.getNextStates(action, (TLCState) state.state());
+            return IntStream.range(0, next.size())
+                    .mapToObj(i -> new GraphState(next.elementAt(i)))
+                    .toList();
         }
 
         /**
@@ -115,9 +140,24 @@ public final class SpecEvaluator {
         return new SpecText(tool.getRootModule());
     }
 
-    /** A definition of the root module. */
+    /** The parser's tree of the root module. The configuration has not changed it. */
+    public ModuleNode root() {
+        return tool.getRootModule();
+    }
+
+    /** A definition of the root module, or the one that the configuration puts in the place of this name. */
     public Definition definition(String name) {
-        return new Definition(tool.getRootModule().getOpDef(name));
+        return new Definition(
+                lookUp(name) instanceof OpDefNode found
+                        ? found
+                        : tool.getRootModule().getOpDef(name));
+    }
+
+    /** A state in which these variables have values. */
+    public GraphState state(Map<String, Value> values) {
+        TLCState state = TLCState.Empty.createEmpty();
+        values.forEach((name, value) -> state.bind(UniqueString.uniqueStringOf(name), (IValue) TlcMaker.of(value)));
+        return new GraphState(state);
     }
 
     /** Whether a successor and the step to it satisfy the constraints of the model. */
@@ -159,19 +199,25 @@ public final class SpecEvaluator {
 
     /** The value of a constant, or of a constant definition. */
     public Optional<Value> constant(String name) {
-        Object found = Stream.<SymbolNode>concat(
+        Object found = lookUp(name);
+        if (found instanceof OpDefNode definition
+                && definition.getArity() == 0
+                && definition.getLevel() == LevelConstants.ConstantLevel) {
+            found = tool.eval(definition.getBody(), Context.Empty, TLCState.Empty);
+        }
+        return found instanceof IValue value && !(found instanceof OpValue)
+                ? Optional.of(TlcValues.toValue(TlcMaker.whole(value, null)))
+                : Optional.empty();
+    }
+
+    private Object lookUp(String name) {
+        return Stream.<SymbolNode>concat(
                         Arrays.stream(tool.getRootModule().getConstantDecls()),
                         Arrays.stream(tool.getRootModule().getOpDefs()))
-                .filter(symbol -> symbol.getName().toString().equals(name) && symbol.getArity() == 0)
+                .filter(symbol -> symbol.getName().toString().equals(name))
                 .findFirst()
                 .map(symbol -> tool.lookup(symbol, Context.Empty, false))
                 .orElse(null);
-        if (found instanceof OpDefNode definition && definition.getLevel() == LevelConstants.ConstantLevel) {
-            found = tool.eval(definition.getBody(), Context.Empty, TLCState.Empty);
-        }
-        return found instanceof IValue value
-                ? Optional.of(TlcValues.toValue(TlcMaker.whole(value, null)))
-                : Optional.empty();
     }
 
     /**

@@ -40,7 +40,8 @@ public final class TlcLoader extends URLClassLoader {
             "dev.quorate.conformance.tlc.TlcMaker",
             "dev.quorate.conformance.tlc.TlcNames",
             "dev.quorate.conformance.tlc.TlcValues",
-            "dev.quorate.conformance.tlc.Trace");
+            "dev.quorate.conformance.tlc.Trace",
+            "dev.quorate.prover.tlc.");
 
     /** Exceptions from {@link #OWN}: the types that a copy exchanges with the rest of the program. */
     private static final List<String> SHARED = List.of(

@@ -27,6 +27,7 @@ import picocli.CommandLine.Model.OptionSpec;
             ExerciseCommand.class,
             VerifyCommand.class,
             CheckCommand.class,
+            ProveCommand.class,
             ConformCommand.class,
             SimulateCommand.class,
             HistoryCommand.class,
@@ -44,7 +45,7 @@ public final class Quorate {
     /** The commands, grouped by what a person wants to do. */
     private static final List<Map.Entry<String, List<String>>> GROUPS = List.of(
             Map.entry("Learn", List.of("demo", "show", "claims", "bugs", "exercise", "spread")),
-            Map.entry("Check", List.of("verify", "check", "conform", "simulate", "history", "init")),
+            Map.entry("Check", List.of("verify", "check", "prove", "conform", "simulate", "history", "init")),
             Map.entry("Run", List.of("serve", "client", "admin")));
 
     /** Earlier commands, and what has taken their place. */

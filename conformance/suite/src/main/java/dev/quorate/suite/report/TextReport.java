@@ -21,6 +21,16 @@ public final class TextReport {
         List<String> lines = new ArrayList<>();
         switch (result.kind()) {
             case MODEL -> model(result, name, lines);
+            case PROOF ->
+                lines.add(format(
+                        "%s  %s: %,d obligations, %d actions, %.1f s  %s%s",
+                        name,
+                        result.fact("found"),
+                        result.count("obligations"),
+                        result.count("actions"),
+                        result.seconds(),
+                        status,
+                        unchanged(result)));
             case TRACE -> lines.add(result.fact("file") + "  " + (result.passed() ? result.fact("found") : status));
             case SIMULATION ->
                 lines.add(format(

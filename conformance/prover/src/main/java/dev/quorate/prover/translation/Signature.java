@@ -1,0 +1,188 @@
+package dev.quorate.prover.translation;
+
+import dev.quorate.conformance.value.Value;
+import dev.quorate.prover.logic.Refusal;
+import dev.quorate.prover.logic.Sort;
+import dev.quorate.prover.logic.Structure;
+import dev.quorate.prover.logic.Symbol;
+import dev.quorate.prover.spec.Expr;
+import dev.quorate.prover.spec.Operator;
+import dev.quorate.prover.spec.Spec;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * The symbols of a spec's constants and variables. The first formula {@code x \in S} or {@code x \subseteq S} about each
+ * gives its shape. An operator's is given by {@code \A a \in A, b \in B : F(a, b) \in S}. A constant without such a
+ * formula is an opaque value, or a set of these if it is a set in the model. Neither restricts it: in TLA+, every
+ * value is a set.
+ */
+public final class Signature {
+    private final Spec spec;
+    private final Function<Expr, SymbolicSet> types;
+    private final Map<String, Shape> constants = new LinkedHashMap<>();
+    private final Map<String, Shape> variables = new TreeMap<>();
+    private final Set<String> operators = new HashSet<>();
+    private final Set<String> finite = new HashSet<>();
+    private final Map<String, Symbol> majorities = new LinkedHashMap<>();
+
+    Signature(Spec spec, Function<Expr, SymbolicSet> types) {
+        this.spec = spec;
+        this.types = types;
+    }
+
+    /** Takes what one conjunct of an ASSUME says about the type of a constant. */
+    public void declareConstant(Expr assumption) {
+        Expr formula = assumption.body();
+        if (formula.is(Operator.IS_FINITE) && formula.operand(0).body().is(Operator.CONSTANT)) {
+            finite.add(formula.operand(0).body().name());
+        }
+        List<Expr> binders = new ArrayList<>();
+        for (; formula.is(Operator.FORALL); formula = formula.operand(2).body()) {
+            binders.add(formula);
+        }
+        Expr subject = subject(formula);
+        if (subject.is(Operator.CONSTANT)
+                && subject.operands()
+                        .equals(binders.stream().map(each -> each.operand(0)).toList())
+                && !constants.containsKey(subject.name())) {
+            Shape shape = shape(formula, binders, List.of());
+            if (constants.containsKey(subject.name())) {
+                throw new Refusal("the type of " + subject.name() + " depends on itself").at(formula.place());
+            }
+            constants.put(subject.name(), shape);
+            if (!binders.isEmpty()) {
+                operators.add(subject.name());
+            }
+        }
+    }
+
+    /** Takes what a formula that is part of the invariant says about the types of variables. */
+    public void declareVariables(Expr invariant) {
+        Expr formula = invariant.body();
+        if (formula.is(Operator.AND)) {
+            formula.operands().forEach(this::declareVariables);
+        } else if (subject(formula).is(Operator.VARIABLE)
+                && !variables.containsKey(subject(formula).name())) {
+            variables.put(subject(formula).name(), shape(formula, List.of(), List.of()));
+        }
+    }
+
+    private static Expr subject(Expr formula) {
+        return formula.is(Operator.IN) || formula.is(Operator.SUBSET_OF)
+                ? formula.operand(0).body()
+                : formula;
+    }
+
+    private Shape shape(Expr formula, List<Expr> binders, List<Sort> parameters) {
+        try {
+            if (parameters.size() < binders.size()) {
+                SymbolicSet domain = types.apply(binders.get(parameters.size()).operand(1));
+                List<Sort> inner = new ArrayList<>(parameters);
+                inner.add(domain.sort());
+                return new Shape.Mapping(domain, inner.get(parameters.size()), shape(formula, binders, inner));
+            }
+            return formula.is(Operator.IN)
+                    ? Shape.of(formula.operand(1), parameters, types)
+                    : Shape.subsetOf(formula.operand(1), parameters, types);
+        } catch (Refusal e) {
+            throw e.at(formula.place());
+        }
+    }
+
+    /** The most general state that has the types. */
+    public Map<String, Symbolic> state() {
+        Map<String, Symbolic> state = new TreeMap<>();
+        variables.forEach((name, shape) -> state.put(name, shape.at(List.of())));
+        return state;
+    }
+
+    /** The value of a constant. That of an operator is a function of its first argument, which gives one of the next. */
+    Symbolic constant(Expr constant) {
+        String name = constant.name();
+        if (!constants.containsKey(name) && !constant.operands().isEmpty()) {
+            throw new Refusal(
+                    "the prover needs the type of %s: ASSUME \\A x \\in ... : %<s(x) \\in ...".formatted(name));
+        }
+        return constants.computeIfAbsent(name, this::opaque).at(List.of());
+    }
+
+    private Shape opaque(String constant) {
+        return valueOf(constant) instanceof Value.SetValue
+                ? new Shape.Predicate(new Symbol(List.of(Sort.opaque()), Sort.BOOL))
+                : new Shape.Scalar(new Symbol(List.of(), Sort.opaque()));
+    }
+
+    boolean isFinite(Expr set) {
+        return set.body().is(Operator.CONSTANT)
+                && set.body().operands().isEmpty()
+                && finite.contains(set.body().name());
+    }
+
+    /** The majorities of a finite constant. The solver cannot count. It learns only that any two of them meet. */
+    SymbolicSet majorities(Expr whole) {
+        if (!isFinite(whole)) {
+            throw new Refusal("the prover knows only majorities of a constant C with ASSUME IsFiniteSet(C)");
+        }
+        SymbolicSet all = constant(whole.body()).asSet();
+        Sort sets = all.sort().sets();
+        boolean isNew = !majorities.containsKey(whole.body().name());
+        Symbol isMajority =
+                majorities.computeIfAbsent(whole.body().name(), any -> new Symbol(List.of(sets), Sort.BOOL));
+        SymbolicSet found = SymbolicSet.where(sets, set -> isMajority.of(List.of(set)));
+        if (isNew) {
+            isMajority.assume(found.isSubsetOf(all.subsets()));
+            isMajority.assume(found.all(one -> found.all(other -> one.asSet().some(other.asSet()::has))));
+        }
+        return found;
+    }
+
+    /** The constants whose majorities occur. */
+    public Set<String> counted() {
+        return majorities.keySet();
+    }
+
+    /** A structure in which the constants have the values of the spec's model. */
+    public Structure structure() {
+        Structure structure = new Structure();
+        constants.forEach((name, shape) -> {
+            shape.symbols().forEach(structure::know);
+            if (!operators.contains(name)) {
+                shape.store(structure, List.of(), valueOf(name));
+            } else {
+                shape.symbols()
+                        .forEach(symbol -> structure.compute(
+                                symbol,
+                                arguments ->
+                                        spec.value(name, arguments, Map.of()).orElse(null)));
+            }
+        });
+        majorities.forEach((name, isMajority) -> {
+            Set<Value> all = ((Value.SetValue) valueOf(name)).elements();
+            structure.compute(isMajority, arguments -> {
+                Set<Value> set = ((Value.SetValue) arguments.get(0)).elements();
+                return Value.of(all.containsAll(set) && 2 * set.size() > all.size());
+            });
+        });
+        return structure;
+    }
+
+    private Value valueOf(String constant) {
+        return spec.value(constant, List.of(), Map.of())
+                .orElseThrow(() -> new Refusal("TLC cannot evaluate " + constant + " in the model of " + spec.name()));
+    }
+
+    /** Lets the variables have the values of a state, which must have their types. */
+    public void store(Structure structure, Map<String, Value> state) {
+        variables.forEach((name, shape) -> {
+            shape.symbols().forEach(structure::know);
+            shape.store(structure, List.of(), state.get(name));
+        });
+    }
+}
