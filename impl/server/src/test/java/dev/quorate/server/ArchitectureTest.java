@@ -49,7 +49,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule CLIENTS_DO_NOT_DEPEND_ON_THE_SERVER = noClasses()
             .that()
-            .haveNameMatching(".*\\.(admin\\..*|grpc\\..*|etcd\\.(EtcdClient|EtcdMethod|CallException).*)")
+            .haveNameMatching(".*\\.(admin\\..*|grpc\\..*|etcd\\.(EtcdClient|EtcdMethod).*)")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("dev.quorate.server", "dev.quorate.server.storage..", "dev.quorate.raft..");

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
-import dev.quorate.server.etcd.CallException;
 import dev.quorate.server.etcd.EtcdClient;
+import dev.quorate.server.grpc.CallException;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.testing.Await;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.quorate.rig.bench;
 import dev.quorate.conformance.model.Folders;
 import dev.quorate.rig.bench.Measurements.Row;
 import dev.quorate.rig.processes.LocalServer;
-import dev.quorate.server.etcd.CallException;
+import dev.quorate.server.grpc.CallException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.quorate.rig.processes;
 
-import dev.quorate.server.etcd.CallException;
 import dev.quorate.server.etcd.EtcdClient;
+import dev.quorate.server.grpc.CallException;
 import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,8 +3,8 @@ package dev.quorate.rig.processes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.quorate.rig.processes.ServerProgram.Role;
-import dev.quorate.server.etcd.CallException;
 import dev.quorate.server.etcd.EtcdClient;
+import dev.quorate.server.grpc.CallException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

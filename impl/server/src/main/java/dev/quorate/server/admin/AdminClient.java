@@ -58,7 +58,7 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
         return new AdminClient(List.copyOf(servers), new Connector(headers, tls), timeout);
     }
 
-    /** Asks one server for its status. Fails with an {@link IOException} if it does not answer in time. */
+    /** Asks one server for its status. Fails if it does not answer in time. */
     public CompletableFuture<Response.ServerStatus> status(InetSocketAddress server) {
         return send(server, new Request.Status(), timeout.compareTo(ATTEMPT_TIMEOUT) > 0 ? timeout : ATTEMPT_TIMEOUT)
                 .thenApply(Response.ServerStatus.class::cast);

@@ -1,9 +1,9 @@
 package dev.quorate.server.cli;
 
 import dev.quorate.server.UsageException;
-import dev.quorate.server.etcd.CallException;
-import dev.quorate.server.etcd.CallException.Outcome;
 import dev.quorate.server.etcd.EtcdClient;
+import dev.quorate.server.grpc.CallException;
+import dev.quorate.server.grpc.CallException.Outcome;
 import java.io.IOException;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;

@@ -1,9 +1,9 @@
 package dev.quorate.server.cli;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.quorate.server.etcd.CallException;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
+import dev.quorate.server.grpc.CallException;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
@@ -56,7 +56,8 @@ final class WatchPrinter {
 
     private void take(WatchResponse response) {
         if (response.getCanceled()) {
-            refusal = Optional.of(CallException.refused(
+            refusal = Optional.of(new CallException(
+                    CallException.Outcome.REFUSED,
                     response.getCompactRevision() > 0
                             ? "the changes before revision " + response.getCompactRevision() + " are forgotten"
                             : response.getCancelReason()));

@@ -2,11 +2,10 @@ package dev.quorate.server.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import dev.quorate.server.etcd.CallException.Outcome;
+import dev.quorate.server.grpc.CallException;
+import dev.quorate.server.grpc.CallException.Outcome;
 import dev.quorate.server.grpc.GrpcClient;
-import dev.quorate.server.peers.NettyChannels;
 import dev.quorate.server.peers.Tls;
-import dev.quorate.server.peers.TlsContext;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.Compare.CompareTarget;
 import io.etcd.jetcd.api.DeleteRangeRequest;
@@ -16,20 +15,17 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
-import io.grpc.Status.Code;
-import io.netty.channel.EventLoopGroup;
-import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A client of etcd's API. It talks to one server at a time, and goes on to the next one if that server is lost. A call is
@@ -42,19 +38,16 @@ public final class EtcdClient implements AutoCloseable {
     private static final long PAUSE_MILLIS = 20;
 
     private final List<InetSocketAddress> servers;
-    private final Optional<TlsContext> tls;
-    private final long timeoutNanos;
-    private final EventLoopGroup group = NettyChannels.threads(1, "etcd-client");
+    private final GrpcClient grpc;
+    private final Duration timeout;
 
-    /** The connection for new calls. Only the group's thread uses this, and what follows. */
-    private Optional<GrpcClient> current = Optional.empty();
+    /** How often a server was lost. It chooses the server for new calls. */
+    private final AtomicInteger losses = new AtomicInteger();
 
-    private int index;
-
-    private EtcdClient(List<InetSocketAddress> servers, Optional<TlsContext> tls, Duration timeout) {
+    private EtcdClient(List<InetSocketAddress> servers, GrpcClient grpc, Duration timeout) {
         this.servers = servers;
-        this.tls = tls;
-        timeoutNanos = timeout.toNanos();
+        this.grpc = grpc;
+        this.timeout = timeout;
     }
 
     /**
@@ -66,14 +59,56 @@ public final class EtcdClient implements AutoCloseable {
      */
     public static EtcdClient open(List<InetSocketAddress> servers, Optional<Tls> tls, Duration timeout)
             throws IOException {
-        return new EtcdClient(List.copyOf(servers), Tls.load(tls), timeout);
+        return new EtcdClient(List.copyOf(servers), new GrpcClient(tls), timeout);
     }
 
     /** Calls a method. Fails with a {@link CallException}. */
     public <R> CompletableFuture<R> call(EtcdMethod<R> method, MessageLite request) {
-        Calling<R> calling = new Calling<>(method, request);
-        group.execute(calling::begin);
-        return calling.result;
+        CompletableFuture<R> result = new CompletableFuture<>();
+        attempt(method, request, System.nanoTime() + timeout.toNanos(), "", result);
+        return result;
+    }
+
+    /** @param trouble why the last attempt has failed */
+    private <R> void attempt(
+            EtcdMethod<R> method, MessageLite request, long end, String trouble, CompletableFuture<R> result) {
+        Duration left = Duration.ofNanos(end - System.nanoTime());
+        if (left.isNegative()) {
+            result.completeExceptionally(late(Outcome.NOT_SENT, trouble));
+            return;
+        }
+        onPresentServer(server -> grpc.call(server, method.with(Map.of(), request), left), result, why -> {
+            boolean mayRepeat =
+                    why.outcome() == Outcome.NOT_SENT || (why.outcome() == Outcome.UNKNOWN && method.reads());
+            if (end - System.nanoTime() <= 0) {
+                result.completeExceptionally(late(mayRepeat ? Outcome.NOT_SENT : why.outcome(), trouble));
+            } else if (!mayRepeat
+                    || !grpc.later(
+                            () -> attempt(method, request, end, ": " + why.getMessage(), result), PAUSE_MILLIS)) {
+                result.completeExceptionally(why);
+            }
+        });
+    }
+
+    private CallException late(Outcome outcome, String trouble) {
+        return new CallException(outcome, "no answer within " + timeout.toSeconds() + " s" + trouble);
+    }
+
+    /** Makes a call. If its server is lost, later calls go to the next one. */
+    private <T> void onPresentServer(
+            Function<InetSocketAddress, CompletableFuture<T>> call,
+            CompletableFuture<T> result,
+            Consumer<CallException> failed) {
+        int before = losses.get();
+        var unused = call.apply(servers.get(Math.floorMod(before, servers.size())))
+                .whenComplete((answer, failure) -> {
+                    if (failure instanceof CallException why) {
+                        losses.compareAndSet(before, why.outcome() == Outcome.REFUSED ? before : before + 1);
+                        failed.accept(why);
+                    } else {
+                        result.complete(answer);
+                    }
+                });
     }
 
     /** Calls a method, and waits for the answer. */
@@ -154,135 +189,16 @@ public final class EtcdClient implements AutoCloseable {
      */
     public <R> CompletableFuture<Void> stream(EtcdMethod<R> method, MessageLite request, Consumer<R> each) {
         CompletableFuture<Void> end = new CompletableFuture<>();
-        group.execute(() -> new Attempt<>(method, each, end::completeExceptionally).begin(request, true));
+        onPresentServer(
+                server -> grpc.stream(server, method.with(REQUIRE_LEADER, request), each),
+                end,
+                end::completeExceptionally);
         return end;
-    }
-
-    /** A call to the present server. */
-    private final class Attempt<R> implements GrpcClient.Listener<R> {
-        private final EtcdMethod<R> method;
-        private final Consumer<R> each;
-        private final Consumer<CallException> ended;
-        private final InetSocketAddress server = servers.get(index);
-        private Optional<GrpcClient> connection = Optional.empty();
-        private boolean isStream;
-        private boolean isAnswered;
-        private Runnable cancel = () -> {};
-
-        /** @param ended is told why there are no more answers */
-        Attempt(EtcdMethod<R> method, Consumer<R> each, Consumer<CallException> ended) {
-            this.method = method;
-            this.each = each;
-            this.ended = ended;
-        }
-
-        void begin(MessageLite request, boolean staysOpen) {
-            isStream = staysOpen;
-            try {
-                if (current.isEmpty()) {
-                    current = Optional.of(new GrpcClient(group, server, tls));
-                }
-                connection = current;
-                cancel = current.get()
-                        .call(
-                                method.path(),
-                                isStream ? REQUIRE_LEADER : Map.of(),
-                                isStream,
-                                request,
-                                method.answer(),
-                                this);
-            } catch (UnknownHostException e) {
-                ended(Code.UNAVAILABLE, GrpcClient.unreachable(server, "unknown host"), false);
-            }
-        }
-
-        @Override
-        public void received(R message) {
-            isAnswered = !isStream;
-            each.accept(message);
-        }
-
-        @Override
-        public void ended(Code code, String why, boolean wasSent) {
-            if (code == Code.OK && isAnswered) {
-                return;
-            } else if (code == Code.OK) {
-                ended.accept(new CallException(Outcome.UNKNOWN, "the server has ended the call"));
-                return;
-            }
-            CallException failure = CallException.of(code, why, wasSent);
-            if (failure.outcome() != Outcome.REFUSED && connection.equals(current)) {
-                // New calls try the next server.
-                current.ifPresent(GrpcClient::close);
-                current = Optional.empty();
-                index = (index + 1) % servers.size();
-            }
-            ended.accept(failure);
-        }
-    }
-
-    /** One call, to one server after the other. */
-    private final class Calling<R> {
-        private final EtcdMethod<R> method;
-        private final MessageLite request;
-        private final CompletableFuture<R> result = new CompletableFuture<>();
-        private Attempt<R> attempt;
-        private boolean isLate;
-        private String trouble = "";
-
-        Calling(EtcdMethod<R> method, MessageLite request) {
-            this.method = method;
-            this.request = request;
-        }
-
-        void begin() {
-            Future<?> timer = group.schedule(this::timeOut, timeoutNanos, TimeUnit.NANOSECONDS);
-            CompletableFuture<?> unused = result.whenComplete((done, failure) -> timer.cancel(false));
-            attempt();
-        }
-
-        private void attempt() {
-            if (isLate) {
-                giveUp(Outcome.NOT_SENT);
-            } else {
-                attempt = new Attempt<>(method, result::complete, this::ended);
-                attempt.begin(request, false);
-            }
-        }
-
-        /** The attempt then ends, and tells whether it was sent. */
-        private void timeOut() {
-            isLate = true;
-            attempt.cancel.run();
-        }
-
-        private void giveUp(Outcome outcome) {
-            long seconds = TimeUnit.NANOSECONDS.toSeconds(timeoutNanos);
-            result.completeExceptionally(new CallException(outcome, "no answer within " + seconds + " s" + trouble));
-        }
-
-        private void ended(CallException why) {
-            boolean mayRepeat =
-                    why.outcome() == Outcome.NOT_SENT || (why.outcome() == Outcome.UNKNOWN && method.reads());
-            if (result.isDone()) {
-                return;
-            } else if (isLate) {
-                giveUp(mayRepeat ? Outcome.NOT_SENT : why.outcome());
-            } else if (mayRepeat && !group.isShuttingDown()) {
-                trouble = ": " + why.getMessage();
-                Future<?> unused = group.schedule(this::attempt, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-            } else {
-                result.completeExceptionally(why);
-            }
-        }
     }
 
     /** Closes the connection. Calls in progress fail. */
     @Override
     public void close() {
-        if (!group.isShuttingDown()) {
-            group.execute(() -> current.ifPresent(GrpcClient::close));
-        }
-        group.shutdownGracefully(0, 2, TimeUnit.SECONDS).syncUninterruptibly();
+        grpc.close();
     }
 }

@@ -1,6 +1,8 @@
 package dev.quorate.server.etcd;
 
+import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import dev.quorate.server.grpc.GrpcClient;
 import io.etcd.jetcd.api.CompactionResponse;
 import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.LeaseGrantResponse;
@@ -10,6 +12,7 @@ import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.TxnResponse;
 import io.etcd.jetcd.api.WatchResponse;
+import java.util.Map;
 
 /**
  * A method of etcd's API.
@@ -35,7 +38,7 @@ public record EtcdMethod<R>(String name, boolean reads, Parser<R> answer) {
             new EtcdMethod<>("Lease/LeaseTimeToLive", true, LeaseTimeToLiveResponse.parser());
     public static final EtcdMethod<WatchResponse> WATCH = new EtcdMethod<>("Watch/Watch", true, WatchResponse.parser());
 
-    String path() {
-        return "etcdserverpb." + name;
+    GrpcClient.Request<R> with(Map<String, String> headers, MessageLite request) {
+        return new GrpcClient.Request<>("etcdserverpb." + name, headers, request, answer);
     }
 }

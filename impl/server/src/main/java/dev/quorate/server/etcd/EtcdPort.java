@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -38,13 +39,13 @@ public final class EtcdPort implements AutoCloseable {
     private static final long PROGRESS_SECONDS = 5;
     private static final long HEALTH_MILLIS = 200;
 
-    private static final List<String> FOR_OPERATORS = List.of(
-            "Cluster/MemberAdd",
-            "Cluster/MemberRemove",
-            "Cluster/MemberPromote",
-            "Cluster/MemberUpdate",
-            "Maintenance/Snapshot",
-            "Maintenance/MoveLeader");
+    private static final Set<String> FOR_OPERATORS = Set.of(
+            "etcdserverpb.Cluster/MemberAdd",
+            "etcdserverpb.Cluster/MemberRemove",
+            "etcdserverpb.Cluster/MemberPromote",
+            "etcdserverpb.Cluster/MemberUpdate",
+            "etcdserverpb.Maintenance/Snapshot",
+            "etcdserverpb.Maintenance/MoveLeader");
 
     /** The unit of the timeouts for silent servers, in milliseconds. */
     public static final int TICK_MILLIS = 2_000;
@@ -131,11 +132,15 @@ public final class EtcdPort implements AutoCloseable {
                 "etcdserverpb.Watch/Watch",
                 WatchRequest.getDefaultInstance(),
                 call -> new WatchStream(hub, frontEnd, call));
-        FOR_OPERATORS.forEach(method -> methods.guard("etcdserverpb." + method, call -> checkOperator(call, view)));
+        methods.guard((path, isStream, call) -> {
+            if (FOR_OPERATORS.contains(path)) {
+                checkOperator(call, view);
+            }
+        });
         JsonPaths.addTo(methods);
         new HealthPages(frontEnd).addTo(methods);
         RequireLeader required = new RequireLeader(frontEnd);
-        methods.intercept(required);
+        methods.guard(required);
         Future<?> unused = host.thread()
                 .scheduleWithFixedDelay(hub::notifyIdle, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
         frontEnd.start(List.of(renewals, hub, claims, elections, required));

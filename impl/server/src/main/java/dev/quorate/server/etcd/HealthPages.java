@@ -74,14 +74,5 @@ record HealthPages(FrontEnd frontEnd) {
         public boolean isReady() {
             return true;
         }
-
-        @Override
-        public void attempt(Runnable step) {
-            try {
-                step.run();
-            } catch (StatusException e) {
-                fail(e);
-            }
-        }
     }
 }

@@ -21,8 +21,19 @@ public interface Call {
      */
     boolean isReady();
 
+    /** Whether the call is over, for whatever reason. */
+    default boolean hasEnded() {
+        return false;
+    }
+
     /** Runs a step of the call. If it fails, the call fails. */
-    void attempt(Runnable step);
+    default void attempt(Runnable step) {
+        try {
+            step.run();
+        } catch (StatusException e) {
+            fail(e);
+        }
+    }
 
     /** A header of the client's request, by its name in lower case. */
     default Optional<String> header(String name) {

@@ -146,6 +146,11 @@ final class GrpcCall implements Call {
     }
 
     @Override
+    public boolean hasEnded() {
+        return hasEnded;
+    }
+
+    @Override
     public boolean isReady() {
         return !hasEnded && call.isReady();
     }

@@ -243,6 +243,11 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
 
         @Override
+        public boolean hasEnded() {
+            return hasEnded;
+        }
+
+        @Override
         public boolean isReady() {
             return !hasEnded && context.channel().isWritable();
         }

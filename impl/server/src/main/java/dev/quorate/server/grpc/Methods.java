@@ -3,13 +3,13 @@ package dev.quorate.server.grpc;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -18,13 +18,11 @@ public final class Methods {
     private final Map<String, Method<?>> byPath = new HashMap<>();
     private final Map<String, Supplier<MethodDescriptor>> json = new HashMap<>();
     private final Map<String, PageSource> pages = new HashMap<>();
-    private Interceptor interceptor = new Interceptor() {};
+    private final List<Guard> guards = new ArrayList<>();
 
-    /** Begins all calls, and may refuse them by a {@link StatusException}. */
-    public interface Interceptor {
-        default <Q> Receiver<Q> begin(Call call, Function<Call, Receiver<Q>> method, boolean isStream) {
-            return method.apply(call);
-        }
+    /** Sees each call before its method does, and may refuse it by a {@link StatusException}. */
+    public interface Guard {
+        void check(String path, boolean isStream, Call call);
     }
 
     /** Makes a page, on the port's thread. */
@@ -43,13 +41,6 @@ public final class Methods {
         @SuppressWarnings("unchecked")
         Parser<Q> parser() {
             return (Parser<Q>) request.getParserForType();
-        }
-
-        Method<Q> after(Consumer<Call> check) {
-            return new Method<>(path, request, isStream, call -> {
-                check.accept(call);
-                return begin.apply(call);
-            });
         }
     }
 
@@ -75,17 +66,15 @@ public final class Methods {
 
     private <Q extends Message> Methods put(
             String path, Q request, boolean isStream, Function<Call, Receiver<Q>> method) {
-        byPath.put(path, new Method<>(path, request, isStream, call -> interceptor.begin(call, method, isStream)));
+        byPath.put(path, new Method<>(path, request, isStream, call -> {
+            guards.forEach(guard -> guard.check(path, isStream, call));
+            return method.apply(call);
+        }));
         return this;
     }
 
-    /** Lets a check precede each call of a method that was added. It refuses by a {@link StatusException}. */
-    public void guard(String path, Consumer<Call> check) {
-        byPath.put(path, find(path).orElseThrow().after(check));
-    }
-
-    public void intercept(Interceptor all) {
-        interceptor = all;
+    public void guard(Guard guard) {
+        guards.add(guard);
     }
 
     /**

@@ -27,12 +27,9 @@ import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.lock.LockRequest;
-import io.grpc.Status.Code;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,31 +115,30 @@ class EtcdPortProperties {
                 EtcdMachine.COMMANDS,
                 executed -> executed.answer() instanceof Answer.Failed failed && INVALID.contains(failed.error()));
         var config = new EtcdPort.Config(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty());
-        EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+
         List<String> bugs = new CopyOnWriteArrayList<>();
         try (EtcdPort port =
-                EtcdPort.open(config, service, new OneServer(), (method, succeeded, nanos) -> {}, () -> "")) {
-            GrpcClient client = new GrpcClient(group, port.address(), Optional.empty());
-            call(client, COUNT, bugs).get(1, TimeUnit.MINUTES);
+                        EtcdPort.open(config, service, new OneServer(), (method, succeeded, nanos) -> {}, () -> "");
+                GrpcClient client = new GrpcClient(Optional.empty())) {
+            call(client, port, COUNT, bugs).get(1, TimeUnit.MINUTES);
             for (Request request : requests) {
                 // Some calls never end, such as a watch. So wait for a later read instead.
-                var unused = call(client, request.message(), bugs);
-                call(client, COUNT, bugs).get(1, TimeUnit.MINUTES);
+                var unused = call(client, port, request.message(), bugs);
+                call(client, port, COUNT, bugs).get(1, TimeUnit.MINUTES);
             }
             // HTTP/2 lets short messages overtake long ones. This one is refused, after all others have arrived.
             call(
                             client,
+                            port,
                             PUT.toBuilder()
                                     .setValue(ByteString.copyFrom(new byte[1_700_000]))
                                     .build(),
                             bugs)
                     .get(1, TimeUnit.MINUTES);
-            call(client, COUNT, bugs).get(1, TimeUnit.MINUTES);
-            client.close();
+            call(client, port, COUNT, bugs).get(1, TimeUnit.MINUTES);
+
             service.check();
             assertEquals(List.of(), List.copyOf(bugs));
-        } finally {
-            group.shutdownGracefully(0, 0, TimeUnit.SECONDS).await();
         }
     }
 
@@ -156,29 +152,21 @@ class EtcdPortProperties {
                 new Request(ProclaimRequest.newBuilder().setLeader(leader).build())));
     }
 
-    private static CompletableFuture<?> call(GrpcClient client, Message request, List<String> bugs) {
+    private static CompletableFuture<?> call(GrpcClient client, EtcdPort port, Message request, List<String> bugs) {
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
         for (MethodDescriptor method : METHODS) {
             if (method.getInputType().equals(request.getDescriptorForType())) {
                 String path = method.getService().getFullName() + "/" + method.getName();
-                client.call(
-                        path,
-                        Map.of(),
-                        method.isClientStreaming(),
-                        request,
-                        Empty.parser(),
-                        new GrpcClient.Listener<Empty>() {
-                            @Override
-                            public void received(Empty reply) {}
-
-                            @Override
-                            public void ended(Code code, String why, boolean wasSent) {
-                                if (why.contains("internal error")) {
-                                    bugs.add(path + ": " + why);
-                                }
-                                ended.complete(code == Code.OK);
-                            }
-                        });
+                var sent = new GrpcClient.Request<>(path, Map.of(), request, Empty.parser());
+                CompletableFuture<?> call = method.isClientStreaming()
+                        ? client.stream(port.address(), sent, reply -> {})
+                        : client.call(port.address(), sent, Duration.ofHours(1));
+                var unused = call.whenComplete((reply, why) -> {
+                    if (why != null && why.getMessage().contains("internal error")) {
+                        bugs.add(path + ": " + why.getMessage());
+                    }
+                    ended.complete(why == null);
+                });
             }
         }
         return ended;

@@ -1,4 +1,4 @@
-package dev.quorate.server.etcd;
+package dev.quorate.server.grpc;
 
 import io.grpc.Status.Code;
 import java.io.Serial;
@@ -25,14 +25,9 @@ public final class CallException extends RuntimeException {
         UNKNOWN
     }
 
-    CallException(Outcome outcome, String message) {
+    public CallException(Outcome outcome, String message) {
         super(message);
         this.outcome = outcome;
-    }
-
-    /** A server has refused a call, and would refuse it again. */
-    public static CallException refused(String why) {
-        return new CallException(Outcome.REFUSED, why);
     }
 
     /** A call has ended with this code of gRPC. */
