@@ -1,5 +1,6 @@
 package dev.quorate.server;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.etcd.EtcdPort;
@@ -144,17 +145,9 @@ public final class Server implements AutoCloseable {
 
     private Transport openTransport() throws IOException {
         TransportLimits limits = TransportLimits.DEFAULT.withFrames(Options.DEFAULT.recordBytes());
-        Transport opened = Transport.open(
-                new Transport.Config(
-                        config.cluster(),
-                        config.kind(),
-                        config.id(),
-                        config.bind(),
-                        config.members(),
-                        config.tls(),
-                        limits),
-                parts.handler(),
-                admin::adopt);
+        var network = new Transport.Config(
+                config.cluster(), config.kind(), config.id(), config.bind(), config.members(), config.tls(), limits);
+        Transport opened = Transport.open(network, parts.handler(), admin::adopt);
         parts.peers.sendBy(opened, clientProxy.isEmpty());
         return opened;
     }
@@ -262,13 +255,15 @@ public final class Server implements AutoCloseable {
             return;
         }
         http.ifPresent(HttpPages::close);
-        transport.close();
         admin.close();
+        transport.close();
         thread.close();
         // After the replica, which tells the port what it applies.
         zookeeper.ifPresent(ClientPort::close);
         etcd.ifPresent(EtcdPort::close);
-        end(background);
+        background.shutdown();
+        // So that a running checkpoint can be finished.
+        Uninterruptibles.awaitTerminationUninterruptibly(background, 1, TimeUnit.MINUTES);
         try {
             parts.storage.close();
         } catch (DiskException e) {
@@ -276,15 +271,5 @@ public final class Server implements AutoCloseable {
         }
         metrics.close();
         LOG.info("{}: server stopped; last status: {}", config.id(), replica.status());
-    }
-
-    /** Waits up to a minute, so that a running checkpoint can be finished. */
-    private static void end(ExecutorService executor) {
-        executor.shutdown();
-        try {
-            executor.awaitTermination(1, TimeUnit.MINUTES);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

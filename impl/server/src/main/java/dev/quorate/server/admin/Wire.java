@@ -1,9 +1,7 @@
 package dev.quorate.server.admin;
 
 import dev.quorate.server.wire.ByteFormat;
-import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Decoder.MalformedException;
-import dev.quorate.server.wire.Encoder;
 import dev.quorate.server.wire.RecordFormats;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -42,27 +40,21 @@ public final class Wire {
 
     /** Encodes a request. */
     public static byte[] write(Request request) {
-        return write(request, REQUESTS);
+        return REQUESTS.toBytes(request);
     }
 
     /** Encodes a response. */
     public static byte[] write(Response response) {
-        return write(response, RESPONSES);
-    }
-
-    private static <T> byte[] write(T message, ByteFormat<T> format) {
-        Encoder out = new Encoder();
-        format.write(out, message);
-        return out.toBytes();
+        return RESPONSES.toBytes(response);
     }
 
     /** Decodes a request. */
     public static Request request(byte[] bytes) {
-        return REQUESTS.readLast(new Decoder(ByteBuffer.wrap(bytes)));
+        return REQUESTS.from(ByteBuffer.wrap(bytes));
     }
 
     /** Decodes a response. */
     public static Response response(byte[] bytes) {
-        return RESPONSES.readLast(new Decoder(ByteBuffer.wrap(bytes)));
+        return RESPONSES.from(ByteBuffer.wrap(bytes));
     }
 }

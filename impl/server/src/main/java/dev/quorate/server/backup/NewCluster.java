@@ -11,7 +11,6 @@ import dev.quorate.server.storage.Disk;
 import dev.quorate.server.storage.FileDisk;
 import dev.quorate.server.storage.FolderIdentity;
 import dev.quorate.server.storage.Storage;
-import dev.quorate.server.wire.Encoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -54,10 +53,6 @@ public record NewCluster(String protocol, Map<NodeId, String> addresses) {
     }
 
     private static <N> void begin(NodeId id, ProtocolAdapter<N, ?, ?> adapter, Command snapshot, Storage storage) {
-        N node = adapter.headStart().initial(adapter.protocol().initial(id), 1, List.of(snapshot));
-        Encoder record = new Encoder();
-        adapter.codec().checkpoint(node).forEach(write -> write.accept(record));
-        storage.append(record.view());
-        storage.sync();
+        adapter.begin(adapter.headStart().initial(adapter.protocol().initial(id), 1, List.of(snapshot)), storage);
     }
 }

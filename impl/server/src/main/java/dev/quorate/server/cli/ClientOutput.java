@@ -6,8 +6,6 @@ import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeResponse;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /** Prints answers as etcdctl does. Keys and values may have any bytes, and are printed as they are. */
@@ -50,11 +48,7 @@ final class ClientOutput {
     }
 
     private static void line(ByteString bytes) {
-        try {
-            bytes.writeTo(System.out);
-            System.out.write('\n');
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        System.out.writeBytes(bytes.toByteArray());
+        System.out.write('\n');
     }
 }

@@ -1,5 +1,8 @@
 package dev.quorate.server.cli;
 
+import static dev.quorate.server.cli.ServerCommands.say;
+
+import com.google.common.net.HostAndPort;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.Server;
 import dev.quorate.server.ServerConfig;
@@ -8,9 +11,11 @@ import dev.quorate.server.UsageException;
 import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.members.Roster;
+import dev.quorate.server.peers.Tls;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.zookeeper.ClientPort;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -278,7 +283,9 @@ final class ServeCommand implements Callable<Integer> {
         greet(config, server);
         tellSystemd();
         if (untilInputEnds) {
-            stopWhenInputEnds();
+            Thread input = new Thread(ServeCommand::stopWhenInputEnds, "input");
+            input.setDaemon(true);
+            input.start();
         }
         Throwable failure = server.failure().join();
         System.err.println("quorate: server " + id + " stopped: " + failure.getMessage());
@@ -317,6 +324,12 @@ final class ServeCommand implements Callable<Integer> {
         if (advertise != null) {
             members.put(self, ClusterInputs.address("--advertise", advertise));
         }
+        Optional<Tls> files = tls.files();
+        var clients = new InetSocketAddress(
+                bound.getAddress(), zookeeper != null ? zookeeper : etcd != null ? etcd : ClientOptions.FIRST_PORT);
+        var tree = Optional.ofNullable(zookeeper)
+                .map(any -> ClientPort.Config.of(clients, files, Optional.ofNullable(superuser))
+                        .withConnectionsPerAddress(zookeeperConnections));
         return new ServerConfig(
                 self,
                 name,
@@ -324,20 +337,9 @@ final class ServeCommand implements Callable<Integer> {
                 data,
                 protocol,
                 bound,
-                tls.files(),
-                zookeeper == null
-                        ? Optional.empty()
-                        : Optional.of(ClientPort.Config.of(
-                                        new InetSocketAddress(bound.getAddress(), zookeeper),
-                                        tls.files(),
-                                        Optional.ofNullable(superuser))
-                                .withConnectionsPerAddress(zookeeperConnections)),
-                zookeeper == null
-                        ? Optional.of(new EtcdPort.Config(
-                                new InetSocketAddress(
-                                        bound.getAddress(), etcd == null ? ClientOptions.FIRST_PORT : etcd),
-                                tls.files()))
-                        : Optional.empty(),
+                files,
+                tree,
+                tree.isPresent() ? Optional.empty() : Optional.of(new EtcdPort.Config(clients, files)),
                 pages(),
                 replica().withQuota(quotaBytes),
                 trace == null ? Tracing.none() : tracing(members.keySet()));
@@ -361,9 +363,15 @@ final class ServeCommand implements Callable<Integer> {
     }
 
     private InetSocketAddress bind(InetSocketAddress own) {
-        String host = bind == null ? "127.0.0.1" : bind;
-        boolean hasPort = host.contains(":") && (host.indexOf(':') == host.lastIndexOf(':') || host.contains("]:"));
-        return resolve("--bind", hasPort ? host : host(host) + ":" + own.getPort());
+        String address = bind == null ? "127.0.0.1" : bind;
+        try {
+            address = HostAndPort.fromString(address)
+                    .withDefaultPort(own.getPort())
+                    .toString();
+        } catch (IllegalArgumentException e) {
+            // Reported below.
+        }
+        return resolve("--bind", address);
     }
 
     private static InetSocketAddress resolve(String option, String address) {
@@ -375,25 +383,17 @@ final class ServeCommand implements Callable<Integer> {
         return resolved;
     }
 
-    private static String host(String host) {
-        return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
-    }
-
     private void greet(ServerConfig config, Server server) {
-        ServerCommands.say(
+        say(
                 "started server %s of %s with %s; data in %s",
                 id, config.members().size(), protocol, data.toAbsolutePath().normalize());
-        ServerCommands.say(
-                "listening on %s%s",
-                Addresses.text(server.address()), config.tls().isPresent() ? ", TLS only" : "");
-        server.zooKeeperAddress()
-                .ifPresent(at -> ServerCommands.say("ZooKeeper's clients can connect to %s", Addresses.text(at)));
-        server.etcdAddress()
-                .ifPresent(at -> ServerCommands.say("etcd's clients can connect to %s", Addresses.text(at)));
-        server.httpAddress().ifPresent(at -> ServerCommands.say("watch the cluster at http://%s/", Addresses.text(at)));
+        say("listening on %s%s", Addresses.text(server.address()), config.tls().isPresent() ? ", TLS only" : "");
+        server.zooKeeperAddress().ifPresent(at -> say("ZooKeeper's clients can connect to %s", Addresses.text(at)));
+        server.etcdAddress().ifPresent(at -> say("etcd's clients can connect to %s", Addresses.text(at)));
+        server.httpAddress().ifPresent(at -> say("watch the cluster at http://%s/", Addresses.text(at)));
         InetSocketAddress own = config.members().get(config.id());
         if (config.bind().getAddress().isLoopbackAddress() && !isLoopback(own.getHostString())) {
-            ServerCommands.say(
+            say(
                     "WARNING: others cannot reach this server at %s, because it listens on 127.0.0.1; see --bind",
                     Addresses.text(own));
         }
@@ -406,19 +406,12 @@ final class ServeCommand implements Callable<Integer> {
     }
 
     private static void stopWhenInputEnds() {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        while (System.in.read() >= 0) {
-                            // The input itself does not matter. It ends when the parent process does.
-                        }
-                    } catch (IOException e) {
-                        // Treated like the end of the input.
-                    }
-                    System.exit(0);
-                },
-                "input");
-        thread.setDaemon(true);
-        thread.start();
+        try {
+            // The input itself does not matter. It ends when the parent process does.
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            // Treated like the end of the input.
+        }
+        System.exit(0);
     }
 }

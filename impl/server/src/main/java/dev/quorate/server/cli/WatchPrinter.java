@@ -8,7 +8,6 @@ import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -19,7 +18,7 @@ final class WatchPrinter {
     private final ClientKeys keys;
     private final boolean previous;
     private final CompletableFuture<Void> enough = new CompletableFuture<>();
-    private volatile Optional<CallException> refusal = Optional.empty();
+
     private volatile long next;
     private long left;
 
@@ -46,22 +45,19 @@ final class WatchPrinter {
                     EtcdMethod.WATCH,
                     WatchRequest.newBuilder().setCreateRequest(watch).build(),
                     this::take);
-            CompletableFuture.anyOf(enough, lost.exceptionally(why -> null)).join();
+            CompletableFuture.anyOf(enough, lost).exceptionally(why -> null).join();
             Uninterruptibles.sleepUninterruptibly(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         }
-        refusal.ifPresent(why -> {
-            throw why;
-        });
+        EtcdClient.await(enough);
     }
 
     private void take(WatchResponse response) {
         if (response.getCanceled()) {
-            refusal = Optional.of(new CallException(
+            enough.completeExceptionally(new CallException(
                     CallException.Outcome.REFUSED,
                     response.getCompactRevision() > 0
                             ? "the changes before revision " + response.getCompactRevision() + " are forgotten"
                             : response.getCancelReason()));
-            enough.complete(null);
         }
         for (Event event : response.getEventsList()) {
             if (left > 0) {

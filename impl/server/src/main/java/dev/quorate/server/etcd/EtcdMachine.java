@@ -1,5 +1,6 @@
 package dev.quorate.server.etcd;
 
+import com.google.common.collect.Maps;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Compare;
 import dev.quorate.etcd.Leases;
@@ -25,7 +26,6 @@ import dev.quorate.server.service.Chores;
 import dev.quorate.server.service.ClientMachine;
 import dev.quorate.server.service.CommandFormat;
 import dev.quorate.server.service.Executed;
-import dev.quorate.server.service.SessionsView;
 import dev.quorate.server.storage.RecordReader;
 import dev.quorate.server.storage.RecordWriter;
 import dev.quorate.server.wire.RecordFormats;
@@ -125,7 +125,7 @@ public final class EtcdMachine implements ClientMachine<Submission, Answer, Stat
         return new View(
                 applied,
                 new View.Keeper(leases.keeper(), leases.term()),
-                new SessionsView<>(leases.byId(), lease -> new View.Session(lease.stamp(), lease.ttl() * 1_000_000)));
+                Maps.transformValues(leases.byId(), lease -> new View.Session(lease.stamp(), lease.ttl() * 1_000_000)));
     }
 
     @Override

@@ -76,7 +76,8 @@ public final class GrpcPort implements AutoCloseable {
     /** Closes the port and all connections. */
     @Override
     public void close() {
-        port.close();
+        // First, because the library lets open calls go on when a connection is asked to close.
         grpc.close();
+        port.close();
     }
 }

@@ -230,7 +230,7 @@ public final class GrpcServer implements AutoCloseable {
         }
     }
 
-    /** Ends the server. The port has closed the connections before. */
+    /** Ends all calls and connections. Their threads must still run. */
     @Override
     public void close() {
         server.shutdownNow();

@@ -2,8 +2,6 @@ package dev.quorate.server.members;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.wire.ByteFormat;
-import dev.quorate.server.wire.Decoder;
-import dev.quorate.server.wire.Encoder;
 import dev.quorate.server.wire.RecordFormats;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -77,13 +75,11 @@ public record Roster(Set<NodeId> founders, Map<NodeId, Member> members) {
 
     /** Encodes the roster for the disk. */
     public byte[] encode() {
-        Encoder out = new Encoder();
-        FORMAT.write(out, this);
-        return out.toBytes();
+        return FORMAT.toBytes(this);
     }
 
     /** Decodes what {@link #encode} has written. */
     public static Roster decode(byte[] bytes) {
-        return FORMAT.readLast(new Decoder(ByteBuffer.wrap(bytes)));
+        return FORMAT.from(ByteBuffer.wrap(bytes));
     }
 }

@@ -13,7 +13,9 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /** Describes connection failures in one line that tells a person what to do. */
@@ -77,13 +79,10 @@ public final class ConnectionErrors {
     }
 
     private static <T extends Throwable> Optional<T> find(Throwable failure, Class<T> kind) {
-        Throwable cause = failure;
-        for (int i = 0; i < CAUSES && cause != null; i++) {
-            if (kind.isInstance(cause)) {
-                return Optional.of(kind.cast(cause));
-            }
-            cause = cause.getCause();
-        }
-        return Optional.empty();
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .findFirst();
     }
 }

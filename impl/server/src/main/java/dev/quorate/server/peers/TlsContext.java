@@ -8,14 +8,14 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.FileSystemException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
-import java.security.InvalidKeyException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.Signature;
@@ -23,7 +23,6 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -194,7 +193,8 @@ public final class TlsContext {
     }
 
     private static List<X509Certificate> certificates(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
+        try {
+            InputStream in = new ByteArrayInputStream(read(file));
             Collection<? extends Certificate> found =
                     CertificateFactory.getInstance("X.509").generateCertificates(in);
             if (found.isEmpty()) {
@@ -203,36 +203,31 @@ public final class TlsContext {
             return found.stream().map(X509Certificate.class::cast).toList();
         } catch (CertificateException e) {
             throw new IOException(file + ": contains no certificate that can be read: " + e.getMessage(), e);
-        } catch (FileSystemException e) {
+        }
+    }
+
+    private static byte[] read(Path file) throws IOException {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
             throw new IOException(file + ": cannot be read: " + e.getClass().getSimpleName(), e);
         }
     }
 
     private static PrivateKey key(Path file) throws IOException {
-        try {
-            return key(Files.readString(file));
-        } catch (FileSystemException e) {
-            throw new IOException(file + ": cannot be read: " + e.getClass().getSimpleName(), e);
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new IOException(
-                    file + ": contains no private key that can be read (expected PEM, PKCS#8, not encrypted)", e);
-        }
-    }
-
-    private static PrivateKey key(String pem) throws GeneralSecurityException {
-        Matcher block = PRIVATE_KEY.matcher(pem);
-        if (!block.find()) {
-            throw new InvalidKeyException("there is no block with a private key");
-        }
-        byte[] bytes = Base64.getMimeDecoder().decode(block.group(1));
+        Matcher block = PRIVATE_KEY.matcher(new String(read(file), StandardCharsets.US_ASCII));
+        String encoded = block.find() ? block.group(1) : "";
         for (String algorithm : SIGNATURES.keySet()) {
             try {
-                return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(bytes));
-            } catch (InvalidKeySpecException e) {
+                return KeyFactory.getInstance(algorithm)
+                        .generatePrivate(
+                                new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(encoded)));
+            } catch (GeneralSecurityException | IllegalArgumentException e) {
                 // Not a key of this algorithm.
             }
         }
-        throw new InvalidKeyException("unknown algorithm");
+        throw new IOException(
+                file + ": contains no private key that can be read (expected PEM, PKCS#8, not encrypted)");
     }
 
     private static boolean matches(X509Certificate certificate, PrivateKey key) {

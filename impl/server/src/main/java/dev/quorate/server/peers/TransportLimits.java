@@ -39,22 +39,6 @@ public record TransportLimits(
         return new TransportLimits(peerBytes, peerQueueBytes, handshakes, handshake, heartbeat, silence);
     }
 
-    /** A copy with another queue size. */
-    TransportLimits withQueue(long peerBytes) {
-        return new TransportLimits(peerFrameBytes, peerBytes, handshakes, handshake, heartbeat, silence);
-    }
-
-    /** A copy with another number of handshakes. */
-    public TransportLimits withHandshakes(int inHandshake) {
-        return new TransportLimits(peerFrameBytes, peerQueueBytes, inHandshake, handshake, heartbeat, silence);
-    }
-
-    /** A copy with other times. */
-    public TransportLimits withTimes(Duration forHandshake, Duration betweenHeartbeats, Duration ofSilence) {
-        return new TransportLimits(
-                peerFrameBytes, peerQueueBytes, handshakes, forHandshake, betweenHeartbeats, ofSilence);
-    }
-
     private static void check(boolean holds, String expected) {
         if (!holds) {
             throw new IllegalArgumentException(expected);

@@ -9,6 +9,7 @@ import dev.quorate.server.wire.Decoder.MalformedException;
 import dev.quorate.server.wire.Encoder;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,11 +48,10 @@ final class Persistence<S, E, M> {
      */
     S recover() {
         try {
-            Replayed replayed = new Replayed();
-            replayed.state = adapter.protocol().initial(node);
-            storage.replay(record -> replayed.state = adapter.codec().replayAll(replayed.state, new Decoder(record)));
+            AtomicReference<S> state = new AtomicReference<>(adapter.protocol().initial(node));
+            storage.replay(record -> state.set(adapter.codec().replayAll(state.get(), new Decoder(record))));
             return adapter.protocol()
-                    .step(replayed.state, adapter.log().restart(node))
+                    .step(state.get(), adapter.log().restart(node))
                     .state();
         } catch (MalformedException | IllegalArgumentException e) {
             throw new DiskException("cannot restore " + node + ": its records are intact, but they are not from "
@@ -59,16 +59,8 @@ final class Persistence<S, E, M> {
         }
     }
 
-    private final class Replayed {
-        private S state;
-    }
-
-    /** Writes a whole state to an empty disk. It is one record, so that a crash leaves all of it or nothing. */
     void begin(S state) {
-        encoder.clear();
-        adapter.codec().checkpoint(state).forEach(write -> write.accept(encoder));
-        storage.append(encoder.view());
-        storage.sync();
+        adapter.begin(state, storage);
     }
 
     long position() {

@@ -4,6 +4,8 @@ import dev.quorate.core.HeadStart;
 import dev.quorate.core.Protocol;
 import dev.quorate.core.ReplicatedLog;
 import dev.quorate.core.Timing;
+import dev.quorate.server.storage.Storage;
+import dev.quorate.server.wire.Encoder;
 import java.util.Map;
 
 /**
@@ -25,4 +27,13 @@ public record ProtocolAdapter<S, E, M>(
         Timing<S, E> timing,
         HeadStart<S, E> headStart,
         ProtocolCodec<S, E, M> codec,
-        OperatorFeatures<S, E> features) {}
+        OperatorFeatures<S, E> features) {
+
+    /** Writes a whole state to an empty disk. It is one record, so that a crash leaves all of it or nothing. */
+    public void begin(S state, Storage storage) {
+        Encoder record = new Encoder();
+        codec.checkpoint(state).forEach(write -> write.accept(record));
+        storage.append(record.view());
+        storage.sync();
+    }
+}

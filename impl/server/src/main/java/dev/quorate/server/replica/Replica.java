@@ -89,11 +89,9 @@ public final class Replica<S, E, M> implements Turns {
                     || kept < 0
                     || kept >= compactEvery / 2) {
                 throw new IllegalArgumentException(
-                        "expected turn, turnBytes, applied, waiting and pieceBytes of 1 or more, and kept from 0 to less than half of"
-                                + " compactEvery; found turn " + turn + ", turnBytes " + turnBytes + ", applied "
-                                + applied + ", waiting "
-                                + waiting + ", pieceBytes " + pieceBytes + ", kept " + kept + ", compactEvery "
-                                + compactEvery);
+                        "expected turn, turnBytes, applied, waiting and pieceBytes of 1 or more, and kept from 0 to less than"
+                                + " half of compactEvery; found, in this order, "
+                                + List.of(turn, turnBytes, applied, waiting, pieceBytes, kept, compactEvery));
             }
         }
 

@@ -3,7 +3,6 @@ package dev.quorate.server.service;
 import dev.quorate.core.Command;
 import dev.quorate.forwarding.Decision;
 import dev.quorate.server.wire.ByteFormat;
-import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Decoder.MalformedException;
 import dev.quorate.server.wire.Encoder;
 import dev.quorate.server.wire.RecordFormats;
@@ -49,7 +48,7 @@ public record CommandFormat<C>(char mark, ByteFormat<C> format) {
         }
         byte[] bytes = command.name().getBytes(StandardCharsets.ISO_8859_1);
         try {
-            return Optional.of(format.readLast(new Decoder(ByteBuffer.wrap(bytes, 1, bytes.length - 1))));
+            return Optional.of(format.from(ByteBuffer.wrap(bytes, 1, bytes.length - 1)));
         } catch (MalformedException e) {
             return Optional.empty();
         }

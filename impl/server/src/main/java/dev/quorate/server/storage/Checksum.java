@@ -16,6 +16,11 @@ final class Checksum {
         this.secret = Long.hashCode(secret);
     }
 
+    /** The checksum without a secret, as an unsigned number. */
+    static long plain(byte[] bytes) {
+        return Integer.toUnsignedLong(new Checksum(0).of(ByteBuffer.wrap(bytes), 0, bytes.length));
+    }
+
     /** Computes the checksum of a part of a buffer. Does not change the buffer's position and limit. */
     int of(ByteBuffer bytes, int from, int length) {
         int position = bytes.position();

@@ -71,18 +71,16 @@ record FolderOpening(long number, Recovery recovery, Segment segment) {
         List<Long> segments = recovery.segments();
         Recovery.Tail tail = recovery.tail();
         Segment segment = Segment.open(folder, segments.get(segments.size() - 1), tail.end(), options);
-        boolean opened = false;
+
         try {
             if (tail.tornBytes() > 0) {
                 segment.cut();
             }
             segment.rewrite(tail.batchStart());
-            opened = true;
             return segment;
-        } finally {
-            if (!opened) {
-                segment.close();
-            }
+        } catch (Throwable e) {
+            segment.close();
+            throw e;
         }
     }
 }

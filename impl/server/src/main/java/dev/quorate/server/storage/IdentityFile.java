@@ -10,7 +10,6 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 
 /**
  * The file that names the owner of a data folder. It is readable text with a checksum.
@@ -88,8 +87,7 @@ record IdentityFile(FolderIdentity identity, long secret, long format) {
     }
 
     private static String checksum(String text) {
-        CRC32C crc = new CRC32C();
-        crc.update(text.getBytes(UTF_8));
-        return String.format(Locale.ROOT, "%08x", crc.getValue());
+
+        return String.format(Locale.ROOT, "%08x", Checksum.plain(text.getBytes(UTF_8)));
     }
 }

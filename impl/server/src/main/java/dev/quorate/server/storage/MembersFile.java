@@ -3,7 +3,6 @@ package dev.quorate.server.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * The file that says who belongs to the cluster. It is small and replaced as a whole. A server that has not joined a
@@ -15,7 +14,7 @@ final class MembersFile {
     private MembersFile() {}
 
     static void save(Folder folder, long secret, byte[] members) throws IOException {
-        ByteBuffer header = FileHeader.MEMBERS.of(secret, members.length, checksum(members));
+        ByteBuffer header = FileHeader.MEMBERS.of(secret, members.length, Checksum.plain(members));
         folder.put(FileNames.MEMBERS, out -> {
             out.write(header);
             out.write(ByteBuffer.wrap(members));
@@ -31,7 +30,7 @@ final class MembersFile {
             long[] header = FileHeader.MEMBERS.read(file, folder.file(FileNames.MEMBERS), secret);
             byte[] members = new byte[(int) Math.min(MAX_BYTES, Math.max(0, header[1]))];
             int length = file.read(ByteBuffer.wrap(members));
-            if (length != header[1] || checksum(members) != header[2]) {
+            if (length != header[1] || Checksum.plain(members) != header[2]) {
                 throw DiskException.corrupt(
                         folder.file(FileNames.MEMBERS),
                         FileHeader.MEMBERS.bytes(),
@@ -39,11 +38,5 @@ final class MembersFile {
             }
             return Optional.of(members);
         }
-    }
-
-    private static long checksum(byte[] members) {
-        CRC32C crc = new CRC32C();
-        crc.update(members);
-        return crc.getValue();
     }
 }

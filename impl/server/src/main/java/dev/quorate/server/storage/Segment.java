@@ -39,15 +39,11 @@ public final class Segment implements Closeable {
     /** Opens an existing segment, to continue at its end. */
     static Segment open(Folder folder, long first, long end, Options options) throws IOException {
         DiskFile file = folder.open(FileNames.segment(first));
-        boolean opened = false;
         try {
-            Segment segment = new Segment(file, end, options, folder.fsyncs());
-            opened = true;
-            return segment;
-        } finally {
-            if (!opened) {
-                file.close();
-            }
+            return new Segment(file, end, options, folder.fsyncs());
+        } catch (Throwable e) {
+            file.close();
+            throw e;
         }
     }
 

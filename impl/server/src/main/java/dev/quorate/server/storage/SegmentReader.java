@@ -45,7 +45,7 @@ final class SegmentReader implements Closeable {
     static SegmentReader open(Folder folder, long secret, long first) throws IOException {
         String name = FileNames.segment(first);
         DiskFile file = folder.open(name);
-        boolean opened = false;
+
         try {
             Path path = folder.file(name);
             long[] header = FileHeader.SEGMENT.read(new FileStream(file, folder.fsyncs()), path, secret);
@@ -53,13 +53,10 @@ final class SegmentReader implements Closeable {
                 throw DiskException.corrupt(
                         path, 0, "its header says that it starts at record " + header[1] + ", not " + first);
             }
-            SegmentReader reader = new SegmentReader(file, path, secret, first);
-            opened = true;
-            return reader;
-        } finally {
-            if (!opened) {
-                file.close();
-            }
+            return new SegmentReader(file, path, secret, first);
+        } catch (Throwable e) {
+            file.close();
+            throw e;
         }
     }
 

@@ -87,15 +87,11 @@ public final class Storage implements AutoCloseable {
 
     private static Storage openLocked(Folder folder, FolderIdentity identity, Options options, Closeable lock)
             throws IOException {
-        boolean opened = false;
         try {
-            Storage storage = new Storage(folder, options, lock, FolderOpening.of(folder, identity, options));
-            opened = true;
-            return storage;
-        } finally {
-            if (!opened) {
-                lock.close();
-            }
+            return new Storage(folder, options, lock, FolderOpening.of(folder, identity, options));
+        } catch (Throwable e) {
+            lock.close();
+            throw e;
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.server.wire;
 
+import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -18,5 +19,16 @@ public record ByteFormat<T>(BiConsumer<Encoder, T> writer, Function<Decoder, T> 
         T value = read(in);
         in.end();
         return value;
+    }
+
+    public byte[] toBytes(T value) {
+        Encoder out = new Encoder();
+        write(out, value);
+        return out.toBytes();
+    }
+
+    /** Reads a value that takes all of a buffer. */
+    public T from(ByteBuffer bytes) {
+        return readLast(new Decoder(bytes));
     }
 }

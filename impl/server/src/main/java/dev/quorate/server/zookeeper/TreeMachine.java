@@ -1,11 +1,11 @@
 package dev.quorate.server.zookeeper;
 
+import com.google.common.collect.Maps;
 import dev.quorate.forwarding.View;
 import dev.quorate.server.service.Chores;
 import dev.quorate.server.service.ClientMachine;
 import dev.quorate.server.service.CommandFormat;
 import dev.quorate.server.service.Executed;
-import dev.quorate.server.service.SessionsView;
 import dev.quorate.server.storage.RecordReader;
 import dev.quorate.server.storage.RecordWriter;
 import dev.quorate.server.wire.ByteFormat;
@@ -127,7 +127,7 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
         return new View(
                 applied,
                 new View.Keeper(all.keeper(), all.term()),
-                new SessionsView<>(all.byId(), one -> new View.Session(one.connection(), one.timeout() * 1000L)));
+                Maps.transformValues(all.byId(), one -> new View.Session(one.connection(), one.timeout() * 1000L)));
     }
 
     @Override
@@ -189,17 +189,13 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
 
     @Override
     public State read(long applied, RecordReader in) throws IOException {
-        if (!(part(in.next().orElseGet(() -> ByteBuffer.allocate(0))) instanceof Snapshot.Start start)) {
+        if (!(PARTS.from(in.next().orElseGet(() -> ByteBuffer.allocate(0))) instanceof Snapshot.Start start)) {
             throw new IllegalArgumentException("expected the start of a snapshot");
         }
         SnapshotReader reader = new SnapshotReader(start);
         for (Optional<ByteBuffer> record = in.next(); record.isPresent(); record = in.next()) {
-            reader.add(part(record.get()));
+            reader.add(PARTS.from(record.get()));
         }
         return reader.end();
-    }
-
-    private static Snapshot part(ByteBuffer record) {
-        return PARTS.readLast(new Decoder(record));
     }
 }

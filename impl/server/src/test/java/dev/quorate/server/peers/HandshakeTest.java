@@ -137,8 +137,7 @@ class HandshakeTest {
 
     @Test
     void aSilentConnectionIsRefusedInTime() throws IOException {
-        TransportLimits impatient =
-                TransportLimits.DEFAULT.withTimes(Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofSeconds(5));
+        TransportLimits impatient = Nodes.times(Duration.ofMillis(100), Duration.ofSeconds(1), Duration.ofSeconds(5));
         try (Transport quick = Nodes.open(with(config(N2, anyPort(), Map.of()), impatient), two);
                 Raw silent = new Raw(quick.address())) {
             silent.send(new byte[] {0, 0});
@@ -149,7 +148,8 @@ class HandshakeTest {
 
     @Test
     void handshakesAreLimited() throws IOException {
-        TransportLimits few = TransportLimits.DEFAULT.withHandshakes(5);
+        TransportLimits few =
+                Nodes.limits(1 << 20, 5, Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(5));
         List<Raw> open = new ArrayList<>();
         try (Transport small = Nodes.open(with(config(N2, anyPort(), Map.of()), few), two)) {
             for (int i = 0; i < 5; i++) {

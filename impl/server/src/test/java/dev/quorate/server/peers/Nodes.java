@@ -22,8 +22,7 @@ final class Nodes {
     static final NodeId N3 = new NodeId("3");
 
     /** Short times, so that tests are quick. */
-    static final TransportLimits QUICK =
-            TransportLimits.DEFAULT.withTimes(Duration.ofSeconds(2), Duration.ofMillis(50), Duration.ofMillis(400));
+    static final TransportLimits QUICK = times(Duration.ofSeconds(2), Duration.ofMillis(50), Duration.ofMillis(400));
 
     /** Sends operators their requests back. */
     static final GrpcServer ECHO = echo();
@@ -38,6 +37,22 @@ final class Nodes {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The usual limits with other times. */
+    static TransportLimits times(Duration handshake, Duration heartbeat, Duration silence) {
+        return limits(
+                TransportLimits.DEFAULT.peerQueueBytes(),
+                TransportLimits.DEFAULT.handshakes(),
+                handshake,
+                heartbeat,
+                silence);
+    }
+
+    static TransportLimits limits(
+            long queueBytes, int handshakes, Duration handshake, Duration heartbeat, Duration silence) {
+        return new TransportLimits(
+                TransportLimits.DEFAULT.peerFrameBytes(), queueBytes, handshakes, handshake, heartbeat, silence);
     }
 
     static Transport.Config config(NodeId self, InetSocketAddress bind, Map<NodeId, InetSocketAddress> peers) {

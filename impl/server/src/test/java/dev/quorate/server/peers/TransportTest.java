@@ -99,9 +99,8 @@ class TransportTest {
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aPeerThatNeverReadsCannotExceedItsQueue() throws IOException {
         // The peer stays connected although it says nothing, however slow this machine is.
-        TransportLimits limits = TransportLimits.DEFAULT
-                .withQueue(1 << 20)
-                .withTimes(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofHours(1));
+        TransportLimits limits =
+                Nodes.limits(1 << 20, 1_000, Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofHours(1));
         try (ServerSocket deaf = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 Transport n1 = Nodes.open(
                         with(
@@ -166,8 +165,7 @@ class TransportTest {
     @Test
     void aDeadConnectionIsNoticedOnBothSides() throws IOException {
         // On a busy machine, a heartbeat can be late by a second.
-        TransportLimits limits =
-                TransportLimits.DEFAULT.withTimes(Duration.ofSeconds(5), Duration.ofMillis(50), Duration.ofSeconds(2));
+        TransportLimits limits = Nodes.times(Duration.ofSeconds(5), Duration.ofMillis(50), Duration.ofSeconds(2));
         try (Transport n2 = Nodes.open(with(config(N2, anyPort(), Map.of(N1, nowhere())), limits), two);
                 Proxy proxy = new Proxy(n2.address())) {
             try (Transport n1 = Nodes.open(with(config(N1, anyPort(), Map.of(N2, proxy.address())), limits), one)) {
