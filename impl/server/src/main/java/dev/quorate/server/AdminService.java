@@ -1,23 +1,27 @@
 package dev.quorate.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
+import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Connector;
 import dev.quorate.server.admin.Request;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.GrpcServer;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.grpc.StatusException;
-import dev.quorate.server.peers.CertificateIdentity;
+import dev.quorate.server.members.Member;
 import dev.quorate.server.peers.Printable;
+import dev.quorate.server.zookeeper.Authentication;
 import io.grpc.Status.Code;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.net.URLDecoder;
 import java.security.MessageDigest;
-import java.util.HashSet;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The gRPC service behind {@code quorate admin}. It is on the port for other servers, which every server has, even one
@@ -26,9 +30,12 @@ import java.util.Set;
 record AdminService(ServerParts parts) {
     private static final int MAX_REQUEST_BYTES = 64 << 10;
 
+    /** Anybody may connect, so nobody keeps a connection. Clients open a new one by themselves. */
+    private static final Optional<Duration> CONNECTION_AGE = Optional.of(Duration.ofSeconds(30));
+
     GrpcServer start() throws IOException {
         Methods methods = new Methods().add(Connector.METHOD, BytesValue.getDefaultInstance(), this::ask);
-        return new GrpcServer(methods, MAX_REQUEST_BYTES, (method, succeeded, nanos) -> {}, List.of());
+        return new GrpcServer(methods, MAX_REQUEST_BYTES, CONNECTION_AGE, (method, succeeded, nanos) -> {}, List.of());
     }
 
     private void ask(BytesValue request, Call call) {
@@ -48,26 +55,46 @@ record AdminService(ServerParts parts) {
 
     /** Why the caller is not an operator. Without TLS and without a superuser, nobody has an identity, and all are. */
     private Optional<String> refusal(Call call, Request request) {
-        Optional<String> superuser = parts.config.superuser().map(Connector::encode);
-        Optional<CertificateIdentity> certificate = call.certificate();
-        if (superuser.isPresent()
-                && isEqual(superuser.get(), call.header(Connector.SUPERUSER).orElse(""))) {
+        Map<NodeId, Member> members = parts.membership.roster().present();
+        Optional<String> folder = call.header(Connector.FOLDER);
+        Optional<String> superuser = parts.config.superuser();
+        if (request instanceof Request.ChangeMember change
+                && change.step() == Request.MemberStep.FORGET
+                && parts.membership
+                        .roster()
+                        .member(change.member())
+                        .filter(Member::isRemoved)
+                        .isPresent()) {
+            // This step is done. A server that removes itself may repeat it, when it is no member any more.
             return Optional.empty();
-        } else if (certificate.isPresent()) {
-            Set<String> members = new HashSet<>(parts.view().addresses().keySet());
-            if (request instanceof Request.ChangeMember change
-                    && change.step() == Request.MemberStep.FORGET
-                    && certificate.get().isNode(change.member())) {
-                // A server that removes itself may repeat the last step, when it is no member any more.
-                members.add(change.member().name());
-            }
-            return certificate.get().refusalAsOperator(members);
+        } else if (folder.isPresent()
+                && members.values().stream().noneMatch(one -> isEqual(Long.toString(one.folder()), folder.get()))) {
+            // Not a refusal for good: the caller may be new, or another cluster may have taken over this address.
+            throw new StatusException(Code.FAILED_PRECONDITION, "the server that asks is not a member of this cluster");
+        } else if (superuser.isPresent() && isEqual(superuser.get(), hashedPassword(call))) {
+            return Optional.empty();
+        } else if (call.certificate().isPresent()) {
+            return call.certificate()
+                    .get()
+                    .refusalAsOperator(parts.view().addresses().keySet());
         }
-        return superuser.map(name -> "only ZooKeeper's superuser may do this; set QUORATE_SUPERUSER to USER:PASSWORD");
+        return superuser
+                .filter(name -> folder.isEmpty())
+                .map(name -> "only ZooKeeper's superuser may do this; set QUORATE_SUPERUSER to USER:PASSWORD");
+    }
+
+    private static String hashedPassword(Call call) {
+        try {
+            return Authentication.digest(
+                    URLDecoder.decode(call.header(Connector.SUPERUSER).orElse(""), UTF_8)
+                            .getBytes(UTF_8));
+        } catch (IllegalArgumentException e) {
+            throw new StatusException(Code.INVALID_ARGUMENT, "malformed header " + Connector.SUPERUSER);
+        }
     }
 
     /** Takes the same time however many characters are right. */
     private static boolean isEqual(String secret, String guess) {
-        return MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8), guess.getBytes(StandardCharsets.UTF_8));
+        return MessageDigest.isEqual(secret.getBytes(UTF_8), guess.getBytes(UTF_8));
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.server;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.AdminClient;
+import dev.quorate.server.admin.Connector;
 import dev.quorate.server.admin.MemberChanges;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.admin.Response.MemberStatus;
@@ -15,7 +16,9 @@ import dev.quorate.server.service.ServerView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -92,7 +95,10 @@ record ClusterView(
                     changes.add(new NodeId(name));
                 }
             }
-            leaving.forEach(name -> changes.remove(new NodeId(name)));
+            // The others no longer listen to this server once it has left.
+            leaving.stream()
+                    .sorted(Comparator.comparing(id()::equals))
+                    .forEach(name -> changes.remove(new NodeId(name)));
         });
     }
 
@@ -107,8 +113,11 @@ record ClusterView(
                     var servers = members().stream()
                             .map(member -> Addresses.parse(member.address()))
                             .toList();
+                    var self = Map.of(
+                            Connector.FOLDER,
+                            Long.toString(membership.introduction().folder()));
                     try (AdminClient client =
-                            AdminClient.open(servers, config.cluster(), config.tls(), config.superuser(), TIMEOUT)) {
+                            AdminClient.open(servers, config.cluster(), config.tls(), self, TIMEOUT)) {
                         action.accept(client);
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);

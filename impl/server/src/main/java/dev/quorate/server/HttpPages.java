@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -92,7 +93,11 @@ final class HttpPages implements AutoCloseable {
             if (!exchange.getRequestMethod().equals("GET")) {
                 send(exchange, NOT_ALLOWED, "text/plain", "only GET is supported\n");
                 return;
-            } else if (!isAllowed(exchange)) {
+            } else if (!isAllowed(
+                    exchange.getHttpContext().getServer().getAddress().getAddress(),
+                    exchange.getRemoteAddress().getAddress(),
+                    String.valueOf(exchange.getRequestHeaders().getFirst("Host")),
+                    exchange.getRequestURI().getPath())) {
                 send(
                         exchange,
                         FORBIDDEN,
@@ -110,14 +115,9 @@ final class HttpPages implements AutoCloseable {
         }
     }
 
-    private static boolean isAllowed(HttpExchange exchange) {
-        boolean isLocal = exchange.getRemoteAddress().getAddress().isLoopbackAddress()
-                && LOCAL_HOST
-                        .matcher(String.valueOf(exchange.getRequestHeaders().getFirst("Host")))
-                        .matches();
-        boolean isPublished =
-                !exchange.getHttpContext().getServer().getAddress().getAddress().isLoopbackAddress();
-        return isLocal || (isPublished && exchange.getRequestURI().getPath().equals("/metrics"));
+    static boolean isAllowed(InetAddress bound, InetAddress client, String host, String path) {
+        boolean isLocal = client.isLoopbackAddress() && LOCAL_HOST.matcher(host).matches();
+        return isLocal || (!bound.isLoopbackAddress() && path.equals("/metrics"));
     }
 
     private static void send(HttpExchange exchange, int code, String type, String text) throws IOException {

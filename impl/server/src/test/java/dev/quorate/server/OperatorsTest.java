@@ -1,12 +1,16 @@
 package dev.quorate.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.Empty;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.AdminClient;
+import dev.quorate.server.admin.Connector;
 import dev.quorate.server.admin.Request.MemberStep;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
@@ -25,7 +29,9 @@ import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,15 +125,26 @@ class OperatorsTest {
 
     @Test
     void theSuperusersPasswordGuardsThePortForServersToo() throws IOException {
-        Optional<String> right = Optional.of(Authentication.digest("root:right".getBytes(UTF_8)));
-        Optional<String> wrong = Optional.of(Authentication.digest("root:wrong".getBytes(UTF_8)));
-        try (Server server =
-                Server.start(config().withZooKeeper(ClientPort.Config.of(ANY_PORT, Optional.empty(), right)))) {
-            for (Optional<String> user : List.of(Optional.<String>empty(), wrong, right)) {
-                try (AdminClient admin =
-                        AdminClient.open(List.of(server.address()), "quorate", Optional.empty(), user, TIMEOUT)) {
-                    checkAdmin(admin, user.equals(right));
+        String hash = Authentication.digest("root:right".getBytes(UTF_8));
+        ClientPort.Config port = ClientPort.Config.of(ANY_PORT, Optional.empty(), Optional.of(hash));
+        try (Server server = Server.start(config().withZooKeeper(port))) {
+            for (String user : List.of("", "root:wrong", hash, "root:right")) {
+                try (AdminClient admin = AdminClient.open(
+                        List.of(server.address()),
+                        "quorate",
+                        Optional.empty(),
+                        Map.of(Connector.SUPERUSER, user),
+                        TIMEOUT)) {
+                    checkAdmin(admin, user.equals("root:right"));
                 }
+            }
+            try (AdminClient impostor = AdminClient.open(
+                    List.of(server.address()),
+                    "quorate",
+                    Optional.empty(),
+                    Map.of(Connector.FOLDER, "0"),
+                    Duration.ofMillis(100))) {
+                assertThrows(UncheckedIOException.class, () -> impostor.backup(OutputStream.nullOutputStream()));
             }
             try (AdminClient other = AdminClient.open(List.of(), "prod", Optional.empty(), TIMEOUT)) {
                 String why = assertThrows(CompletionException.class, other.status(server.address())::join)
@@ -134,6 +152,85 @@ class OperatorsTest {
                         .getMessage();
                 assertEquals("expected cluster 'prod', but the node belongs to 'quorate'", why);
             }
+        }
+    }
+
+    /** The kernel accepts the connection, but nobody reads from it. */
+    @Test
+    void aSilentServerIsGivenUpAndTheNextOneIsAsked() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                Server server = Server.start(config())) {
+            InetSocketAddress first = (InetSocketAddress) silent.getLocalSocketAddress();
+            try (AdminClient alone =
+                            AdminClient.open(List.of(first), "quorate", Optional.empty(), Duration.ofMillis(200));
+                    AdminClient both =
+                            AdminClient.open(List.of(first, server.address()), "quorate", Optional.empty(), TIMEOUT)) {
+                String why =
+                        assertThrows(UncheckedIOException.class, alone::members).getMessage();
+                assertTrue(why.endsWith("the server did not answer in time"), why);
+                assertEquals(1, both.members().members().size());
+            }
+        }
+    }
+
+    /** Takes a minute. One stranger is idle; the other begins a call, and never sends its request. */
+    @Tag("full")
+    @Timeout(600)
+    @Test
+    void connectionsOfOperatorsExpire() throws IOException {
+        byte[] greeting = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(ISO_8859_1);
+        // A HEADERS frame for stream 1, in HPACK: POST, http, the path, and the content type.
+        byte[] call =
+                "\0\0\51\1\4\0\0\0\1\203\206\4\22/quorate.Admin/Ask\17\20\20application/grpc".getBytes(ISO_8859_1);
+        try (Server server = Server.start(config());
+                AdminClient admin = AdminClient.open(List.of(), "quorate", Optional.empty(), TIMEOUT);
+                Socket idle = connect(server.address());
+                Socket stuck = connect(server.address())) {
+            admin.status(server.address()).join();
+            idle.getOutputStream().write(greeting);
+            stuck.getOutputStream().write(greeting);
+            stuck.getOutputStream().write(call);
+            for (Socket stranger : List.of(idle, stuck)) {
+                stranger.setSoTimeout((int) TIMEOUT.multipliedBy(2).toMillis());
+                stranger.getInputStream().readAllBytes();
+            }
+            // An operator's client connects again by itself.
+            admin.status(server.address()).join();
+        }
+    }
+
+    @Test
+    void otherMachinesGetTheMetricsAndNoOtherPage() throws IOException {
+        InetAddress server = InetAddress.getByName("10.0.0.1");
+        InetAddress prometheus = InetAddress.getByName("10.0.0.9");
+        for (String host : List.of("10.0.0.1:8101", "quorate.example", "localhost")) {
+            for (String path : List.of("/", "/cluster", "/status", "/metrics")) {
+                assertEquals(path.equals("/metrics"), HttpPages.isAllowed(server, prometheus, host, path), host + path);
+            }
+        }
+    }
+
+    @Test
+    void theMetricsAreAtTheAddressThatWasAskedFor() throws IOException {
+        InetSocketAddress wanted = new InetSocketAddress("127.0.0.2", 0);
+        assumeTrue(wanted.getAddress().isReachable(1_000), "this machine has no address " + wanted);
+        ServerConfig usual = config();
+        try (Server server = Server.start(new ServerConfig(
+                ONE,
+                usual.cluster(),
+                usual.members(),
+                usual.data(),
+                usual.protocol(),
+                ANY_PORT,
+                usual.tls(),
+                usual.zookeeper(),
+                usual.etcd(),
+                Optional.of(wanted),
+                usual.replica(),
+                usual.tracing()))) {
+            InetSocketAddress http = server.httpAddress().orElseThrow();
+            assertEquals(wanted.getAddress(), http.getAddress());
+            assertEquals(200, status(connect(http), "GET /metrics", "127.0.0.2"));
         }
     }
 

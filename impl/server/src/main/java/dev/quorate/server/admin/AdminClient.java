@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,19 +44,20 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
      */
     public static AdminClient open(List<InetSocketAddress> servers, String cluster, Optional<Tls> tls, Duration timeout)
             throws IOException {
-        return open(servers, cluster, tls, Optional.empty(), timeout);
+        return open(servers, cluster, tls, Map.of(), timeout);
     }
 
-    /** Creates a client that may also prove to be an operator by the name and hashed password of ZooKeeper's superuser. */
+    /** Creates a client that says who it is, by the header {@link Connector#SUPERUSER} or {@link Connector#FOLDER}. */
     public static AdminClient open(
             List<InetSocketAddress> servers,
             String cluster,
             Optional<Tls> tls,
-            Optional<String> superuser,
+            Map<String, String> headers,
             Duration timeout)
             throws IOException {
-        Map<String, String> headers = Map.of(Connector.CLUSTER, cluster, Connector.SUPERUSER, superuser.orElse(""));
-        return new AdminClient(List.copyOf(servers), new Connector(headers, tls), timeout);
+        Map<String, String> all = new HashMap<>(headers);
+        all.put(Connector.CLUSTER, cluster);
+        return new AdminClient(List.copyOf(servers), new Connector(all, tls), timeout);
     }
 
     /** Asks one server for its status. Fails if it does not answer in time. */

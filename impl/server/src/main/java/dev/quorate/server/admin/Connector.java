@@ -22,8 +22,11 @@ public final class Connector implements AutoCloseable {
     /** The header with the name of the cluster, so that a wrong address does no harm to another one. */
     public static final String CLUSTER = "quorate-cluster";
 
-    /** The header with the name and the hashed password of ZooKeeper's superuser. */
+    /** The header with the name and the password of ZooKeeper's superuser, as {@code USER:PASSWORD}. */
     public static final String SUPERUSER = "quorate-superuser";
+
+    /** The header with which a server asks on behalf of its clients: the identity of its data folder. */
+    public static final String FOLDER = "quorate-folder";
 
     private final Map<String, String> headers = new HashMap<>();
     private final GrpcClient grpc;

@@ -5,13 +5,13 @@ import static dev.quorate.server.storage.DiskException.LOST_MAJORITY;
 import dev.quorate.server.UsageException;
 import dev.quorate.server.admin.AdminClient;
 import dev.quorate.server.admin.NoAnswerException;
-import dev.quorate.server.zookeeper.Authentication;
+import dev.quorate.server.admin.Connector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Mixin;
@@ -62,14 +62,11 @@ final class AdminOptions {
         return Optional.ofNullable(timeout).map(ClusterInputs::timeout);
     }
 
-    private Optional<String> superuser() {
-        return Optional.ofNullable(superuser).map(user -> Authentication.digest(user.getBytes(StandardCharsets.UTF_8)));
-    }
-
     /** Runs an action with a client, and returns the exit status. */
     int with(ToIntFunction<AdminClient> action) {
+        Map<String, String> headers = superuser == null ? Map.of() : Map.of(Connector.SUPERUSER, superuser);
         try (AdminClient client = AdminClient.open(
-                servers(), name, tls.files(), superuser(), timeout().orElse(ANSWER))) {
+                servers(), name, tls.files(), headers, timeout().orElse(ANSWER))) {
             return action.applyAsInt(client);
         } catch (UncheckedIOException e) {
             throw new NoAnswerException(

@@ -22,7 +22,6 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,6 +43,14 @@ final class SnapshotCommand {
 
     /** More writes than a cluster is likely to have had since its backup. Kubernetes' manual suggests this number. */
     private static final long USUAL_BUMP = 1_000_000_000;
+
+    /**
+     * A clock in revisions: it began in 2025, and runs faster than a cluster writes. It has 14 digits until 2056. More would be
+     * rounded by Lua's cjson.
+     */
+    private static final long CLOCK_START_MILLIS = 1_735_689_600_000L;
+
+    private static final long REVISIONS_PER_MILLISECOND = 100;
 
     /** Leaves room for all revisions that will ever follow. */
     private static final long MAX_REVISION = Long.MAX_VALUE / 2;
@@ -131,7 +138,7 @@ final class SnapshotCommand {
                             names = "--bump-revision",
                             paramLabel = "N",
                             description =
-                                    "Raise the revision or zxid by N. Default: by a billion, and at least to the microseconds since 1970.")
+                                    "Raise the revision or zxid by N. Default: to 100,000 for each second since 2025.")
                     Long bump,
             @Parameters(paramLabel = "SOURCE") Path source) {
         Map<NodeId, String> addresses = new TreeMap<>();
@@ -159,10 +166,15 @@ final class SnapshotCommand {
         });
     }
 
-    /** With the clock, a second restore of the same backup also begins above all revisions of the first one. */
+    /** No cluster has overtaken the clock, so this one begins above all earlier ones, even those from the same backup. */
     private static long raised(long revision, Long bump) {
-        if (bump == null) {
-            return Math.max(revision + USUAL_BUMP, TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
+        long clock = (System.currentTimeMillis() - CLOCK_START_MILLIS) * REVISIONS_PER_MILLISECOND;
+        if (bump == null && revision < clock) {
+            return clock;
+        } else if (bump == null) {
+            ServerCommands.say(
+                    "warning: the revision is ahead of the clock, and rises by a billion. If this backup was restored before, use a larger --bump-revision");
+            return revision + USUAL_BUMP;
         } else if (bump < 1 || bump > MAX_REVISION - revision) {
             // With 0, a watch from the backup's revision would miss its events without an error.
             throw new UsageException("--bump-revision " + bump + ": expected 1 to " + (MAX_REVISION - revision));

@@ -83,7 +83,9 @@ public final class EtcdPort implements AutoCloseable {
         Methods methods = new Methods();
         HealthStatusManager health = new HealthStatusManager();
         GrpcPort port = new GrpcPort(
-                methods, new GrpcServer(methods, MAX_MESSAGE_BYTES, meter, List.of(health.getHealthService())));
+                methods,
+                new GrpcServer(
+                        methods, MAX_MESSAGE_BYTES, Optional.empty(), meter, List.of(health.getHealthService())));
         ExecutorService helper = Executors.newSingleThreadExecutor(new DefaultThreadFactory("quorate-etcd", true));
         BooleanSupplier isServing =
                 serve(methods, service, view, config.tls().isPresent(), FrontEndHost.of(port.thread()), helper);

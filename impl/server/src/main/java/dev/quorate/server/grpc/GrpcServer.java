@@ -34,6 +34,7 @@ import io.netty.channel.local.LocalServerChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,9 +105,12 @@ public final class GrpcServer implements AutoCloseable {
      * Starts a server.
      *
      * @param maxBytes maximum size of a message from a client
+     * @param age after this time, a connection takes no more calls; after twice this time, it is closed
      * @param standard services of the library
      */
-    public GrpcServer(Methods methods, int maxBytes, Meter meter, List<BindableService> standard) throws IOException {
+    public GrpcServer(
+            Methods methods, int maxBytes, Optional<Duration> age, Meter meter, List<BindableService> standard)
+            throws IOException {
         this.maxBytes = maxBytes;
         this.meter = meter;
         GrpcClient.quietLibrary();
@@ -129,6 +133,9 @@ public final class GrpcServer implements AutoCloseable {
                 .addTransportFilter(new FindingConnections())
                 .addStreamTracerFactory(new CountingBytes())
                 .fallbackHandlerRegistry(new Registry(methods));
+        age.map(Duration::toMillis)
+                .ifPresent(millis -> builder.maxConnectionAge(millis, TimeUnit.MILLISECONDS)
+                        .maxConnectionAgeGrace(millis, TimeUnit.MILLISECONDS));
         standard.forEach(builder::addService);
         server = builder.build().start();
     }

@@ -327,14 +327,11 @@ public final class Membership implements Service {
         }
     }
 
-    /** A member was accepted. Its address may be new, or this server has not heard yet that the member was replaced. */
+    /** A member was accepted. Its address may be new. */
     private void learn(NodeId node, Introduction introduction) {
         Member known = roster.members().get(node);
         if (known != null && known.folder() == introduction.folder()) {
             change(roster.with(node, known.at(introduction.address())));
-        } else if (known != null && introduction.generation() > known.generation()) {
-            change(roster.with(
-                    node, new Member(introduction.generation(), introduction.folder(), introduction.address(), 0)));
         }
     }
 

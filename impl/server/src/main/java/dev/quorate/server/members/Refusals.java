@@ -19,8 +19,7 @@ final class Refusals {
                     Refusal.Reason.UNKNOWN_PEER,
                     "server " + node + " is not a member of this cluster; to add it, run `quorate admin add " + node
                             + "`");
-        } else if (introduction.folder() == known.get().folder()
-                || introduction.generation() > known.get().generation()) {
+        } else if (introduction.folder() == known.get().folder()) {
             return Optional.empty();
         } else if (known.get().isRemoved()) {
             return refuse(
@@ -37,9 +36,9 @@ final class Refusals {
     }
 
     private static String replaced(NodeId node) {
-        return "server " + node
-                + " was replaced, and this is its old data folder. Start it with its new folder, or with"
-                + " an empty one and `quorate admin replace " + node + "`";
+        return "server " + node + " belongs to another cluster with the same name, or it was replaced and this is its"
+                + " old data folder. If it was replaced, start it with its new folder, or with an empty one and"
+                + " `quorate admin replace " + node + "`";
     }
 
     private static Optional<Refusal> refuse(Refusal.Reason reason, String text) {

@@ -34,6 +34,9 @@
  * raises the <em>generation</em> of the member. Servers tell each other what they know, and the higher generation
  * counts. The old folder is refused from then on.
  *
+ * <p>A server never accepts a folder on the word of its owner, only on that of a member. So the folders are the identity of a
+ * cluster, and two clusters with the same name refuse each other.
+ *
  * <p>The new server begins when every other server has accepted its folder, or is new itself and has heard from this
  * one. A server says that it has accepted a folder only after it has closed the connections with the old server, and has handled
  * all messages that had arrived on them. So nothing from the old server arrives after the new one has begun.

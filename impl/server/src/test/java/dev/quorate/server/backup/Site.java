@@ -127,7 +127,7 @@ public final class Site implements AutoCloseable {
         servers.remove(server).close();
     }
 
-    EtcdClient client(int server) throws IOException {
+    public EtcdClient client(int server) throws IOException {
         return EtcdClient.open(List.of(server(server).etcdAddress().orElseThrow()), Optional.empty(), PATIENCE);
     }
 

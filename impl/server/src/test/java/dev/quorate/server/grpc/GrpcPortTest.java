@@ -48,7 +48,7 @@ class GrpcPortTest {
         methods.add("test/Echo", PART, (request, call) -> call.reply(request))
                 .add("test/Wait", PART, (request, call) -> waiting.complete(call))
                 .addStream("test/Flood", PART, Flood::new);
-        server = new GrpcServer(methods, 1 << 17, (method, succeeded, nanos) -> {}, List.of());
+        server = new GrpcServer(methods, 1 << 17, Optional.empty(), (method, succeeded, nanos) -> {}, List.of());
         port = new GrpcPort(methods, server);
         port.listen(Transport.Config.local(0), Optional.empty());
         channel = Grpc.newChannelBuilderForAddress(

@@ -54,6 +54,16 @@ class MembershipTest {
         assertTrue(one.hasJoined(THREE));
     }
 
+    @Test
+    void aFolderThatNoMemberHasAdmittedIsRefusedWhateverItsGeneration() {
+        Introduction stranger = new Introduction(NEW_FOLDER, 2, "c:1");
+        assertTrue(one.introduced(THREE, stranger).isPresent());
+        one.turn(0);
+        assertEquals(FOUNDED, one.roster());
+        hears(TWO, 2);
+        assertEquals(Optional.empty(), one.introduced(THREE, stranger));
+    }
+
     /** @param generation the one that the sender gives the new folder */
     private void hears(NodeId from, int generation) {
         Roster roster = FOUNDED.with(THREE, new Member(generation, NEW_FOLDER, "c:1", 0));

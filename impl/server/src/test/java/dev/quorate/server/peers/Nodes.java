@@ -33,7 +33,7 @@ final class Nodes {
         Methods methods = new Methods()
                 .add(Connector.METHOD, BytesValue.getDefaultInstance(), (request, call) -> call.reply(request));
         try {
-            return new GrpcServer(methods, 1 << 20, (method, succeeded, nanos) -> {}, List.of());
+            return new GrpcServer(methods, 1 << 20, Optional.empty(), (method, succeeded, nanos) -> {}, List.of());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

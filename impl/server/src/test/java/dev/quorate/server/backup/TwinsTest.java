@@ -1,0 +1,130 @@
+package dev.quorate.server.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.server.etcd.CallException;
+import dev.quorate.server.etcd.EtcdClient;
+import dev.quorate.server.etcd.EtcdMethod;
+import dev.quorate.testing.Await;
+import io.etcd.jetcd.api.MemberListRequest;
+import io.etcd.jetcd.api.MemberListResponse;
+import io.etcd.jetcd.api.MemberRemoveRequest;
+import io.etcd.jetcd.api.MemberRemoveResponse;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One backup is restored twice, with the same name. */
+@Timeout(600)
+class TwinsTest {
+    @TempDir
+    private Path folder;
+
+    private Path backup;
+
+    @BeforeEach
+    void save() throws IOException {
+        backup = folder.resolve("backup");
+        try (Site old = new Site(folder, "old", "raft", 1).start()) {
+            old.save(backup);
+        }
+    }
+
+    private Site twin(String place, int size) throws IOException {
+        return new Site(Files.createDirectory(folder.resolve(place)), "new", "raft", size);
+    }
+
+    /** A server that has replaced another one is the hard case: the second cluster might have missed that. */
+    @Tag("full")
+    @Test
+    void aServerOfTheFirstClusterCannotDisturbTheSecond() throws IOException {
+        try (Site first = twin("first", 3);
+                Site second = twin("second", 3).atTheAddressesOf(first)) {
+            first.restore(0, backup);
+            second.restore(0, backup);
+            first.start().stop(3);
+            Site.delete(first.data(3));
+            first.start(3);
+            Await.until(
+                    "it is refused",
+                    Site.PATIENCE,
+                    () -> first.server(3).trouble().contains("other data"));
+            first.admin(0, "replace", "3");
+            List.of(1, 2).forEach(first::stop);
+            List.of(1, 2).forEach(second::start);
+
+            Await.until(
+                    "it is refused",
+                    Site.PATIENCE,
+                    () -> first.server(3).trouble().contains("another cluster with the same name"));
+            try (EtcdClient stray = first.client(3);
+                    EtcdClient client = second.client(1)) {
+                EtcdClient.await(client.put("k", "v"));
+                assertThrows(CallException.class, () -> removeServer2(stray));
+                assertEquals(3, members(client).getMembersCount());
+                assertEquals(Optional.of("v"), EtcdClient.await(client.get("k")));
+            }
+        }
+    }
+
+    private static MemberListResponse members(EtcdClient client) {
+        return client.await(
+                new EtcdMethod<>("Cluster/MemberList", true, MemberListResponse.parser()),
+                MemberListRequest.getDefaultInstance());
+    }
+
+    /** The server that gets this request passes it on to the addresses of its members. */
+    private static void removeServer2(EtcdClient client) {
+        client.await(
+                new EtcdMethod<>("Cluster/MemberRemove", false, MemberRemoveResponse.parser()),
+                MemberRemoveRequest.newBuilder()
+                        .setID(members(client).getMembers(1).getID())
+                        .build());
+    }
+
+    /** Lua's cjson, and so APISIX, writes numbers with 14 digits. */
+    @Test
+    void revisionsHaveAtMost14DigitsAndNeverGoBack() throws IOException {
+        Path young = folder.resolve("young");
+        long before;
+        try (Site site = twin("site", 1)) {
+            before = revision(site.restore(0, backup));
+            site.start().save(young);
+        }
+        List<Path> sources = List.of(young, young, backup, young);
+        for (int i = 0; i < sources.size(); i++) {
+            long start = System.currentTimeMillis();
+            Await.until("the clock has moved", () -> System.currentTimeMillis() > start);
+            long revision = revision(new Site(folder, "again" + i, "raft", 1).restore(0, sources.get(i)));
+            assertTrue(revision > before, revision + " follows " + before);
+            assertTrue(Long.toString(revision).length() <= 14, "revision " + revision);
+            before = revision;
+        }
+    }
+
+    @Test
+    void aRevisionThatIsAheadOfTheClockStillRisesWithAWarning() throws IOException {
+        Site ahead = twin("ahead", 1);
+        long before = revision(ahead.restore(0, backup, "--bump-revision", 2_000_000_000_000_000L));
+        String output = new Site(folder, "again", "raft", 1).restore(0, ahead.data(1));
+        assertEquals(before + 1_000_000_000, revision(output));
+        assertTrue(output.contains("warning: the revision is ahead of the clock"), output);
+    }
+
+    private static long revision(String output) {
+        Matcher line = Pattern.compile("restored .* revision (\\d+)").matcher(output);
+        assertTrue(line.find(), output);
+        return Long.parseLong(line.group(1));
+    }
+}
