@@ -27,6 +27,8 @@ import java.util.function.Consumer;
  * <p>No protocol keeps its commit index on disk, so only the snapshot is known to be committed. The entries after it are
  * applied all the same: each may have been acknowledged, and a client whose write has timed out must expect that it took
  * effect.
+ *
+ * <p>A damaged log is read up to the damage. A server must refuse it, but it may be all that is left of a cluster.
  */
 public final class Survivor {
 
@@ -46,7 +48,7 @@ public final class Survivor {
      * Reads a data folder.
      *
      * @param report receives lines that say what was found, and what may have been lost
-     * @throws DiskException if the folder is in use, damaged or without data
+     * @throws DiskException if the folder is in use or without data, or its snapshot is damaged
      */
     public static Backup<?> read(Path path, Consumer<String> report) throws IOException {
         try (StoppedFolder folder = StoppedFolder.open(path)) {
@@ -67,13 +69,16 @@ public final class Survivor {
             throws IOException {
         NodeId id = new NodeId(identity.node());
         AtomicReference<N> replayed = new AtomicReference<>(adapter.protocol().initial(id));
-        long torn =
-                folder.replay(record -> replayed.set(adapter.codec().replayAll(replayed.get(), new Decoder(record))));
+        boolean isWhole = folder.replay(
+                record -> replayed.set(adapter.codec().replayAll(replayed.get(), new Decoder(record))), report);
         N node = adapter.protocol()
                 .step(replayed.get(), adapter.log().restart(id))
                 .state();
         Status log = adapter.log().status(id, node);
-        if (log.lastIndex() == 0) {
+        Optional<S> latest = isWhole
+                ? Optional.empty()
+                : SnapshotStore.latest(folder.disk(), path).map(one -> snapshot(machine, List.of(one.command())));
+        if (log.lastIndex() == 0 && latest.isEmpty()) {
             throw new DiskException(
                     "data folder " + path + " has no data: its log is empty; use that of another server");
         }
@@ -83,7 +88,13 @@ public final class Survivor {
             Optional<Command> command = adapter.log().command(node, ++last);
             state = command.isPresent() ? machine.apply(state, command.get()).state() : state;
         }
-        report(log, last, torn);
+        report(log, last);
+        if (latest.isPresent() && machine.revision(latest.get()) > machine.revision(state)) {
+            state = latest.get();
+            say("LOST: all entries after the latest snapshot, which is used in place of the log");
+        } else if (!isWhole) {
+            say("LOST: all entries after entry %d. They may have been acknowledged", last);
+        }
         return new Backup<>(identity.cluster(), machine, state);
     }
 
@@ -94,7 +105,7 @@ public final class Survivor {
                         .state();
     }
 
-    private void report(Status log, long last, long torn) {
+    private void report(Status log, long last) {
         say(
                 "%s: server %s of cluster %s (%s), term %d, last entry %d",
                 path, identity.node(), identity.cluster(), identity.protocol(), log.term(), log.lastIndex());
@@ -105,9 +116,6 @@ public final class Survivor {
         }
         if (last < log.lastIndex()) {
             say("dropped: entries %d to %d, because this server lacks the first of them", last + 1, log.lastIndex());
-        }
-        if (torn > 0) {
-            say("dropped: %d bytes of an unfinished or damaged write at the end of the log", torn);
         }
         if (log.recovering()) {
             say("warning: this server had replaced a lost disk, and had not caught up yet");

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -79,6 +80,14 @@ public final class SnapshotStore {
         SnapshotStore store = new SnapshotStore(new Folder(disk, data.resolve(FOLDER)), Pace.UNLIMITED);
         store.present.add(snapshot.command());
         return store.read(machine, snapshot);
+    }
+
+    /** The latest snapshot in a data folder, whether or not its log refers to it. */
+    public static Optional<SnapshotReference> latest(Disk disk, Path data) throws IOException {
+        return new Folder(disk, data.resolve(FOLDER))
+                .names().stream()
+                        .flatMap(name -> named(name).stream())
+                        .max(Comparator.comparingLong(SnapshotReference::applied));
     }
 
     private static String name(SnapshotReference snapshot) {

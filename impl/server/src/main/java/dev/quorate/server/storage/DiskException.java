@@ -43,6 +43,11 @@ public final class DiskException extends RuntimeException {
         return new DiskException(getMessage() + RESTORE);
     }
 
+    /** The message without that advice. */
+    String finding() {
+        return getMessage().replace(RESTORE, "");
+    }
+
     /** A file of the data folder is missing. */
     public static DiskException missing(Path folder, String what) {
         return new DiskException("data folder " + folder + " is incomplete: " + what + RESTORE);

@@ -145,6 +145,18 @@ final class SegmentReader implements Closeable {
         return Optional.empty();
     }
 
+    /** The highest number that an intact header has, even behind a damaged record. */
+    long lastNumber() throws IOException {
+        long last = number;
+        for (long at = offset; fetch(at, RecordHeader.BYTES); at++) {
+            if (RecordHeader.number(buffer, at(at)) > last
+                    && RecordHeader.read(buffer, at(at), checksum).isPresent()) {
+                last = RecordHeader.number(buffer, at(at));
+            }
+        }
+        return last;
+    }
+
     private int at(long place) {
         return (int) (place - bufferStart);
     }

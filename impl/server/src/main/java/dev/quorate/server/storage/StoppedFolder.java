@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The data folder of a stopped server, only for reading. No server can start with it until it is closed. */
@@ -50,15 +51,55 @@ public final class StoppedFolder implements Closeable {
     }
 
     /**
-     * Passes the records to a consumer, like {@link Storage#replay}.
+     * Passes the records to a consumer, like {@link Storage#replay}, but only up to the first damage.
      *
-     * @return how many bytes at the end of the log are no records
-     * @throws DiskException if something that was acknowledged is missing or damaged
+     * @param report receives lines that say what is damaged, and what was left out
+     * @return whether all records that are known to have been synced were passed
      */
-    public long replay(Consumer<ByteBuffer> record) throws IOException {
-        Recovery recovery = Recovery.of(folder, IdentityFile.read(folder).secret());
+    public boolean replay(Consumer<ByteBuffer> record, Consumer<String> report) throws IOException {
+        long secret = IdentityFile.read(folder).secret();
+        Recovery recovery;
+        try {
+            recovery = Recovery.of(folder, secret);
+        } catch (DiskException damage) {
+            report.accept("DAMAGED: " + damage.finding());
+            report.accept("LOST: " + salvage(secret, record));
+            return false;
+        }
         recovery.replay(folder, record);
-        return recovery.tail().tornBytes();
+        if (recovery.tail().tornBytes() > 0) {
+            report.accept("dropped: " + recovery.tail().tornBytes()
+                    + " bytes of an unfinished or damaged write at the end of the log");
+        }
+        return true;
+    }
+
+    /** Returns which records are left out. Those behind the damage are of no use, because each builds on all before it. */
+    private String salvage(long secret, Consumer<ByteBuffer> consumer) throws IOException {
+        long passed = FileNames.checkpoints(folder.names()).stream().reduce(0L, Math::max);
+        try {
+            if (passed > 0) {
+                Checkpoints.read(folder, secret, passed, consumer);
+            }
+        } catch (DiskException reported) {
+            return "the rest of the checkpoint, and the whole log after it";
+        }
+        String end = "the end";
+        for (long first : FileNames.segments(folder.names())) {
+            try (SegmentReader reader = SegmentReader.open(folder, secret, first)) {
+                for (Optional<ByteBuffer> next = reader.next(); next.isPresent(); next = reader.next()) {
+                    if (reader.number() == passed + 1) {
+                        consumer.accept(next.get());
+                        passed++;
+                    }
+                }
+                long last = reader.lastNumber();
+                end = last > passed ? String.valueOf(last) : "the end";
+            } catch (DiskException unreadable) {
+                end = "the end";
+            }
+        }
+        return "records " + (passed + 1) + " to " + end + " of the log";
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +97,22 @@ class BackupFileTest {
                         .build();
                 assertEquals(60, client.await(EtcdMethod.TIME_TO_LIVE, lease).getGrantedTTL());
             }
+        }
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void onlyItsOwnerCanReadABackup() throws IOException {
+        Path file = lock(1);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        Path offline = folder.resolve("offline");
+        try (Site site = new Site(folder, "young", "raft", 1)) {
+            site.restore(0, file);
+            Site.run(0, "snapshot", "save", "--from", site.data(1), offline);
+            site.start().save(file);
+        }
+        for (Path backup : List.of(file, offline)) {
+            assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)));
         }
     }
 
