@@ -123,7 +123,8 @@ public final class EtcdPort implements AutoCloseable {
         WatchHub hub = new WatchHub(frontEnd);
         NameClaims claims = new NameClaims(frontEnd);
         ElectionService elections = new ElectionService(frontEnd, claims);
-        new KeyService(frontEnd).addTo(methods);
+        PagedReads pages = new PagedReads();
+        new KeyService(frontEnd, pages).addTo(methods);
         new LeaseService(frontEnd, renewals).addTo(methods);
         new ClusterService(frontEnd, view, isSecure).addTo(methods);
         new MaintenanceService(frontEnd).addTo(methods);
@@ -145,7 +146,7 @@ public final class EtcdPort implements AutoCloseable {
         methods.guard(required);
         Future<?> unused = host.thread()
                 .scheduleWithFixedDelay(hub::notifyIdle, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
-        frontEnd.start(List.of(renewals, hub, claims, elections, required));
+        frontEnd.start(List.of(renewals, hub, claims, elections, required, pages));
         return () -> frontEnd.hasState() && frontEnd.hasLeader();
     }
 

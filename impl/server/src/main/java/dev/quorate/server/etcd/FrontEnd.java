@@ -50,6 +50,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         /** The server has reached this state. It may have skipped others, but none before a compaction. */
         default void reached(State state) {}
 
+        /** A client has compacted the revisions before this one, or may have done so. */
+        default void compactedByClient(long revision) {}
+
         /** The leader has answered how many microseconds these leases last. */
         default void remaining(Map<Long, Long> leases) {}
 
@@ -137,6 +140,8 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         latest = state;
         replica.afterTurn(() -> {
             isCutOff = false;
+            listeners.forEach(
+                    listener -> listener.compactedByClient(state.store().compacted()));
             show(state);
             open();
         });
@@ -156,10 +161,14 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     @Override
     public void applied(Submission submission, Answer answer, State state) {
-        if (submission.request() instanceof Request.Compact) {
+        if (submission.request() instanceof Request.Compact compact) {
             // Watches must see the events that are gone now.
             State before = latest;
             replica.afterTurn(() -> show(before));
+            if (submission.connection() != 0
+                    && compact.revision() <= state.store().compacted()) {
+                replica.afterTurn(() -> listeners.forEach(listener -> listener.compactedByClient(compact.revision())));
+            }
         }
         latest = state;
         if (isShowing.compareAndSet(false, true)) {

@@ -11,7 +11,7 @@ import java.util.List;
  * Decides when to forget old revisions. They are in memory, so a client that only changes one key again and again would
  * fill the server.
  *
- * <p>A client that reads many keys in pages needs the revision of its first page until the end, at whichever server it asks.
+ * <p>Clients need recent revisions, to watch from them or to read at another server than before (see {@link PagedReads}).
  * So only the oldest revisions are forgotten, and only in a state that has reached 70 % of the quota:
  *
  * <ul>

@@ -2,7 +2,6 @@ package dev.quorate.server.etcd;
 
 import com.google.protobuf.MessageLite;
 import dev.quorate.etcd.Answer;
-import dev.quorate.etcd.Reads;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Request.Operation;
 import dev.quorate.etcd.State;
@@ -21,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads and writes keys. */
-record KeyService(FrontEnd frontEnd) {
+record KeyService(FrontEnd frontEnd, PagedReads pages) {
     /** Maximum size of a request, as in etcd. */
     static final int MAX_BYTES = 3 << 19;
 
@@ -42,7 +41,7 @@ record KeyService(FrontEnd frontEnd) {
                 request.getSerializable(),
                 !range.keys().isSingleKey(),
                 call,
-                state -> Reads.range(state, range),
+                state -> pages.range(state, range),
                 answer -> Messages.message((Answer.Found) answer).setHeader(frontEnd.header(answer.revision())));
     }
 

@@ -36,7 +36,10 @@ class HistoryLimitTest {
             }
             assertTrue(state.summary().bytes() < QUOTA, "after " + i);
         }
-        assertTrue(compactions > 1 && compactions < 100, compactions + " compactions");
+        // A write adds 1,111 bytes of history at most. A compaction comes at 70 % of the quota, and frees a quarter of
+        // the
+        // history: 16 writes. To free more would need fewer compactions, but would end more watches that lag behind.
+        assertTrue(compactions > 1 && compactions <= 1_000 / 16, compactions + " compactions");
     }
 
     /** Before each page, other clients write 500 bytes. A whole read takes 20 pages. */
