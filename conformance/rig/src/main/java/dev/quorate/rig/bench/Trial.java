@@ -86,9 +86,9 @@ final class Trial implements AutoCloseable {
     private String ask(String line) {
         load.tell(line);
         servers.await("the clients answer", TIMEOUT, () -> answers().size() > asked || !load.isRunning());
-        load.failure().ifPresent(failure -> {
-            throw Await.failure(failure);
-        });
+        if (!load.isRunning()) {
+            throw Await.failure(load.failure().orElse("the load was stopped"));
+        }
         return answers().get(asked++).substring(LoadMain.ANSWER.length());
     }
 

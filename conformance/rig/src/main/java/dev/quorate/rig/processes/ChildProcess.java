@@ -28,8 +28,17 @@ public final class ChildProcess implements AutoCloseable {
     private static final int FIRST_SIGNAL = 128;
     private static final Set<ChildProcess> RUNNING = ConcurrentHashMap.newKeySet();
 
+    /** Other threads go on while the JVM ends, and nothing would stop a process that they start then. */
+    private static volatile boolean isJvmEnding;
+
     static {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> closeAll(RUNNING), "stop-children"));
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> {
+                            isJvmEnding = true;
+                            closeAll(RUNNING);
+                        },
+                        "stop-children"));
     }
 
     private final String name;
@@ -89,12 +98,16 @@ public final class ChildProcess implements AutoCloseable {
         if (closed || isRunning()) {
             return;
         }
+        // Either the hook finds this process, or this thread sees the flag.
+        RUNNING.add(this);
+        if (isJvmEnding) {
+            return;
+        }
         try {
             process = Optional.of(new ProcessBuilder(change.apply(command))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start());
-            RUNNING.add(this);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + name + ": " + e.getMessage(), e);
         }

@@ -2,6 +2,7 @@ package dev.quorate.rig.bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +11,8 @@ import dev.quorate.rig.bench.Measurements.Row;
 import dev.quorate.rig.processes.ChildProcess;
 import dev.quorate.rig.processes.LocalServer;
 import dev.quorate.rig.processes.ServerProgram;
+import dev.quorate.testing.Await;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,6 +63,44 @@ class BenchTest {
                         .descendants()
                         .anyMatch(process -> process.info().command().orElse("").endsWith("sleep")),
                 "no server runs still");
+    }
+
+    /** SIGTERM closes all processes, while the benchmark goes on for a moment. */
+    @Test
+    void aMeasurementWhoseProcessesWereClosedFailsWithAMessage() throws Exception {
+        Bench.Options options =
+                new Bench.Options(List.of(WRITES), 1, Duration.ZERO, Duration.ZERO, Duration.ZERO, 10, 10);
+        Trial trial = new Trial(fake("idle", "sleep", "3600"), options, folder);
+        trial.close();
+        assertEquals(
+                "the load was stopped",
+                assertThrows(UncheckedIOException.class, () -> trial.measure(WRITES))
+                        .getMessage());
+    }
+
+    @Test
+    void aProcessThatStartsWhileTheJvmEndsIsNotLeftBehind() {
+        String log = folder.resolve("log").toString();
+        String classPath = System.getProperty("java.class.path");
+        assertTrue(ChildProcess.succeeds(
+                ChildProcess.java(ChildProcess.SHORT_LIVED, classPath, LateStart.class.getName(), List.of(log))
+                        .toArray(String[]::new)));
+    }
+
+    /** Exits with 0 if a process does not run that was started after the others were stopped. */
+    public static final class LateStart {
+        private LateStart() {}
+
+        public static void main(String[] arguments) {
+            ChildProcess early = new ChildProcess("early", List.of("sleep", "60"), Path.of(arguments[0]));
+            ChildProcess late = new ChildProcess("late", List.of("sleep", "60"), Path.of(arguments[0]));
+            early.start();
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                Await.until("the first has ended", () -> !early.isRunning());
+                late.start();
+                Runtime.getRuntime().halt(late.kill() ? 1 : 0);
+            }));
+        }
     }
 
     @Test
