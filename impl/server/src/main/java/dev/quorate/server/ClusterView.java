@@ -65,6 +65,15 @@ record ClusterView(
     }
 
     @Override
+    public long followers() {
+        return members().stream()
+                .filter(member -> !member.isLearner())
+                .map(member -> new NodeId(member.name()))
+                .filter(id -> membership.isConnected(id) && membership.hasJoined(id))
+                .count();
+    }
+
+    @Override
     public CompletableFuture<?> add(String address, boolean isLearner) {
         return asOperator(client -> {
             NodeId id = client.members().members().stream()

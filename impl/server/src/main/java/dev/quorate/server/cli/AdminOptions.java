@@ -4,8 +4,8 @@ import static dev.quorate.server.storage.DiskException.LOST_MAJORITY;
 
 import dev.quorate.server.UsageException;
 import dev.quorate.server.admin.AdminClient;
-import dev.quorate.server.admin.NoAnswerException;
 import dev.quorate.server.admin.Connector;
+import dev.quorate.server.admin.NoAnswerException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

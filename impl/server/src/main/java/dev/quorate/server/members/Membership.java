@@ -135,6 +135,11 @@ public final class Membership implements Service {
                 .isPresent();
     }
 
+    /** Whether there is a connection to another server. Any thread may ask. */
+    public boolean isConnected(NodeId id) {
+        return connected.contains(id);
+    }
+
     /** Why this server does not take part, or why others refuse it; empty if all is well. Any thread may ask. */
     public String trouble() {
         return trouble;

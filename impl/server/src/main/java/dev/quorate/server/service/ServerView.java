@@ -36,6 +36,11 @@ public interface ServerView {
 
     ReplicaStatus status();
 
+    /** How many other voters are connected to this server, and fully take part. */
+    default long followers() {
+        return 0;
+    }
+
     /**
      * Adds a server that was started with an empty data folder.
      *

@@ -190,6 +190,10 @@ public final class ClientPort implements AutoCloseable {
         return view.members().size() == 1 ? "standalone" : view.status().leads() ? "leader" : "follower";
     }
 
+    long followers() {
+        return view.followers();
+    }
+
     /** The address that this port listens on. */
     public InetSocketAddress address() {
         return socket.orElseThrow().address();

@@ -130,6 +130,9 @@ final class FourLetterWords extends SimpleChannelInboundHandler<String> {
                         .mapToInt(session -> session.ephemerals().size())
                         .sum());
         values.put("approximate_data_size", state.bytes());
+        if (values.get("server_state").equals("leader")) {
+            values.put("synced_followers", port.followers());
+        }
         return values.entrySet().stream()
                 .map(value -> "zk_" + value.getKey() + "\t" + value.getValue() + "\n")
                 .collect(Collectors.joining());

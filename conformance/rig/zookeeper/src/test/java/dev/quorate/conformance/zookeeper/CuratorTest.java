@@ -3,8 +3,11 @@ package dev.quorate.conformance.zookeeper;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.junit.QuorateCluster;
+import dev.quorate.rig.processes.ChildProcess;
+import dev.quorate.rig.processes.Processes;
+import dev.quorate.rig.processes.QuorateProgram;
 import dev.quorate.testing.Await;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
@@ -12,28 +15,33 @@ import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a recipe of Curator on a cluster that loses its leader. Each client starts with the address of one server. */
+/** Runs a recipe of Curator on a cluster whose leader is killed with {@code kill -9}. Each client starts with the address of one server. */
 @Tag("full")
 class CuratorTest {
     private static final int SECONDS = 60;
 
-    @RegisterExtension
-    final QuorateCluster cluster = QuorateCluster.zooKeeper(3);
+    @TempDir
+    private Path folder;
 
     @RegisterExtension
     final CuratorClients clients = new CuratorClients();
 
     @Test
     void aLeaderIsElectedWhileTheClusterLosesItsOwn() throws Exception {
-        try (CuratorFramework first = clients.start(cluster.address(1));
-                CuratorFramework second = clients.start(cluster.address(2));
+        try (Processes cluster = Processes.start(
+                        QuorateProgram.of("zab", "--zookeeper").withJvm(server -> ChildProcess.SHORT_LIVED),
+                        3,
+                        folder);
+                CuratorFramework first = clients.start(cluster.addresses().get(0));
+                CuratorFramework second = clients.start(cluster.addresses().get(1));
                 LeaderLatch waiting = new LeaderLatch(second, "/election", "second")) {
             LeaderLatch elected = new LeaderLatch(first, "/election", "first");
             elected.start();
             assertTrue(elected.await(SECONDS, TimeUnit.SECONDS));
             waiting.start();
-            Set<String> all = Set.of(cluster.connectString().split(",", -1));
+            Set<String> all = Set.copyOf(cluster.addresses());
             Await.until(
                     "both clients know all servers",
                     () -> servers(first).equals(all) && servers(second).equals(all));

@@ -1,9 +1,12 @@
 package dev.quorate.conformance.zookeeper;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.junit.QuorateCluster;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -19,6 +22,8 @@ class LockTest {
     @RegisterExtension
     final QuorateCluster cluster = QuorateCluster.zooKeeper(3).tickTime(Duration.ofMillis(200));
 
+    private final List<Throwable> errors = new CopyOnWriteArrayList<>();
+
     @Test
     void aHolderThatIsCutOffLosesItsLock() throws Exception {
         try (CuratorFramework holder = clientOf(1);
@@ -30,6 +35,7 @@ class LockTest {
             assertTrue(new InterProcessMutex(rival, "/lock").acquire(1, TimeUnit.MINUTES));
             cluster.heal();
         }
+        assertEquals(List.of(), errors); // Curator only logs what fails in the background.
     }
 
     private CuratorFramework clientOf(int server) {
@@ -38,6 +44,7 @@ class LockTest {
                 .ensembleTracker(false) // Or it would move to another server.
                 .retryPolicy(new RetryForever(100))
                 .build();
+        client.getUnhandledErrorListenable().addListener((what, why) -> errors.add(why));
         client.start();
         return client;
     }
