@@ -12,6 +12,7 @@ import dev.quorate.server.peers.TestAuthority;
 import dev.quorate.server.peers.TestAuthority.Purpose;
 import dev.quorate.server.peers.Tls;
 import dev.quorate.server.zookeeper.ClientPort;
+import dev.quorate.testing.Await;
 import dev.quorate.testing.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes the servers of a cluster with ZooKeeper's own client. All connections use TLS. */
+/** Changes the servers of a cluster with ZooKeeper's own client. */
 @Tag("full")
 @SuppressWarnings("try") // Closing a client may be interrupted.
 class ReconfigTest {
@@ -58,6 +59,7 @@ class ReconfigTest {
     private final Map<Integer, InetSocketAddress> peers = new TreeMap<>();
     private final Map<Integer, InetSocketAddress> clients = new TreeMap<>();
     private final Map<Integer, Server> servers = new TreeMap<>();
+    private boolean isSecure = true;
 
     @BeforeEach
     void createCertificates() throws Exception {
@@ -91,17 +93,11 @@ class ReconfigTest {
         Map<NodeId, InetSocketAddress> members = IntStream.rangeClosed(1, known)
                 .boxed()
                 .collect(Collectors.toMap(each -> new NodeId(String.valueOf(each)), peers::get));
-        servers.put(
-                id,
-                Server.start(ServerConfig.of(
-                                new NodeId(String.valueOf(id)),
-                                members,
-                                folder.resolve("data-" + id),
-                                protocol,
-                                peers.get(id))
-                        .withTls(tls)
-                        .withZooKeeper(
-                                ClientPort.Config.of(clients.get(id), Optional.of(tls), Optional.of(SUPERUSER)))));
+        ServerConfig config = ServerConfig.of(
+                        new NodeId(String.valueOf(id)), members, folder.resolve("data-" + id), protocol, peers.get(id))
+                .withZooKeeper(ClientPort.Config.of(
+                        clients.get(id), Optional.of(tls).filter(files -> isSecure), Optional.of(SUPERUSER)));
+        servers.put(id, Server.start(isSecure ? config.withTls(tls) : config));
     }
 
     /** What ZooKeeper's client needs for TLS. */
@@ -123,7 +119,10 @@ class ReconfigTest {
     private ZooKeeperAdmin connect(int server) throws IOException, InterruptedException {
         CountDownLatch connected = new CountDownLatch(1);
         ZooKeeperAdmin client = new ZooKeeperAdmin(
-                "127.0.0.1:" + clients.get(server).getPort(), TIMEOUT_MILLIS, event -> connected.countDown(), secure());
+                "127.0.0.1:" + clients.get(server).getPort(),
+                TIMEOUT_MILLIS,
+                event -> connected.countDown(),
+                isSecure ? secure() : new ZKClientConfig());
         assertTrue(connected.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS), "the client cannot connect");
         return client;
     }
@@ -170,6 +169,25 @@ class ReconfigTest {
         servers.remove(1).close();
         try (ZooKeeperAdmin client = connect(4)) {
             assertEquals(1, client.getData("/kept", false, null).length);
+        }
+    }
+
+    /** The server that passes the request on has neither a certificate nor the password. It removes itself, too. */
+    @Test
+    void withoutTlsServersKnowEachOtherByTheirFolders() throws Exception {
+        isSecure = false;
+        for (int id = 1; id <= 4; id++) {
+            start(id, 4, "raft");
+        }
+        try (ZooKeeperAdmin leaving = connect(1)) {
+            leaving.addAuthInfo("digest", "super:test".getBytes(StandardCharsets.UTF_8));
+            // Its server may be cut off before it can answer.
+            leaving.reconfigure(null, "1,2", null, ANY_VERSION, (code, path, context, data, stat) -> {}, null);
+            Await.until(
+                    "both are removed",
+                    () -> servers.get(4).connected().equals(List.of(new NodeId("3")))
+                            && servers.get(2).trouble().contains("was removed")
+                            && servers.get(1).trouble().contains("was removed"));
         }
     }
 
