@@ -246,6 +246,17 @@ class OperatorsTest {
         }
     }
 
+    @Test
+    void aWebPageCannotSendJson() throws IOException {
+        try (Server server = Server.start(config())) {
+            Await.until("it leads", () -> server.status().leads());
+            InetSocketAddress etcd = server.etcdAddress().orElseThrow();
+            String request = "POST /v3/maintenance/status";
+            assertEquals(200, status(connect(etcd), request, "localhost"));
+            assertEquals(403, status(connect(etcd), request, "localhost\r\nOrigin: https://evil.example"));
+        }
+    }
+
     private static Socket connect(InetSocketAddress address) {
         try {
             return new Socket(address.getAddress(), address.getPort());
