@@ -12,6 +12,7 @@ import dev.quorate.etcd.State;
 import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.backup.Site;
+import dev.quorate.server.grpc.CallException;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
