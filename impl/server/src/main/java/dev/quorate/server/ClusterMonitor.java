@@ -1,30 +1,27 @@
 package dev.quorate.server;
 
+import com.google.common.base.Suppliers;
+import com.google.gson.GsonBuilder;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.AdminClient;
 import dev.quorate.server.admin.Response.ServerStatus;
-import dev.quorate.server.members.Member;
-import dev.quorate.server.members.Membership;
 import dev.quorate.server.replica.ReplicaStatus;
-import dev.quorate.server.replica.Turns;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Knows the whole cluster, for the page that shows it. It asks the other servers for their status as a client does, and
@@ -34,102 +31,100 @@ final class ClusterMonitor implements AutoCloseable {
     private static final long LOOK_MILLIS = 100;
 
     /** All who look at about the same time see the same. */
-    private static final long FRESH_MILLIS = 400;
+    private static final Duration FRESH = Duration.ofMillis(400);
 
     private static final int ELECTIONS = 20;
 
-    private final ServerConfig config;
-    private final Membership membership;
-    private final Turns replica;
-    private final Supplier<ServerStatus> own;
+    private final ServerParts server;
     private final AdminClient others;
-    private final Deque<Election> elections = new ArrayDeque<>();
-    private final ScheduledExecutorService timer;
-    private long lookedAt;
-    private String latest = "";
+    private final Deque<Election> elections = new ConcurrentLinkedDeque<>();
+    private final ScheduledExecutorService timer =
+            new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("monitor", true));
+    private final Supplier<String> latest = Suppliers.memoizeWithExpiration(this::describe, FRESH)::get;
 
     /** A new leader, and when this server heard of it. */
-    private record Election(long millis, long term, NodeId leader) {}
+    private record Election(long time, long term, String leader) {}
 
-    /** @param own the status of this server */
-    ClusterMonitor(ServerConfig config, Membership membership, Turns replica, Supplier<ServerStatus> own)
-            throws IOException {
-        this.config = config;
-        others = AdminClient.open(List.of(), config.cluster(), config.tls(), Duration.ZERO);
-        this.membership = membership;
-        this.replica = replica;
-        this.own = own;
-        timer = new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("monitor-" + config.id(), true));
+    /** A member on the page. It has either a status or an error. */
+    private record Shown(String id, String address, Map<String, Object> status, String error) {}
+
+    ClusterMonitor(ServerParts server) throws IOException {
+        this.server = server;
+        others = AdminClient.open(List.of(), server.config.cluster(), server.config.tls(), Duration.ZERO);
         ScheduledFuture<?> unused =
                 timer.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void look() {
-        ReplicaStatus status = replica.status();
-        synchronized (elections) {
-            Election last = elections.peekLast();
-            status.leader()
-                    .filter(leader -> last == null || last.term != status.term() || !last.leader.equals(leader))
-                    .ifPresent(
-                            leader -> elections.add(new Election(System.currentTimeMillis(), status.term(), leader)));
-            if (elections.size() > ELECTIONS) {
-                elections.remove();
-            }
+        ReplicaStatus status = server.participant.status();
+        Election last = elections.peekLast();
+        status.leader()
+                .map(NodeId::name)
+                .filter(leader -> last == null || last.term != status.term() || !last.leader.equals(leader))
+                .ifPresent(leader -> elections.add(new Election(System.currentTimeMillis(), status.term(), leader)));
+        if (elections.size() > ELECTIONS) {
+            elections.remove();
         }
+    }
+
+    /** The status of this server, as JSON. */
+    String status() {
+        return text(json(server.standing()));
     }
 
     /** The status of all members and the last elections, as JSON. */
-    synchronized String json() {
-        if (latest.isEmpty() || millis() - lookedAt > FRESH_MILLIS) {
-            latest = describe();
-            lookedAt = millis();
-        }
-        return latest;
+    String cluster() {
+        return latest.get();
     }
 
     private String describe() {
-        Map<NodeId, CompletableFuture<String>> members = new TreeMap<>();
-        membership.roster().present().forEach((id, member) -> members.put(id, describe(id, member)));
-        List<Election> seen;
-        synchronized (elections) {
-            seen = new ArrayList<>(elections);
-        }
-        return "{\"server\":" + HttpPages.text(config.id().name())
-                + ",\"cluster\":" + HttpPages.text(config.cluster())
-                + ",\"time\":" + System.currentTimeMillis()
-                + ",\"members\":["
-                + members.values().stream().map(CompletableFuture::join).collect(Collectors.joining(","))
-                + "],\"elections\":["
-                + seen.stream()
-                        .map(one -> "{\"time\":" + one.millis + ",\"term\":" + one.term + ",\"leader\":"
-                                + HttpPages.text(one.leader.name()) + "}")
-                        .collect(Collectors.joining(","))
-                + "]}\n";
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("server", server.config.id().name());
+        json.put("cluster", server.config.cluster());
+        json.put("time", System.currentTimeMillis());
+        List<CompletableFuture<?>> members = new ArrayList<>();
+        server.membership.roster().present().forEach((id, member) -> members.add(describe(id, member.address())));
+        json.put("members", members.stream().map(CompletableFuture::join).toList());
+        json.put("elections", List.copyOf(elections));
+        return text(json);
     }
 
-    private CompletableFuture<String> describe(NodeId id, Member member) {
-        String start = "{\"id\":" + HttpPages.text(id.name()) + ",\"address\":" + HttpPages.text(member.address());
-        return ask(id, member)
-                .thenApply(standing ->
-                        start + ",\"status\":" + HttpPages.json(standing).strip() + "}")
-                .exceptionally(why -> start + ",\"status\":null,\"error\":"
-                        + HttpPages.text((why instanceof CompletionException ? why.getCause() : why).getMessage())
-                        + "}");
+    private CompletableFuture<?> describe(NodeId id, String address) {
+        CompletableFuture<ServerStatus> asked = id.equals(server.config.id())
+                ? CompletableFuture.completedFuture(server.standing())
+                : CompletableFuture.completedFuture(address)
+                        .thenApply(Addresses::parse)
+                        .thenCompose(others::status);
+        return asked.handle((standing, why) -> why == null
+                ? new Shown(id.name(), address, json(standing), null)
+                : new Shown(id.name(), address, null, why.getCause().getMessage()));
     }
 
-    private CompletableFuture<ServerStatus> ask(NodeId id, Member member) {
-        if (id.equals(config.id())) {
-            return CompletableFuture.completedFuture(own.get());
-        }
-        try {
-            return others.status(Addresses.parse(member.address()));
-        } catch (IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+    private static Map<String, Object> json(ServerStatus standing) {
+        ReplicaStatus status = standing.status();
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("node", status.node().name());
+        json.put("protocol", status.protocol());
+        json.put("role", standing.role());
+        json.put("leader", status.leader().map(NodeId::name).orElse(null));
+        json.put("term", status.term());
+        json.put("lastIndex", status.lastIndex());
+        json.put("commitIndex", status.commitIndex());
+        json.put("applied", status.applied());
+        json.put("snapshotIndex", status.snapshotIndex());
+        json.put("stateBytes", status.stateBytes());
+        json.put("alarms", status.alarms());
+        json.put("connected", standing.connected().stream().map(NodeId::name).toList());
+        json.put("version", standing.version());
+        json.put("trouble", standing.trouble());
+        json.put("operations", standing.load().operations());
+        json.put("operationNanos", standing.load().nanos());
+        json.put("diskBytes", standing.load().diskBytes());
+        return json;
     }
 
-    private static long millis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    private static String text(Object value) {
+        return new GsonBuilder().serializeNulls().disableHtmlEscaping().create().toJson(value);
     }
 
     @Override

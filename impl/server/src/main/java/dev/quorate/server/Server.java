@@ -156,15 +156,16 @@ public final class Server implements AutoCloseable {
         if (config.http().isEmpty()) {
             return Optional.empty();
         }
-        ClusterMonitor monitor = new ClusterMonitor(config, parts.membership, parts.participant, parts::standing);
-        return Optional.of(HttpPages.open(config.http().get(), parts::standing, metrics, monitor));
+        ClusterMonitor monitor = new ClusterMonitor(parts);
+        return Optional.of(new HttpPages(config.http().get(), metrics, monitor));
     }
 
     private Optional<ClientPort> openZooKeeper() throws IOException {
-        return parts.tree.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        ClientPort.open(config.zookeeper().orElseThrow(), parts.tree.get(), parts.view(), clientProxy));
+        if (parts.tree.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ClientPort.open(config.zookeeper().orElseThrow(), parts.tree.get(), parts.view(), clientProxy));
     }
 
     private Optional<EtcdPort> openEtcd() throws IOException {
@@ -179,11 +180,9 @@ public final class Server implements AutoCloseable {
 
     /** Where clients on other machines reach a port of this server. */
     private String advertised(InetSocketAddress port) {
-        return Addresses.text(
-                port.getAddress().isAnyLocalAddress()
-                        ? InetSocketAddress.createUnresolved(
-                                config.members().get(config.id()).getHostString(), port.getPort())
-                        : port);
+        InetSocketAddress host =
+                port.getAddress().isAnyLocalAddress() ? config.members().get(config.id()) : port;
+        return Addresses.text(InetSocketAddress.createUnresolved(host.getHostString(), port.getPort()));
     }
 
     private void failed(Throwable why) {

@@ -4,7 +4,6 @@ import dev.quorate.server.wire.ByteFormat;
 import dev.quorate.server.wire.Decoder.MalformedException;
 import dev.quorate.server.wire.RecordFormats;
 import java.nio.ByteBuffer;
-import java.util.List;
 
 /**
  * Encodes and decodes requests and responses. Decoding throws nothing but {@link MalformedException}, whatever the bytes
@@ -12,29 +11,25 @@ import java.util.List;
  */
 public final class Wire {
     private static final ByteFormat<Request> REQUESTS = new RecordFormats()
-            .kinds(
+            .ofKinds(
                     Request.class,
-                    List.of(
-                            Request.Status.class,
-                            Request.Transfer.class,
-                            Request.Members.class,
-                            Request.ChangeMember.class,
-                            Request.BeginBackup.class,
-                            Request.ContinueBackup.class))
-            .of(Request.class);
+                    Request.Status.class,
+                    Request.Transfer.class,
+                    Request.Members.class,
+                    Request.ChangeMember.class,
+                    Request.BeginBackup.class,
+                    Request.ContinueBackup.class);
 
     private static final ByteFormat<Response> RESPONSES = new RecordFormats()
-            .kinds(
+            .ofKinds(
                     Response.class,
-                    List.of(
-                            Response.ServerStatus.class,
-                            Response.Begun.class,
-                            Response.NotLeader.class,
-                            Response.Refused.class,
-                            Response.Members.class,
-                            Response.BackupBegun.class,
-                            Response.BackupPiece.class))
-            .of(Response.class);
+                    Response.ServerStatus.class,
+                    Response.Begun.class,
+                    Response.NotLeader.class,
+                    Response.Refused.class,
+                    Response.Members.class,
+                    Response.BackupBegun.class,
+                    Response.BackupPiece.class);
 
     private Wire() {}
 

@@ -1,13 +1,12 @@
 package dev.quorate.server.cli;
 
-import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.AdminClient;
 import dev.quorate.server.admin.Response.ServerStatus;
+import dev.quorate.server.members.Roster;
 import dev.quorate.server.replica.ReplicaStatus;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
 /** The output of `quorate admin status` for a server: a line, and one more for each alarm. */
@@ -18,8 +17,7 @@ record ServerLine(String text, boolean leads) {
         return client.status(server)
                 .thenApply(standing -> new ServerLine(
                         address + text(standing), standing.status().leads()))
-                .exceptionally(why -> new ServerLine(
-                        address + (why instanceof CompletionException ? why.getCause() : why).getMessage(), false));
+                .exceptionally(why -> new ServerLine(address + why.getCause().getMessage(), false));
     }
 
     private static String text(ServerStatus standing) {
@@ -39,11 +37,7 @@ record ServerLine(String text, boolean leads) {
                                 status.lastIndex(),
                                 status.snapshotIndex(),
                                 ByteSize.text(status.stateBytes()),
-                                standing.connected().isEmpty()
-                                        ? "no peers"
-                                        : standing.connected().stream()
-                                                .map(NodeId::name)
-                                                .collect(Collectors.joining(", ")),
+                                standing.connected().isEmpty() ? "no peers" : Roster.names(standing.connected()),
                                 standing.trouble().isEmpty() ? "" : "; " + standing.trouble());
         return line
                 + status.alarms().stream()

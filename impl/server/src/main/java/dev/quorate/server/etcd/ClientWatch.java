@@ -17,8 +17,7 @@ final class ClientWatch {
     final boolean wantsPrevious;
     final boolean wantsProgress;
     final boolean takesFragments;
-    private final boolean ignoresPuts;
-    private final boolean ignoresDeletions;
+    private final List<FilterType> filters;
 
     /** Whether the client has been sent something since the last notification of its progress. */
     boolean isBusy;
@@ -29,16 +28,15 @@ final class ClientWatch {
         wantsPrevious = request.getPrevKv();
         wantsProgress = request.getProgressNotify();
         takesFragments = Messages.number(request.getUnknownFields(), FRAGMENT) != 0;
-        ignoresPuts = request.getFiltersList().contains(FilterType.NOPUT);
-        ignoresDeletions = request.getFiltersList().contains(FilterType.NODELETE);
+        filters = List.copyOf(request.getFiltersList());
     }
 
     /** The events that the client wants. */
     List<Event> select(List<Event> events) {
-        return ignoresPuts || ignoresDeletions
-                ? events.stream()
-                        .filter(event -> event.now().exists() ? !ignoresPuts : !ignoresDeletions)
-                        .toList()
-                : events;
+        return filters.isEmpty() ? events : events.stream().filter(this::wants).toList();
+    }
+
+    private boolean wants(Event event) {
+        return !filters.contains(event.now().exists() ? FilterType.NOPUT : FilterType.NODELETE);
     }
 }

@@ -1,5 +1,7 @@
 package dev.quorate.server.etcd;
 
+import static dev.quorate.server.service.ClientMachine.count;
+
 import com.google.common.collect.Maps;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Compare;
@@ -32,27 +34,25 @@ import dev.quorate.server.wire.RecordFormats;
 import dev.quorate.summary.StateSummary;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 
 /** etcd's keys and leases. */
 public final class EtcdMachine implements ClientMachine<Submission, Answer, State> {
     static final RecordFormats FORMATS = new RecordFormats()
-            .kinds(Compare.class, List.of(Compare.Metadata.class, Compare.Value.class))
-            .kinds(Operation.class, List.of(Range.class, Put.class, DeleteRange.class, Txn.class))
+            .kinds(Compare.class, Compare.Metadata.class, Compare.Value.class)
+            .kinds(Operation.class, Range.class, Put.class, DeleteRange.class, Txn.class)
             .kinds(
                     Request.class,
-                    List.of(
-                            Range.class,
-                            Put.class,
-                            DeleteRange.class,
-                            Txn.class,
-                            Compact.class,
-                            Grant.class,
-                            Revoke.class,
-                            KeepLeases.class,
-                            Expire.class,
-                            Open.class,
-                            NoOp.class));
+                    Range.class,
+                    Put.class,
+                    DeleteRange.class,
+                    Txn.class,
+                    Compact.class,
+                    Grant.class,
+                    Revoke.class,
+                    KeepLeases.class,
+                    Expire.class,
+                    Open.class,
+                    NoOp.class);
 
     public static final CommandFormat<Submission> COMMANDS = new CommandFormat<>(FORMATS.of(Submission.class));
 
@@ -75,16 +75,8 @@ public final class EtcdMachine implements ClientMachine<Submission, Answer, Stat
 
     @Override
     public String describe(State state) {
-        int keys = state.store().keys().size();
-        int leases = state.leases().byId().size();
-        return String.format(
-                Locale.ROOT,
-                "%,d %s, %,d %s, revision %d",
-                keys,
-                keys == 1 ? "key" : "keys",
-                leases,
-                leases == 1 ? "lease" : "leases",
-                state.revision());
+        return count(state.store().keys().size(), "key") + ", "
+                + count(state.leases().byId().size(), "lease") + ", revision " + state.revision();
     }
 
     /**

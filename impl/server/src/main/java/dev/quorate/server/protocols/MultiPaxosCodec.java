@@ -61,31 +61,27 @@ public final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message
             .counters()
             .with(Proposal.class, new ByteFormat<>(MultiPaxosCodec::write, MultiPaxosCodec::proposal));
 
-    private static final ByteFormat<Message> MESSAGES = FORMATS.kinds(
-                    Message.class,
-                    List.of(
-                            Prepare.class,
-                            Promise.class,
-                            Accept.class,
-                            Accepted.class,
-                            Commit.class,
-                            CommitReply.class,
-                            CatchUp.class,
-                            InstallSnapshot.class,
-                            Refusal.class))
-            .of(Message.class);
+    private static final ByteFormat<Message> MESSAGES = FORMATS.ofKinds(
+            Message.class,
+            Prepare.class,
+            Promise.class,
+            Accept.class,
+            Accepted.class,
+            Commit.class,
+            CommitReply.class,
+            CatchUp.class,
+            InstallSnapshot.class,
+            Refusal.class);
 
-    private static final ByteFormat<DiskRecord> RECORDS = FORMATS.kinds(
-                    DiskRecord.class,
-                    List.of(
-                            DiskRecord.Promised.class,
-                            DiskRecord.Accepted.class,
-                            DiskRecord.Proposed.class,
-                            DiskRecord.Compacted.class,
-                            DiskRecord.Installed.class,
-                            DiskRecord.Replaced.class,
-                            DiskRecord.Recovered.class))
-            .of(DiskRecord.class);
+    private static final ByteFormat<DiskRecord> RECORDS = FORMATS.ofKinds(
+            DiskRecord.class,
+            DiskRecord.Promised.class,
+            DiskRecord.Accepted.class,
+            DiskRecord.Proposed.class,
+            DiskRecord.Compacted.class,
+            DiskRecord.Installed.class,
+            DiskRecord.Replaced.class,
+            DiskRecord.Recovered.class);
 
     /** A hole needs no second byte to say that it has no command. */
     private static void write(Encoder out, Proposal proposal) {

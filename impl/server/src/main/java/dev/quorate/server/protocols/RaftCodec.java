@@ -44,31 +44,26 @@ public final class RaftCodec implements ProtocolCodec<Node, Event, Message> {
         record Installed(Snapshot snapshot) implements DiskRecord {}
     }
 
-    private static final RecordFormats FORMATS = new RecordFormats()
-            .counters()
-            .kinds(Entry.class, List.of(Entry.Client.class, Entry.NoOp.class, Entry.Change.class));
+    private static final RecordFormats FORMATS =
+            new RecordFormats().counters().kinds(Entry.class, Entry.Client.class, Entry.NoOp.class, Entry.Change.class);
 
-    private static final ByteFormat<Message> MESSAGES = FORMATS.kinds(
-                    Message.class,
-                    List.of(
-                            PreVote.class,
-                            PreVoteReply.class,
-                            RequestVote.class,
-                            RequestVoteReply.class,
-                            AppendEntries.class,
-                            AppendEntriesReply.class,
-                            InstallSnapshot.class,
-                            TimeoutNow.class))
-            .of(Message.class);
+    private static final ByteFormat<Message> MESSAGES = FORMATS.ofKinds(
+            Message.class,
+            PreVote.class,
+            PreVoteReply.class,
+            RequestVote.class,
+            RequestVoteReply.class,
+            AppendEntries.class,
+            AppendEntriesReply.class,
+            InstallSnapshot.class,
+            TimeoutNow.class);
 
-    private static final ByteFormat<DiskRecord> RECORDS = FORMATS.kinds(
-                    DiskRecord.class,
-                    List.of(
-                            DiskRecord.Vote.class,
-                            DiskRecord.Entries.class,
-                            DiskRecord.Compacted.class,
-                            DiskRecord.Installed.class))
-            .of(DiskRecord.class);
+    private static final ByteFormat<DiskRecord> RECORDS = FORMATS.ofKinds(
+            DiskRecord.class,
+            DiskRecord.Vote.class,
+            DiskRecord.Entries.class,
+            DiskRecord.Compacted.class,
+            DiskRecord.Installed.class);
 
     @Override
     public ByteFormat<Message> messages() {

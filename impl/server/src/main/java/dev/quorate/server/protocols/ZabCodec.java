@@ -43,40 +43,35 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
             .with(ConnectionId.class, new RecordFormats().of(ConnectionId.class))
             .kinds(
                     Message.class,
-                    List.of(
-                            Message.CEpoch.class,
-                            Message.NewEpoch.class,
-                            Message.AckEpoch.class,
-                            Message.Diff.class,
-                            Message.Trunc.class,
-                            Message.Snap.class,
-                            Message.Continue.class,
-                            Message.NewLeader.class,
-                            Message.AckLeader.class,
-                            Message.CommitLeader.class,
-                            Message.Propose.class,
-                            Message.Ack.class,
-                            Message.Commit.class,
-                            Message.Ping.class,
-                            Message.PingReply.class));
+                    Message.CEpoch.class,
+                    Message.NewEpoch.class,
+                    Message.AckEpoch.class,
+                    Message.Diff.class,
+                    Message.Trunc.class,
+                    Message.Snap.class,
+                    Message.Continue.class,
+                    Message.NewLeader.class,
+                    Message.AckLeader.class,
+                    Message.CommitLeader.class,
+                    Message.Propose.class,
+                    Message.Ack.class,
+                    Message.Commit.class,
+                    Message.Ping.class,
+                    Message.PingReply.class);
 
-    private static final ByteFormat<ServerMessage> MESSAGES = FORMATS.kinds(
-                    ServerMessage.class,
-                    List.of(
-                            ServerMessage.ElectionMessage.class,
-                            ServerMessage.ZabMessage.class,
-                            ServerMessage.Heartbeat.class,
-                            ServerMessage.HangUp.class))
-            .of(ServerMessage.class);
+    private static final ByteFormat<ServerMessage> MESSAGES = FORMATS.ofKinds(
+            ServerMessage.class,
+            ServerMessage.ElectionMessage.class,
+            ServerMessage.ZabMessage.class,
+            ServerMessage.Heartbeat.class,
+            ServerMessage.HangUp.class);
 
-    private static final ByteFormat<DiskRecord> RECORDS = FORMATS.kinds(
-                    DiskRecord.class,
-                    List.of(
-                            DiskRecord.Epochs.class,
-                            DiskRecord.Transactions.class,
-                            DiskRecord.Compacted.class,
-                            DiskRecord.Adopted.class))
-            .of(DiskRecord.class);
+    private static final ByteFormat<DiskRecord> RECORDS = FORMATS.ofKinds(
+            DiskRecord.class,
+            DiskRecord.Epochs.class,
+            DiskRecord.Transactions.class,
+            DiskRecord.Compacted.class,
+            DiskRecord.Adopted.class);
 
     @Override
     public ByteFormat<ServerMessage> messages() {

@@ -1,8 +1,9 @@
 package dev.quorate.server.service;
 
-import java.io.ByteArrayOutputStream;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -48,11 +49,10 @@ public final class BackupStream implements AutoCloseable {
 
     private void write(Backup<?> backup) {
         try {
-            Pieces pieces = new Pieces();
+            OutputStream pieces = new BufferedOutputStream(new Pieces(), PIECE_BYTES);
             backup.write(pieces);
-            pieces.handOut();
-            // The empty piece.
-            pieces.handOut();
+            pieces.flush();
+            awaitReceiver().complete(new byte[0]);
         } catch (IOException e) {
             // The receiver is gone.
         } finally {
@@ -87,10 +87,8 @@ public final class BackupStream implements AutoCloseable {
         notifyAll();
     }
 
-    /** Collects bytes until they make a piece. */
+    /** Hands out each array as a piece. */
     private final class Pieces extends OutputStream {
-
-        private final ByteArrayOutputStream piece = new ByteArrayOutputStream();
 
         @Override
         public void write(int one) throws IOException {
@@ -99,15 +97,7 @@ public final class BackupStream implements AutoCloseable {
 
         @Override
         public void write(byte[] bytes, int offset, int count) throws IOException {
-            if (count > 0 && piece.size() >= PIECE_BYTES) {
-                handOut();
-            }
-            piece.write(bytes, offset, count);
-        }
-
-        void handOut() throws IOException {
-            awaitReceiver().complete(piece.toByteArray());
-            piece.reset();
+            awaitReceiver().complete(Arrays.copyOfRange(bytes, offset, offset + count));
         }
     }
 }

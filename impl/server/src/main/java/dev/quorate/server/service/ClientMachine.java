@@ -5,6 +5,7 @@ import dev.quorate.forwarding.Decision;
 import dev.quorate.forwarding.Forwarding;
 import dev.quorate.forwarding.View;
 import dev.quorate.server.replica.Machine;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,11 @@ public interface ClientMachine<C, A, S> extends Machine<S, Executed<C, A>> {
 
     /** What a state contains, for people. */
     String describe(S state);
+
+    /** A number with its noun, for {@link #describe}. */
+    static String count(long number, String noun) {
+        return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
+    }
 
     /**
      * The state with which a new cluster continues from a backup. No leader has taken over in it, because the terms begin

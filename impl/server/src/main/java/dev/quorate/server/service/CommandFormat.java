@@ -8,7 +8,6 @@ import dev.quorate.server.wire.Encoder;
 import dev.quorate.server.wire.RecordFormats;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,10 +20,7 @@ public record CommandFormat<C>(char mark, ByteFormat<C> format) {
     public static final CommandFormat<Decision> DECISIONS = new CommandFormat<>(
             (char) 4,
             new RecordFormats()
-                    .kinds(
-                            Decision.class,
-                            List.of(Decision.TakeOver.class, Decision.Expire.class, Decision.Chore.class))
-                    .of(Decision.class));
+                    .ofKinds(Decision.class, Decision.TakeOver.class, Decision.Expire.class, Decision.Chore.class));
 
     /** The commands of clients. */
     public CommandFormat(ByteFormat<C> format) {

@@ -1,5 +1,6 @@
 package dev.quorate.server.storage;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -70,16 +71,10 @@ final class FileNames {
                 .map(NUMBERED::matcher)
                 .filter(Matcher::matches)
                 .filter(name -> name.group(1).equals(prefix))
-                .flatMap(name -> number(name.group(2)).stream())
+                .map(name -> new BigInteger(name.group(2)))
+                .filter(number -> number.bitLength() < Long.SIZE)
+                .map(BigInteger::longValue)
                 .sorted()
                 .toList();
-    }
-
-    private static List<Long> number(String digits) {
-        try {
-            return List.of(Long.parseLong(digits));
-        } catch (NumberFormatException tooLong) {
-            return List.of();
-        }
     }
 }

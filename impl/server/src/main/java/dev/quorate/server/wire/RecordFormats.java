@@ -42,12 +42,21 @@ public final class RecordFormats {
      *
      * @throws IllegalArgumentException if these are not all of them
      */
-    public <T> RecordFormats kinds(Class<T> type, List<Class<? extends T>> all) {
-        if (!Set.copyOf(all).equals(kinds(type).collect(Collectors.toSet()))) {
+    @SafeVarargs
+    @SuppressWarnings("varargs")
+    public final <T> RecordFormats kinds(Class<T> type, Class<? extends T>... all) {
+        if (!Set.of(all).equals(kinds(type).collect(Collectors.toSet()))) {
             throw new IllegalArgumentException("expected all kinds of " + type);
         }
-        kinds.put(type, List.copyOf(all));
+        kinds.put(type, List.of(all));
         return this;
+    }
+
+    /** The format of a sealed interface with these {@link #kinds}. */
+    @SafeVarargs
+    @SuppressWarnings("varargs")
+    public final <T> ByteFormat<T> ofKinds(Class<T> type, Class<? extends T>... all) {
+        return kinds(type, all).of(type);
     }
 
     private static Stream<Class<?>> kinds(Class<?> type) {

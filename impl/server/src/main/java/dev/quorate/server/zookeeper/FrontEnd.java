@@ -164,12 +164,15 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         watches = watches.add(client, path, type);
     }
 
-    boolean isWatching(SessionClient client, String path, Watches.Type type) {
-        return watches.contains(client, path, type);
-    }
-
-    void unwatch(SessionClient client, String path, Watches.Type type) {
-        watches = watches.remove(client, path, type);
+    /** Whether a client has a watch of one of these types. Removes them if it asks for that. */
+    boolean find(SessionClient client, String path, List<Watches.Type> types, boolean remove) {
+        List<Watches.Type> existing = types.stream()
+                .filter(type -> watches.contains(client, path, type))
+                .toList();
+        if (remove) {
+            existing.forEach(type -> watches = watches.remove(client, path, type));
+        }
+        return !existing.isEmpty();
     }
 
     /** Takes over the one-time watches of a client that has come from another connection. Returns what it has missed. */

@@ -42,12 +42,6 @@ final class PacketDecoder extends ByteToMessageDecoder {
 
     /** As a length, four letters would be far above the limit. */
     private static boolean isWord(ByteBuf in) {
-        for (int i = 0; i < LENGTH_BYTES; i++) {
-            byte letter = in.getByte(in.readerIndex() + i);
-            if (letter < 'a' || letter > 'z') {
-                return false;
-            }
-        }
-        return true;
+        return in.forEachByte(in.readerIndex(), LENGTH_BYTES, letter -> letter >= 'a' && letter <= 'z') < 0;
     }
 }

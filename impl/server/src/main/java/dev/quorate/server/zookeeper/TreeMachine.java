@@ -1,5 +1,7 @@
 package dev.quorate.server.zookeeper;
 
+import static dev.quorate.server.service.ClientMachine.count;
+
 import com.google.common.collect.Maps;
 import dev.quorate.forwarding.View;
 import dev.quorate.server.service.Chores;
@@ -26,7 +28,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** ZooKeeper's tree with its sessions. */
@@ -37,26 +38,27 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
             .with(int.class, new ByteFormat<Integer>((out, number) -> out.number(number), Decoder::integer))
             .kinds(
                     Operation.class,
-                    List.of(
-                            Operation.Create.class,
-                            Operation.Delete.class,
-                            Operation.SetData.class,
-                            Operation.SetAcl.class,
-                            Operation.Check.class,
-                            Operation.Multi.class))
+                    Operation.Create.class,
+                    Operation.Delete.class,
+                    Operation.SetData.class,
+                    Operation.SetAcl.class,
+                    Operation.Check.class,
+                    Operation.Multi.class)
             .kinds(
                     Transaction.class,
-                    List.of(
-                            Transaction.Write.class,
-                            Transaction.OpenSession.class,
-                            Transaction.MoveSession.class,
-                            Transaction.CloseSession.class,
-                            Transaction.DeleteUnused.class,
-                            Transaction.SetConfiguration.class,
-                            Transaction.NoOp.class))
+                    Transaction.Write.class,
+                    Transaction.OpenSession.class,
+                    Transaction.MoveSession.class,
+                    Transaction.CloseSession.class,
+                    Transaction.DeleteUnused.class,
+                    Transaction.SetConfiguration.class,
+                    Transaction.NoOp.class)
             .kinds(
                     Snapshot.class,
-                    List.of(Snapshot.Start.class, Snapshot.Client.class, Snapshot.Znode.class, Snapshot.Keeper.class));
+                    Snapshot.Start.class,
+                    Snapshot.Client.class,
+                    Snapshot.Znode.class,
+                    Snapshot.Keeper.class);
 
     public static final CommandFormat<Transaction> COMMANDS = new CommandFormat<>(FORMATS.of(Transaction.class));
 
@@ -82,14 +84,8 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
 
     @Override
     public String describe(State state) {
-        int sessions = state.sessions().byId().size();
-        return String.format(
-                Locale.ROOT,
-                "%,d znodes, %,d %s, zxid %d",
-                state.size(),
-                sessions,
-                sessions == 1 ? "session" : "sessions",
-                state.zxid());
+        return count(state.size(), "znode") + ", "
+                + count(state.sessions().byId().size(), "session") + ", zxid " + state.zxid();
     }
 
     /**

@@ -41,7 +41,9 @@ record WatchRequests(FrontEnd frontEnd, SessionClient client) {
                 CheckWatchesRequest check = Packets.read(packet, new CheckWatchesRequest());
                 String path = Packets.path(check.getPath());
                 List<Watches.Type> types = types(check.getType());
-                return () -> find(path, types, code == OpCode.REMOVE_WATCHES);
+                return () -> frontEnd.find(client, path, types, code == OpCode.REMOVE_WATCHES)
+                        ? ReplyBody.of()
+                        : ReplyBody.failed(ErrorCode.NO_WATCHER);
             }
             case SET_WATCHES -> {
                 SetWatches set = Packets.read(packet, new SetWatches());
@@ -84,16 +86,6 @@ record WatchRequests(FrontEnd frontEnd, SessionClient client) {
             case 5 -> List.of(Watches.Type.RECURSIVE);
             default -> throw new IOException("unknown kind of watch " + number);
         };
-    }
-
-    private ReplyBody find(String path, List<Watches.Type> types, boolean remove) {
-        List<Watches.Type> existing = types.stream()
-                .filter(type -> frontEnd.isWatching(client, path, type))
-                .toList();
-        if (remove) {
-            existing.forEach(type -> frontEnd.unwatch(client, path, type));
-        }
-        return existing.isEmpty() ? ReplyBody.failed(ErrorCode.NO_WATCHER) : ReplyBody.of();
     }
 
     private ReplyBody resume(long seen, List<String> data, List<String> absent, List<String> children) {
