@@ -149,6 +149,7 @@ public final class Server implements AutoCloseable {
                 config.cluster(), config.kind(), config.id(), config.bind(), config.members(), config.tls(), limits);
         Transport opened = Transport.open(network, parts.handler(), admin::adopt);
         parts.peers.sendBy(opened, clientProxy.isEmpty());
+        parts.membership.connect();
         return opened;
     }
 
@@ -233,7 +234,7 @@ public final class Server implements AutoCloseable {
 
     /** The peers that this server is connected to. */
     public List<NodeId> connected() {
-        return parts.peers.connected();
+        return parts.membership.connected();
     }
 
     /**

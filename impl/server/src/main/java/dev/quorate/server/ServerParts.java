@@ -86,7 +86,7 @@ public final class ServerParts {
         storage = open();
 
         mailbox = config.replica().mailbox();
-        peers = new ReplicaNetwork(config.members(), mailbox, () -> storage.position(), host.batch());
+        peers = new ReplicaNetwork(config.members(), () -> storage.position(), host.batch());
         tree = config.zookeeper().map(port -> service(new TreeMachine(), port.tickMillis()));
         keys = config.etcd().map(port -> service(new EtcdMachine(), EtcdPort.TICK_MILLIS));
         machine = service().machine();
@@ -101,17 +101,16 @@ public final class ServerParts {
             storage.close();
             throw new UsageException(e.getMessage(), e);
         }
-        members = new MemberRequests(membership, participant, peers::connected);
+        members = new MemberRequests(membership, participant, membership::connected);
         BackupRequests backups =
                 new BackupRequests(config.cluster(), service(), host.millis().getAsLong());
         operators = new OperatorRequests(members, backups, this::standing);
-        peers.deliverTo(membership);
     }
 
     Response.ServerStatus standing() {
         return new Response.ServerStatus(
                 participant.status(),
-                peers.connected(),
+                membership.connected(),
                 version(),
                 membership.trouble(),
                 membership.hasJoined(),
@@ -238,7 +237,7 @@ public final class ServerParts {
 
     /** Receives what arrives from other servers. */
     public Transport.Handler handler() {
-        return peers;
+        return membership;
     }
 
     /** Answers the request of an operator, without a socket. */
@@ -249,6 +248,7 @@ public final class ServerParts {
     /** Connects to the other servers. Must be called before the first turn. */
     public void sendBy(Peers network) {
         peers.sendBy(network, true);
+        membership.connect();
     }
 
     /** The work of the replica's thread. */

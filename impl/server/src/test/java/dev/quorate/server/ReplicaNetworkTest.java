@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.peers.Peers;
-import dev.quorate.server.replica.Replica;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -25,8 +24,7 @@ class ReplicaNetworkTest {
                 Peers.class.getClassLoader(),
                 new Class<?>[] {Peers.class},
                 (self, connect, arguments) -> dialled.addAll((List<?>) arguments[1]));
-        ReplicaNetwork network =
-                new ReplicaNetwork(Map.of(PEER, LISTED), Replica.Options.DEFAULT.mailbox(), () -> 0, records -> {});
+        ReplicaNetwork network = new ReplicaNetwork(Map.of(PEER, LISTED), () -> 0, records -> {});
         network.sendBy(peers, alsoAdvertised);
         network.connect(PEER, Addresses.text(ADVERTISED));
         return dialled;

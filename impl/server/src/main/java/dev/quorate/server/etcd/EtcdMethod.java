@@ -5,9 +5,6 @@ import com.google.protobuf.Parser;
 import dev.quorate.server.grpc.GrpcClient;
 import io.etcd.jetcd.api.CompactionResponse;
 import io.etcd.jetcd.api.DeleteRangeResponse;
-import io.etcd.jetcd.api.LeaseGrantResponse;
-import io.etcd.jetcd.api.LeaseRevokeResponse;
-import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
 import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.TxnResponse;
@@ -29,13 +26,7 @@ public record EtcdMethod<R>(String name, boolean reads, Parser<R> answer) {
     public static final EtcdMethod<TxnResponse> TXN = new EtcdMethod<>("KV/Txn", false, TxnResponse.parser());
     public static final EtcdMethod<CompactionResponse> COMPACT =
             new EtcdMethod<>("KV/Compact", false, CompactionResponse.parser());
-    public static final EtcdMethod<LeaseGrantResponse> GRANT =
-            new EtcdMethod<>("Lease/LeaseGrant", false, LeaseGrantResponse.parser());
-    public static final EtcdMethod<LeaseRevokeResponse> REVOKE =
-            new EtcdMethod<>("Lease/LeaseRevoke", false, LeaseRevokeResponse.parser());
 
-    public static final EtcdMethod<LeaseTimeToLiveResponse> TIME_TO_LIVE =
-            new EtcdMethod<>("Lease/LeaseTimeToLive", true, LeaseTimeToLiveResponse.parser());
     public static final EtcdMethod<WatchResponse> WATCH = new EtcdMethod<>("Watch/Watch", true, WatchResponse.parser());
 
     GrpcClient.Request<R> with(Map<String, String> headers, MessageLite request) {

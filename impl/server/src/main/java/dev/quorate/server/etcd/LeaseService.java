@@ -1,5 +1,6 @@
 package dev.quorate.server.etcd;
 
+import com.google.protobuf.Int64Value;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
 import dev.quorate.etcd.Answer;
@@ -120,16 +121,12 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
                         .setUnknownFields(leases(state))));
     }
 
-    /** The messages do not know this answer: its second field is repeated, and contains the number of a lease. */
+    /** The messages do not know this answer: its second field is repeated, and contains the number of a lease, as field 1. */
     private static UnknownFieldSet leases(State state) {
         Field.Builder leases = Field.newBuilder();
-        state.leases()
-                .byId()
-                .keySet()
-                .forEach(id -> leases.addLengthDelimited(UnknownFieldSet.newBuilder()
-                        .addField(1, Field.newBuilder().addVarint(id).build())
-                        .build()
-                        .toByteString()));
+        for (long id : state.leases().byId().keySet()) {
+            leases.addLengthDelimited(Int64Value.of(id).toByteString());
+        }
         return UnknownFieldSet.newBuilder().addField(2, leases.build()).build();
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.server.members;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.peers.Introduction;
 import dev.quorate.server.peers.Refusal;
+import dev.quorate.server.peers.Transport;
 import dev.quorate.server.replica.Configuration.Role;
 import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Mailbox;
@@ -10,6 +11,8 @@ import dev.quorate.server.replica.Service;
 import dev.quorate.server.replica.Turns;
 import dev.quorate.server.storage.DiskFullException;
 import dev.quorate.server.wire.Decoder;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -28,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * new data folder takes part, and which servers may connect. It runs in the turns of the replica, and before there is
  * one, in those of the {@link Participant}. Only the methods that say so may be called by other threads.
  */
-public final class Membership implements Service {
+public final class Membership implements Service, Transport.Handler {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
     private static final long NOTICE_MICROS = 1_000_000;
     private static final int MAX_APPLICANTS = 100;
@@ -108,6 +111,15 @@ public final class Membership implements Service {
         decide();
     }
 
+    /** Connects to the other members. Must be called before the first turn, when there is a network. */
+    public void connect() {
+        roster.present().forEach((id, member) -> {
+            if (!id.equals(self)) {
+                network.connect(id, member.address());
+            }
+        });
+    }
+
     /** This server. */
     public NodeId self() {
         return self;
@@ -121,6 +133,11 @@ public final class Membership implements Service {
     /** The members as this server knows them. Any thread may ask. */
     public Roster roster() {
         return roster;
+    }
+
+    /** The servers that this one is connected to. Any thread may ask. */
+    public List<NodeId> connected() {
+        return List.copyOf(connected);
     }
 
     /** The new servers that wait until somebody admits them. Any thread may ask. */
@@ -147,13 +164,19 @@ public final class Membership implements Service {
 
     // Called by the network's threads.
 
-    /** This server's introduction to the others. */
+    @Override
+    public void received(NodeId from, byte[] payload) {
+        // If the mailbox is full, the message is dropped. Protocols must cope with lost messages anyway.
+        mailbox.offer(new Input.Received(from, ByteBuffer.wrap(payload)));
+    }
+
+    @Override
     public Introduction introduction() {
         Member me = roster.members().get(self);
         return new Introduction(me.folder(), me.generation(), me.address());
     }
 
-    /** Another server has introduced itself. Returns why it is refused, or empty if it is accepted. */
+    @Override
     public Optional<Refusal> introduced(NodeId node, Introduction introduction) {
         if (!joined) {
             return Optional.empty();
@@ -168,7 +191,7 @@ public final class Membership implements Service {
         return refusal;
     }
 
-    /** Another server has refused this one. */
+    @Override
     public void refused(NodeId by, Refusal refusal) {
         if (refusal.reason() == Refusal.Reason.FOLDER || refusal.reason() == Refusal.Reason.UNKNOWN_PEER) {
             later(() -> {
@@ -179,7 +202,7 @@ public final class Membership implements Service {
         }
     }
 
-    /** There is a connection to another server. */
+    @Override
     public void connected(NodeId to) {
         connected.add(to);
         untold.add(to);
@@ -190,7 +213,7 @@ public final class Membership implements Service {
         });
     }
 
-    /** The connection to another server has ended. */
+    @Override
     public void disconnected(NodeId from) {
         connected.remove(from);
     }

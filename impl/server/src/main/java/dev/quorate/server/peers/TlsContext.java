@@ -69,6 +69,13 @@ public final class TlsContext {
         this.owner = owner;
         versions = versions();
         loaded = load(files, owner);
+        if (owner.isPresent() && own().isExpired()) {
+            // Not fatal, because this clock may be wrong. If it is right, other nodes refuse the certificate anyway.
+            LOG.error(
+                    "{}: this certificate expired on {}; other nodes will refuse it",
+                    files.certificate(),
+                    own().until());
+        }
     }
 
     /** Looks at the files now and then, until the group is shut down. */

@@ -112,7 +112,9 @@ public final class Transport implements Peers, AutoCloseable {
     private Transport(Config config, Handler handler) throws IOException {
         this.config = config;
         this.handler = handler;
-        tls = loadTls(config);
+        tls = config.tls().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new TlsContext(config.tls().get(), Optional.of(config.self())));
         port = new Port(THREADS, "quorate-net-" + config.self());
     }
 
@@ -129,22 +131,6 @@ public final class Transport implements Peers, AutoCloseable {
                 config.bind(), transport.tls, channel -> AcceptedConnection.begin(transport, channel, grpc));
         config.peers().forEach((peer, address) -> transport.connect(peer, List.of(address)));
         return transport;
-    }
-
-    private static Optional<TlsContext> loadTls(Config config) throws IOException {
-        if (config.tls().isEmpty()) {
-            return Optional.empty();
-        }
-        Tls files = config.tls().get();
-        TlsContext tls = new TlsContext(files, Optional.of(config.self()));
-        if (tls.own().isExpired()) {
-            // Not fatal, because this clock may be wrong. If it is right, other nodes refuse the certificate anyway.
-            LOG.error(
-                    "{}: this certificate expired on {}; other nodes will refuse it",
-                    files.certificate(),
-                    tls.own().until());
-        }
-        return Optional.of(tls);
     }
 
     /**

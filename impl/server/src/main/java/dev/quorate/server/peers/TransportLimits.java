@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param peerQueueBytes maximum number of bytes queued for a peer; further payloads are dropped
  * @param handshakes maximum number of connections that are in their handshake or are being refused
  * @param handshake how long a handshake may take, including TLS
- * @param heartbeat how often each side sends a sign of life when it has nothing else to send
+ * @param heartbeat how often each side sends a sign of life
  * @param silence a connection is closed if nothing has arrived for this long
  */
 public record TransportLimits(

@@ -144,7 +144,7 @@ public final class ClientRequests<S, E> {
         if (current) {
             readers.answer(state, new Reply.Current(machine.state()));
         }
-        quota.watch(machine);
+        quota.watch(machine.bytes());
     }
 
     /** Gives up all requests whose steps were undone. */
@@ -155,7 +155,7 @@ public final class ClientRequests<S, E> {
 
     /** How full the store is, if that is worth a warning. */
     Optional<String> alarm() {
-        return quota.alarm(machine);
+        return quota.alarm();
     }
 
     private Optional<NodeId> leader() {

@@ -23,6 +23,7 @@ final class Quota {
     private final NodeId self;
     private final long limit;
     private boolean warned;
+    private long bytes;
 
     /** @param limit maximum size of the state, as {@link StateSummary#bytes} counts it */
     Quota(NodeId self, long limit) {
@@ -31,33 +32,29 @@ final class Quota {
     }
 
     /** Takes notice of the size of the state. */
-    void watch(AppliedState<?, ?> machine) {
-        if (!warned && isAbove(machine, WARNING)) {
+    void watch(long now) {
+        bytes = now;
+        if (!warned && isAbove(WARNING)) {
             warned = true;
-            LOG.warn("{}: {}", self, describe(machine));
-        } else if (warned && !isAbove(machine, NO_WARNING)) {
+            LOG.warn("{}: {}", self, describe());
+        } else if (warned && !isAbove(NO_WARNING)) {
             warned = false;
-            LOG.info("{}: the state is well below its quota again: {}", self, describe(machine));
+            LOG.info("{}: the state is well below its quota again: {}", self, describe());
         }
     }
 
-    private boolean isAbove(AppliedState<?, ?> machine, int percent) {
-        return machine.summary().bytes() >= limit / 100.0 * percent;
+    private boolean isAbove(int percent) {
+        return bytes >= limit / 100.0 * percent;
     }
 
     /** How full the state is, if that is worth a warning. */
-    Optional<String> alarm(AppliedState<?, ?> machine) {
-        return warned ? Optional.of(describe(machine)) : Optional.empty();
+    Optional<String> alarm() {
+        return warned ? Optional.of(describe()) : Optional.empty();
     }
 
-    private String describe(AppliedState<?, ?> machine) {
+    private String describe() {
+        String how = bytes >= limit ? "has reached its quota, so the servers refuse new data" : "is near its quota";
         return String.format(
-                Locale.ROOT,
-                "%s: %.1f MB of %.1f MB are used",
-                machine.summary().bytes() >= limit
-                        ? "the state has reached its quota, so the servers refuse new data"
-                        : "the state is near its quota",
-                machine.summary().bytes() / MEGABYTE,
-                limit / MEGABYTE);
+                Locale.ROOT, "the state %s: %.1f MB of %.1f MB are used", how, bytes / MEGABYTE, limit / MEGABYTE);
     }
 }

@@ -18,6 +18,7 @@ import dev.quorate.server.storage.DiskException;
 import dev.quorate.testing.Await;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
+import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -95,7 +96,13 @@ class BackupFileTest {
                 LeaseTimeToLiveRequest lease = LeaseTimeToLiveRequest.newBuilder()
                         .setID(lock.getLease())
                         .build();
-                assertEquals(60, client.await(EtcdMethod.TIME_TO_LIVE, lease).getGrantedTTL());
+                assertEquals(
+                        60,
+                        client.await(
+                                        new EtcdMethod<>(
+                                                "Lease/LeaseTimeToLive", true, LeaseTimeToLiveResponse.parser()),
+                                        lease)
+                                .getGrantedTTL());
             }
         }
     }

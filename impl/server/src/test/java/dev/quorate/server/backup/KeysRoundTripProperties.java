@@ -12,7 +12,9 @@ import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
+import io.etcd.jetcd.api.LeaseRevokeResponse;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
@@ -119,7 +121,7 @@ class KeysRoundTripProperties {
                 checkOneMoment(read(client, "w"), acknowledged);
                 checkRevisions(client, lastRevision);
                 client.await(
-                        EtcdMethod.REVOKE,
+                        new EtcdMethod<>("Lease/LeaseRevoke", false, LeaseRevokeResponse.parser()),
                         LeaseRevokeRequest.newBuilder().setID(1).build());
                 assertTrue(
                         expected.stream()
@@ -139,7 +141,7 @@ class KeysRoundTripProperties {
                 EtcdClient client = site.start().client(1)) {
             for (int lease = 1; lease <= LEASES; lease++) {
                 client.await(
-                        EtcdMethod.GRANT,
+                        new EtcdMethod<>("Lease/LeaseGrant", false, LeaseGrantResponse.parser()),
                         LeaseGrantRequest.newBuilder()
                                 .setID(lease)
                                 .setTTL(3_600)
