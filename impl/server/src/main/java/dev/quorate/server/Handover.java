@@ -2,8 +2,7 @@ package dev.quorate.server;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.quorate.core.NodeId;
-import dev.quorate.server.replica.Input;
-import dev.quorate.server.replica.Reply;
+import dev.quorate.server.admin.Response;
 import dev.quorate.server.replica.Turns;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Hands leadership to another server before this one shuts down, so that clients need not wait for an election timeout.
  */
-record Handover(Turns replica) {
+record Handover(Turns replica, MemberRequests members) {
     private static final Logger LOG = LoggerFactory.getLogger(Handover.class);
     private static final long TIMEOUT_MILLIS = 500;
     private static final long LOOK_MILLIS = 5;
@@ -32,14 +31,12 @@ record Handover(Turns replica) {
     }
 
     private boolean begins(NodeId peer) {
-        CompletableFuture<Reply> reply = new CompletableFuture<>();
-        if (!replica.mailbox().offer(new Input.Transfer(peer, reply::complete))) {
-            return false;
-        }
+        CompletableFuture<Response> reply = new CompletableFuture<>();
+        members.transfer(peer, reply::complete);
         LOG.info("{}: asked {} to take over the leadership", replica.status().node(), peer);
-        return reply.completeOnTimeout(new Reply.Refused("no answer"), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+        return reply.completeOnTimeout(null, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                         .join()
-                instanceof Reply.Begun;
+                instanceof Response.Begun;
     }
 
     private boolean hasLeft() {

@@ -244,7 +244,7 @@ public final class Server implements AutoCloseable {
     @Override
     public void close() {
         if (!closed.get() && !failure.isDone()) {
-            new Handover(replica).toOneOf(connected());
+            new Handover(replica, parts.members).toOneOf(connected());
         }
         halt();
     }

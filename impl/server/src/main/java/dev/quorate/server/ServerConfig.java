@@ -10,7 +10,6 @@ import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.server.zookeeper.TreeMachine;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
@@ -82,48 +81,20 @@ public record ServerConfig(
 
     /** A copy with other replica limits. */
     public ServerConfig withReplica(Replica.Options options) {
-        return with(tls, zookeeper, etcd, http, options, tracing);
+        return new ServerConfig(
+                id, cluster, members, data, protocol, bind, tls, zookeeper, etcd, http, options, tracing);
     }
 
     /** A copy that records what its replica does. */
     public ServerConfig withTracing(Tracing by) {
-        return with(tls, zookeeper, etcd, http, replica, by);
-    }
-
-    /** A copy with mutual TLS between servers, and between clients and servers. */
-    public ServerConfig withTls(Tls files) {
-        return with(Optional.of(files), zookeeper, etcd, http, replica, tracing);
-    }
-
-    /** A copy with status and metrics pages on this port of 127.0.0.1. */
-    public ServerConfig withHttp(int port) {
-        return with(
-                tls,
-                zookeeper,
-                etcd,
-                Optional.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)),
-                replica,
-                tracing);
+        return new ServerConfig(id, cluster, members, data, protocol, bind, tls, zookeeper, etcd, http, replica, by);
     }
 
     /** A copy that serves ZooKeeper's clients. */
     public ServerConfig withZooKeeper(ClientPort.Config port) {
-        return with(tls, Optional.of(port), Optional.empty(), http, replica, tracing);
-    }
-
-    /** A copy that serves etcd's clients on this port. */
-    public ServerConfig withEtcd(EtcdPort.Config port) {
-        return with(tls, Optional.empty(), Optional.of(port), http, replica, tracing);
-    }
-
-    private ServerConfig with(
-            Optional<Tls> files,
-            Optional<ClientPort.Config> tree,
-            Optional<EtcdPort.Config> keys,
-            Optional<InetSocketAddress> pages,
-            Replica.Options limits,
-            Tracing by) {
-        return new ServerConfig(id, cluster, members, data, protocol, bind, files, tree, keys, pages, limits, by);
+        var tree = Optional.of(port);
+        return new ServerConfig(
+                id, cluster, members, data, protocol, bind, tls, tree, Optional.empty(), http, replica, tracing);
     }
 
     /** The name and the hashed password of ZooKeeper's superuser. */

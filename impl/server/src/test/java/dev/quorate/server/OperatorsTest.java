@@ -78,7 +78,7 @@ class OperatorsTest {
         authority.issue("shop", Purpose.CLIENT);
         authority.issue("web-server", Purpose.NODE);
         EtcdPort.Config port = new EtcdPort.Config(ANY_PORT, Optional.of(tls("1")));
-        try (Server server = Server.start(config().withTls(tls("1")).withEtcd(port))) {
+        try (Server server = Server.start(Configs.withEtcd(Configs.withTls(config(), tls("1")), port))) {
             Await.until("it leads", () -> server.status().leads());
             for (String name : List.of("shop", "web-server", "alice", "1")) {
                 check(server, tls(name), name.equals("alice") || name.equals("1"));
@@ -236,7 +236,7 @@ class OperatorsTest {
 
     @Test
     void theStatusPageRefusesAForeignHost() throws IOException {
-        try (Server server = Server.start(config().withHttp(0))) {
+        try (Server server = Server.start(Configs.withHttp(config()))) {
             InetSocketAddress http = server.httpAddress().orElseThrow();
             for (String page : List.of("GET /", "GET /cluster", "GET /status", "GET /metrics")) {
                 Map.of("localhost:8101", 200, "127.0.0.1", 200, "evil.example", 403, "127.0.0.1.evil.example", 403)

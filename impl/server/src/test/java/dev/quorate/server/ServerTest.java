@@ -172,7 +172,7 @@ class ServerTest {
             ServerConfig config = cluster.config(ONE);
             cluster.stop(ONE);
             List<Socket> open = new ArrayList<>();
-            try (Server server = Server.start(config.withHttp(0))) {
+            try (Server server = Server.start(Configs.withHttp(config))) {
                 InetSocketAddress http = server.httpAddress().orElseThrow();
                 for (int i = 0; i < 50; i++) {
                     Socket socket = new Socket(http.getAddress(), http.getPort());
@@ -213,7 +213,7 @@ class ServerTest {
         try (TestCluster cluster = TestCluster.of(1, folder)) {
             ServerConfig config = cluster.config(ONE);
             cluster.stop(ONE);
-            try (Server server = Server.start(config.withHttp(0))) {
+            try (Server server = Server.start(Configs.withHttp(config))) {
                 Await.until("it leads", () -> server.status().leads());
                 int port = server.httpAddress().orElseThrow().getPort();
                 String status = page(port, "/status");
@@ -241,7 +241,7 @@ class ServerTest {
             NodeId other = cluster.other(leader);
             ServerConfig config = cluster.config(other);
             cluster.stop(other);
-            try (Server server = Server.start(config.withHttp(0))) {
+            try (Server server = Server.start(Configs.withHttp(config))) {
                 int port = server.httpAddress().orElseThrow().getPort();
                 assertTrue(page(port, "/").contains("fetch(\"cluster\""));
                 awaitCluster(port, "\"role\":\"leader\",\"leader\":\"" + leader + "\"");

@@ -78,14 +78,15 @@ final class TestCluster implements AutoCloseable {
     ServerConfig config(NodeId id) {
         Map<NodeId, InetSocketAddress> members = new TreeMap<>();
         proxies.forEach((node, proxy) -> members.put(node, proxy.address()));
-        return ServerConfig.of(
-                        id,
-                        members,
-                        folder.resolve(id.name()),
-                        protocol,
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .withReplica(options)
-                .withEtcd(new EtcdPort.Config(
+        return Configs.withEtcd(
+                ServerConfig.of(
+                                id,
+                                members,
+                                folder.resolve(id.name()),
+                                protocol,
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                        .withReplica(options),
+                new EtcdPort.Config(
                         endpoints.getOrDefault(id, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                         Optional.empty()));
     }

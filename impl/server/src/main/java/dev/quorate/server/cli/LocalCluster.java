@@ -98,16 +98,8 @@ final class LocalCluster {
             start(id, jvm, arguments(id, options));
         }
         try (AdminClient client = AdminClient.open(List.of(), name, Optional.empty(), Duration.ZERO)) {
-            Optional<Integer> failed = awaitLeader(client);
-            if (failed.isPresent()) {
-                System.err.println(isStopping ? "stopped" : ending(failed.get()));
-                stop();
-                return running.get(failed.get()).exitValue();
-            }
-            watch(client, options);
+            return watch(client, options);
         }
-        say(isStopping ? "stopped" : "all servers have ended");
-        return ServerCommands.FAILED;
     }
 
     private static void checkFree(String option, int port) {
@@ -186,12 +178,6 @@ final class LocalCluster {
         }
     }
 
-    private Optional<Integer> ended() {
-        return running.keySet().stream()
-                .filter(id -> !running.get(id).isAlive())
-                .findFirst();
-    }
-
     /** How a server has ended. Its last line says why, unless that belongs to a stack trace. */
     private String ending(int id) {
         String server = "server " + id + " (pid " + running.get(id).pid() + ")";
@@ -217,24 +203,6 @@ final class LocalCluster {
                 .findFirst();
     }
 
-    /** Waits until a server leads. Returns a server that has ended before that, if any. */
-    private Optional<Integer> awaitLeader(AdminClient client) {
-        long complain = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        for (; ended().isEmpty(); client.pause(LOOK_MILLIS)) {
-            Optional<Integer> leader = leader(client);
-            if (leader.isPresent()) {
-                greet(leader.get());
-                return Optional.empty();
-            } else if (System.nanoTime() > complain) {
-                say(
-                        "no leader after %d s; still waiting. If the machine is not overloaded, see the logs",
-                        TIMEOUT_SECONDS);
-                complain = Long.MAX_VALUE;
-            }
-        }
-        return ended();
-    }
-
     private void greet(int leader) {
         String clients = addresses(id -> "127.0.0.1:" + ports(id).clients);
         String kill = "  kill -9 " + running.get(leader).pid();
@@ -255,21 +223,46 @@ final class LocalCluster {
         say("Ctrl-C stops all servers.");
     }
 
-    private void watch(AdminClient client, List<String> options) {
-        boolean lookForLeader = false;
-        for (; !running.isEmpty() && !isStopping; client.pause(LOOK_MILLIS)) {
-            Optional<Integer> ended = ended();
-            if (ended.isPresent() && !isStopping) {
+    /** Reports leaders and ended servers. If one ends before the first leader, the others are stopped. */
+    private int watch(AdminClient client, List<String> options) {
+        long complain = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        boolean hasBegun = false;
+        boolean needsLeader = true;
+        for (; !running.isEmpty(); client.pause(LOOK_MILLIS)) {
+            Optional<Integer> ended = running.keySet().stream()
+                    .filter(id -> !running.get(id).isAlive())
+                    .findFirst();
+            if (isStopping) {
+                break;
+            } else if (ended.isPresent() && !hasBegun) {
+                System.err.println(ending(ended.get()));
+                stop();
+                return running.get(ended.get()).exitValue();
+            } else if (ended.isPresent()) {
                 say("%s. Restart it with:", ending(ended.get()));
                 say("  %s %s", PROGRAM, String.join(" ", arguments(ended.get(), options)));
                 running.remove(ended.get());
-                lookForLeader = true;
+                needsLeader = true;
             }
-            Optional<Integer> leader = lookForLeader ? leader(client) : Optional.empty();
-            leader.ifPresent(id -> say(
-                    "server %d is the leader now%s",
-                    id, running.containsKey(id) ? " (pid " + running.get(id).pid() + ")" : ""));
-            lookForLeader &= leader.isEmpty();
+            Optional<Integer> leader = needsLeader ? leader(client) : Optional.empty();
+            if (leader.isPresent()) {
+                leader.ifPresent(hasBegun ? this::announce : this::greet);
+                hasBegun = true;
+                needsLeader = false;
+            } else if (!hasBegun && System.nanoTime() > complain) {
+                say(
+                        "no leader after %d s; still waiting. If the machine is not overloaded, see the logs",
+                        TIMEOUT_SECONDS);
+                complain = Long.MAX_VALUE;
+            }
         }
+        say(isStopping ? "stopped" : "all servers have ended");
+        return ServerCommands.FAILED;
+    }
+
+    private void announce(int leader) {
+        String pid =
+                running.containsKey(leader) ? " (pid " + running.get(leader).pid() + ")" : "";
+        say("server %d is the leader now%s", leader, pid);
     }
 }

@@ -19,7 +19,6 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,9 +26,12 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Runs one server, or a small cluster to try it out. */
 @Command(
@@ -46,6 +48,9 @@ final class ServeCommand implements Callable<Integer> {
 
     /** The memory of a server besides its keys and values. */
     private static final long REST_OF_HEAP = 256 << 20;
+
+    @Spec
+    private CommandSpec command;
 
     @Option(names = "--local", paramLabel = "N", description = "Run a cluster of N servers, each in its own process.")
     private Integer local;
@@ -242,23 +247,10 @@ final class ServeCommand implements Callable<Integer> {
 
     /** The options that each server of {@code --local} gets, too. */
     private List<String> forEach() {
-        List<String> options = new ArrayList<>();
-        if (!name.equals("quorate")) {
-            options.addAll(List.of("--name", name));
-        }
-        if (log != LogLevel.INFO) {
-            options.addAll(List.of("--log", log.name()));
-        }
-        if (quota != null) {
-            options.addAll(List.of("--quota", quota));
-        }
-        if (superuser != null) {
-            options.addAll(List.of("--zookeeper-superuser", superuser));
-        }
-        if (zookeeper != null) {
-            options.addAll(List.of("--zookeeper-connections", String.valueOf(zookeeperConnections)));
-        }
-        return options;
+        return Stream.of("--name", "--log", "--quota", "--zookeeper-superuser", "--zookeeper-connections")
+                .filter(command.commandLine().getParseResult()::hasMatchedOption)
+                .map(option -> option + "=" + command.findOption(option).getValue())
+                .toList();
     }
 
     /**

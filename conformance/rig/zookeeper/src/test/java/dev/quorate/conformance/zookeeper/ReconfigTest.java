@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.Configs;
 import dev.quorate.server.Server;
 import dev.quorate.server.ServerConfig;
 import dev.quorate.server.peers.TestAuthority;
@@ -97,7 +98,7 @@ class ReconfigTest {
                         new NodeId(String.valueOf(id)), members, folder.resolve("data-" + id), protocol, peers.get(id))
                 .withZooKeeper(ClientPort.Config.of(
                         clients.get(id), Optional.of(tls).filter(files -> isSecure), Optional.of(SUPERUSER)));
-        servers.put(id, Server.start(isSecure ? config.withTls(tls) : config));
+        servers.put(id, Server.start(isSecure ? Configs.withTls(config, tls) : config));
     }
 
     /** What ZooKeeper's client needs for TLS. */
