@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Adds, replaces and removes the servers of a running cluster. A change consists of several steps. If it is interrupted, it
@@ -82,7 +81,7 @@ public final class MemberChanges {
     public void remove(NodeId id) {
         checkChangeable();
         find(id);
-        follow(all -> is(id, Role.REMOVED).test(all) ? Optional.empty() : step(LEAVING, id, MemberStep.LEAVE));
+        follow(all -> is(all, id, Role.REMOVED) ? Optional.empty() : step(LEAVING, id, MemberStep.LEAVE));
         client.change(id, MemberStep.FORGET);
         follow(all -> status(all, id)
                 .filter(one -> one.condition() != Condition.NEW)
@@ -111,15 +110,15 @@ public final class MemberChanges {
     private void join(NodeId id, Role role) {
         follow(all -> {
             Role has = status(all, id).map(MemberStatus::role).orElse(Role.REMOVED);
-            if (is(id, Condition.NEW).test(all)) {
-                return all.fixed() || is(id, Role.REMOVED).test(all)
+            if (is(all, id, Condition.NEW)) {
+                return all.fixed() || is(all, id, Role.REMOVED)
                         ? step("accepting its new data folder", id, MemberStep.ADMIT)
                         : step(LEAVING, id, MemberStep.LEAVE);
-            } else if (!is(id, Condition.CONNECTED).test(all)) {
+            } else if (!is(all, id, Condition.CONNECTED)) {
                 return Optional.of(new Step("waiting until it is up to date", () -> {}));
             } else if (has == Role.REMOVED) {
                 return step("sending it the log", id, MemberStep.LEARN);
-            } else if (role == Role.VOTER && !is(id, Role.VOTER).test(all)) {
+            } else if (role == Role.VOTER && !is(all, id, Role.VOTER)) {
                 return step("waiting until it has caught up, so that it can vote", id, MemberStep.VOTE);
             }
             return all.committed() ? Optional.empty() : Optional.of(new Step("sending it the log", () -> {}));
@@ -150,14 +149,12 @@ public final class MemberChanges {
         }
     }
 
-    private static Predicate<Response.Members> is(NodeId id, Condition condition) {
-        return all -> status(all, id)
-                .filter(member -> member.condition() == condition)
-                .isPresent();
+    private static boolean is(Response.Members all, NodeId id, Condition condition) {
+        return status(all, id).map(MemberStatus::condition).equals(Optional.of(condition));
     }
 
-    private static Predicate<Response.Members> is(NodeId id, Role role) {
-        return all -> all.committed() && status(all, id).map(MemberStatus::role).orElse(Role.REMOVED) == role;
+    private static boolean is(Response.Members all, NodeId id, Role role) {
+        return all.committed() && status(all, id).map(MemberStatus::role).orElse(Role.REMOVED) == role;
     }
 
     private static Optional<MemberStatus> status(Response.Members all, NodeId id) {

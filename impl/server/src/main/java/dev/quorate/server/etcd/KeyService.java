@@ -37,39 +37,25 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
     private void range(RangeRequest request, Call call) {
         Request.Range range = Messages.request(request);
         RequestChecks.checkValid(range);
-        read(
-                request.getSerializable(),
-                !range.keys().isSingleKey(),
-                call,
-                state -> pages.range(state, range),
-                answer -> Messages.message((Answer.Found) answer).setHeader(frontEnd.header(answer.revision())));
+        read(request.getSerializable(), !range.keys().isSingleKey(), call, state -> pages.range(state, range));
     }
 
     private void put(PutRequest request, Call call) {
-        write(
-                request,
-                Messages.request(request),
-                call,
-                answer -> Messages.message((Answer.Written) answer).setHeader(frontEnd.header(answer.revision())));
+        write(request, Messages.request(request), call);
     }
 
     private void deleteRange(DeleteRangeRequest request, Call call) {
-        write(
-                request,
-                Messages.request(request),
-                call,
-                answer -> Messages.message((Answer.Deleted) answer).setHeader(frontEnd.header(answer.revision())));
+        write(request, Messages.request(request), call);
     }
 
     private void txn(TxnRequest request, Call call) {
         Request.Txn txn = Messages.request(request);
-        Function<Answer, MessageLite.Builder> reply =
-                answer -> Messages.message((Answer.Executed) answer).setHeader(frontEnd.header(answer.revision()));
+
         if (isRead(txn)) {
             RequestChecks.checkValid(txn);
-            read(isSerializable(request), false, call, state -> execute(state, txn), reply);
+            read(isSerializable(request), false, call, state -> execute(state, txn));
         } else {
-            write(request, txn, call, reply);
+            write(request, txn, call);
         }
     }
 
@@ -85,19 +71,12 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
     }
 
     /** @param readsMany whether the read takes long if there are many keys */
-    private void read(
-            boolean isSerializable,
-            boolean readsMany,
-            Call call,
-            Function<State, Answer> read,
-            Function<Answer, MessageLite.Builder> reply) {
+    private void read(boolean isSerializable, boolean readsMany, Call call, Function<State, Answer> read) {
         Consumer<State> answer = state -> {
             if (readsMany && state.store().keys().size() > MANY_KEYS) {
-                frontEnd.aside(
-                        call,
-                        () -> reply.apply(Errors.checked(read.apply(state))).build());
+                frontEnd.aside(call, () -> response(read.apply(state)));
             } else {
-                call.reply(reply.apply(Errors.checked(read.apply(state))));
+                call.reply(response(read.apply(state)));
             }
         };
         if (isSerializable) {
@@ -107,14 +86,17 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
         }
     }
 
-    private void write(
-            MessageLite message, Operation operation, Call call, Function<Answer, MessageLite.Builder> reply) {
+    private void write(MessageLite message, Operation operation, Call call) {
         if (message.getSerializedSize() > MAX_BYTES) {
             // As in etcd, any other error comes first.
             RequestChecks.checkValid(operation);
             throw RequestChecks.tooLarge();
         }
-        frontEnd.submit(operation, call, answer -> call.reply(reply.apply(answer)));
+        frontEnd.submit(operation, call, answer -> call.reply(response(answer)));
+    }
+
+    private MessageLite response(Answer answer) {
+        return Messages.response(Errors.checked(answer), frontEnd.header(answer.revision()));
     }
 
     private static Stream<Operation> parts(Request.Txn txn) {

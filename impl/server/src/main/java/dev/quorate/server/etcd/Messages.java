@@ -1,6 +1,7 @@
 package dev.quorate.server.etcd;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnknownFieldSet;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Bounds;
@@ -166,46 +167,42 @@ final class Messages {
                 .build();
     }
 
-    static RangeResponse.Builder message(Answer.Found found) {
-        RangeResponse.Builder message =
-                RangeResponse.newBuilder().setCount(found.count()).setMore(found.more());
-        found.keys().forEach(kv -> message.addKvs(message(kv)));
-        return message;
-    }
-
-    static PutResponse.Builder message(Answer.Written written) {
-        PutResponse.Builder message = PutResponse.newBuilder();
-        written.previous().ifPresent(kv -> message.setPrevKv(message(kv)));
-        return message;
-    }
-
-    static DeleteRangeResponse.Builder message(Answer.Deleted deleted) {
-        DeleteRangeResponse.Builder message = DeleteRangeResponse.newBuilder().setDeleted(deleted.count());
-        deleted.previous().forEach(kv -> message.addPrevKvs(message(kv)));
-        return message;
-    }
-
-    static TxnResponse.Builder message(Answer.Executed executed) {
-        TxnResponse.Builder message = TxnResponse.newBuilder().setSucceeded(executed.succeeded());
-        executed.answers().forEach(answer -> message.addResponses(part(answer)));
-        return message;
-    }
-
-    /** The answer to an operation of a transaction. Its header has only the revision. */
-    private static ResponseOp part(Answer answer) {
-        ResponseHeader header =
-                ResponseHeader.newBuilder().setRevision(answer.revision()).build();
-        ResponseOp.Builder part = ResponseOp.newBuilder();
+    /** The answer to an operation. */
+    static MessageLite response(Answer answer, ResponseHeader header) {
         if (answer instanceof Answer.Found found) {
-            part.setResponseRange(message(found).setHeader(header));
+            RangeResponse.Builder range =
+                    RangeResponse.newBuilder().setCount(found.count()).setMore(found.more());
+            found.keys().forEach(kv -> range.addKvs(message(kv)));
+            return range.setHeader(header).build();
         } else if (answer instanceof Answer.Written written) {
-            part.setResponsePut(message(written).setHeader(header));
+            PutResponse.Builder put = PutResponse.newBuilder();
+            written.previous().ifPresent(kv -> put.setPrevKv(message(kv)));
+            return put.setHeader(header).build();
         } else if (answer instanceof Answer.Deleted deleted) {
-            part.setResponseDeleteRange(message(deleted).setHeader(header));
-        } else {
-            // In etcd, the header of an inner transaction is empty.
-            part.setResponseTxn(message((Answer.Executed) answer).setHeader(ResponseHeader.getDefaultInstance()));
+            DeleteRangeResponse.Builder delete =
+                    DeleteRangeResponse.newBuilder().setDeleted(deleted.count());
+            deleted.previous().forEach(kv -> delete.addPrevKvs(message(kv)));
+            return delete.setHeader(header).build();
         }
-        return part.build();
+        Answer.Executed executed = (Answer.Executed) answer;
+        TxnResponse.Builder txn = TxnResponse.newBuilder().setSucceeded(executed.succeeded());
+        executed.answers().forEach(one -> txn.addResponses(part(one)));
+        return txn.setHeader(header).build();
+    }
+
+    /** The answer to an operation of a transaction. Its header has only the revision; as in etcd, that of an inner transaction is empty. */
+    private static ResponseOp.Builder part(Answer answer) {
+        long revision = answer instanceof Answer.Executed ? 0 : answer.revision();
+        MessageLite response = response(
+                answer, ResponseHeader.newBuilder().setRevision(revision).build());
+        ResponseOp.Builder part = ResponseOp.newBuilder();
+        if (response instanceof RangeResponse range) {
+            return part.setResponseRange(range);
+        } else if (response instanceof PutResponse put) {
+            return part.setResponsePut(put);
+        } else if (response instanceof DeleteRangeResponse delete) {
+            return part.setResponseDeleteRange(delete);
+        }
+        return part.setResponseTxn((TxnResponse) response);
     }
 }

@@ -4,7 +4,6 @@ import dev.quorate.core.NodeId;
 import dev.quorate.server.peers.Introduction;
 import dev.quorate.server.peers.Refusal;
 import dev.quorate.server.peers.Transport;
-import dev.quorate.server.replica.Configuration.Role;
 import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.Service;
@@ -152,11 +151,6 @@ public final class Membership implements Service, Transport.Handler {
                 .isPresent();
     }
 
-    /** Whether there is a connection to another server. Any thread may ask. */
-    public boolean isConnected(NodeId id) {
-        return connected.contains(id);
-    }
-
     /** Why this server does not take part, or why others refuse it; empty if all is well. Any thread may ask. */
     public String trouble() {
         return trouble;
@@ -244,13 +238,10 @@ public final class Membership implements Service, Transport.Handler {
 
     /** Whether this server leads, and has committed that a server is no member. With fixed members it need not. */
     private boolean isOut(NodeId id) {
-        return replica.isPresent()
-                && replica.get()
-                        .configuration()
-                        .map(now -> now.committed()
-                                && now.role(id) == Role.REMOVED
-                                && replica.get().status().leads())
-                        .orElse(true);
+        return replica.filter(one -> one.configuration()
+                        .map(now -> now.excludes(id) && one.status().leads())
+                        .orElse(true))
+                .isPresent();
     }
 
     private void later(Runnable task) {
@@ -329,12 +320,10 @@ public final class Membership implements Service, Transport.Handler {
      * If the server then loses its disk, the leader counts entries that are gone.
      */
     private boolean mayCountOn(NodeId id) {
-        return replica.isPresent()
-                && replica.get().status().lastIndex() > 0
-                && replica.get()
-                        .configuration()
-                        .filter(now -> !now.committed() || now.role(id) != Role.REMOVED)
-                        .isPresent();
+        return replica.filter(one -> one.status().lastIndex() > 0)
+                .flatMap(Turns::configuration)
+                .filter(now -> !now.excludes(id))
+                .isPresent();
     }
 
     private void hear(Notice notice) {

@@ -26,6 +26,11 @@ public record Configuration(Set<NodeId> voters, Set<NodeId> learners, boolean co
         return members;
     }
 
+    /** Whether it is committed that a server is no member. */
+    public boolean excludes(NodeId node) {
+        return committed && role(node) == Role.REMOVED;
+    }
+
     /** The role of a server. */
     public Role role(NodeId node) {
         return voters.contains(node) ? Role.VOTER : learners.contains(node) ? Role.LEARNER : Role.REMOVED;

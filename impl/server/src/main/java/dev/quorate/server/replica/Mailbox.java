@@ -30,17 +30,7 @@ public final class Mailbox<T> {
      * @param capacity maximum number of items
      */
     public Mailbox(int capacity) {
-        this(capacity, new Parking() {
-            @Override
-            public void park(Object at, long nanos) {
-                LockSupport.parkNanos(at, nanos);
-            }
-
-            @Override
-            public void unpark(Thread thread) {
-                LockSupport.unpark(thread);
-            }
-        });
+        this(capacity, new Parking() {});
     }
 
     /** A mailbox that blocks and wakes threads in another way, for tests. */
@@ -51,9 +41,13 @@ public final class Mailbox<T> {
 
     /** Blocks and wakes a thread like {@link LockSupport}. A thread that is woken before it blocks does not block. */
     public interface Parking {
-        void park(Object at, long nanos);
+        default void park(Object at, long nanos) {
+            LockSupport.parkNanos(at, nanos);
+        }
 
-        void unpark(Thread thread);
+        default void unpark(Thread thread) {
+            LockSupport.unpark(thread);
+        }
     }
 
     /** Adds an item. Returns false if the mailbox is full. */

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ClientInfo;
@@ -50,31 +49,22 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client) {
                 // These requests have the same fields.
                 GetDataRequest get = Packets.read(packet, new GetDataRequest());
                 String path = Packets.path(get.getPath());
-                return () -> znode(code, path, mayWatch && get.getWatch());
+                return () -> reply(code, znode(code, path, mayWatch && get.getWatch()));
             }
             case GET_ACL -> {
                 String path =
                         Packets.path(Packets.read(packet, new GetACLRequest()).getPath());
-                return () -> reply(
-                        Reads.getAcl(state(), path, identities()),
-                        Answer.Acls.class,
-                        acls -> new GetACLResponse(Records.records(acls.acl()), Records.record(acls.stat())));
+                return () -> reply(code, Reads.getAcl(state(), path, identities()));
             }
             case GET_ALL_CHILDREN_NUMBER -> {
                 String path = Packets.path(
                         Packets.read(packet, new GetAllChildrenNumberRequest()).getPath());
-                return () -> reply(
-                        Reads.getAllChildrenNumber(state(), path, identities()),
-                        Answer.Count.class,
-                        number -> new GetAllChildrenNumberResponse(number.number()));
+                return () -> reply(code, Reads.getAllChildrenNumber(state(), path, identities()));
             }
             case GET_EPHEMERALS -> {
                 String prefix = Objects.requireNonNullElse(
                         Packets.read(packet, new GetEphemeralsRequest()).getPrefixPath(), "");
-                return () -> reply(
-                        Reads.getEphemerals(state(), client.session(), prefix),
-                        Answer.Paths.class,
-                        paths -> new GetEphemeralsResponse(paths.paths()));
+                return () -> reply(code, Reads.getEphemerals(state(), client.session(), prefix));
             }
             case WHO_AM_I -> {
                 return () -> ReplyBody.of(new WhoAmIResponse(
@@ -95,47 +85,42 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client) {
         return client.identities();
     }
 
-    private ReplyBody znode(OpCode code, String path, boolean watch) {
-        if (code == OpCode.EXISTS) {
-            return reply(
-                    watched(exists(path, watch), path, watch, Watches.Type.DATA),
-                    Answer.Exists.class,
-                    exists -> new ExistsResponse(Records.record(exists.stat())));
-        } else if (code == OpCode.GET_DATA) {
-            return reply(
-                    watched(Reads.getData(state(), path, identities()), path, watch, Watches.Type.DATA),
-                    Answer.Data.class,
-                    data -> new GetDataResponse(Records.data(data.data()), Records.record(data.stat())));
-        }
-        return reply(
-                watched(Reads.getChildren(state(), path, identities()), path, watch, Watches.Type.CHILDREN),
-                Answer.Children.class,
-                children -> code == OpCode.GET_CHILDREN
-                        ? new GetChildrenResponse(children.names())
-                        : new GetChildren2Response(children.names(), Records.record(children.stat())));
-    }
-
-    /** A client may also watch a path where no znode is. */
-    private Answer exists(String path, boolean watch) {
-        Answer answer = Reads.exists(state(), path, identities());
-        if (watch && answer.equals(new Answer.Failed(ErrorCode.NO_NODE))) {
-            frontEnd.watch(client, path, Watches.Type.DATA);
+    /** Sets the watch that the client has asked for, if it may read the znode. It may also wait for one to exist. */
+    private Answer znode(OpCode code, String path, boolean watch) {
+        boolean isAboutChildren = code == OpCode.GET_CHILDREN || code == OpCode.GET_CHILDREN2;
+        Answer answer = switch (code) {
+            case EXISTS -> Reads.exists(state(), path, identities());
+            case GET_DATA -> Reads.getData(state(), path, identities());
+            default -> Reads.getChildren(state(), path, identities());
+        };
+        boolean isAwaited = code == OpCode.EXISTS && answer.equals(new Answer.Failed(ErrorCode.NO_NODE));
+        if (watch && (isAwaited || !(answer instanceof Answer.Failed))) {
+            frontEnd.watch(client, path, isAboutChildren ? Watches.Type.CHILDREN : Watches.Type.DATA);
         }
         return answer;
     }
 
-    /** Sets the watch that the client has asked for, if it may read the znode. */
-    private Answer watched(Answer answer, String path, boolean watch, Watches.Type type) {
-        if (watch && !(answer instanceof Answer.Failed)) {
-            frontEnd.watch(client, path, type);
-        }
-        return answer;
-    }
-
-    private static <A extends Answer> ReplyBody reply(Answer answer, Class<A> type, Function<A, Record> record) {
+    private static ReplyBody reply(OpCode code, Answer answer) {
         return answer instanceof Answer.Failed failed
                 ? ReplyBody.failed(failed.error())
-                : ReplyBody.of(new LateRecord(() -> record.apply(type.cast(answer))));
+                : ReplyBody.of(new LateRecord(() -> record(code, answer)));
+    }
+
+    private static Record record(OpCode code, Answer answer) {
+        if (answer instanceof Answer.Exists exists) {
+            return new ExistsResponse(Records.record(exists.stat()));
+        } else if (answer instanceof Answer.Data data) {
+            return new GetDataResponse(Records.data(data.data()), Records.record(data.stat()));
+        } else if (answer instanceof Answer.Children children) {
+            return code == OpCode.GET_CHILDREN
+                    ? new GetChildrenResponse(children.names())
+                    : new GetChildren2Response(children.names(), Records.record(children.stat()));
+        } else if (answer instanceof Answer.Acls acls) {
+            return new GetACLResponse(Records.records(acls.acl()), Records.record(acls.stat()));
+        } else if (answer instanceof Answer.Count count) {
+            return new GetAllChildrenNumberResponse(count.number());
+        }
+        return new GetEphemeralsResponse(((Answer.Paths) answer).paths());
     }
 
     /** The hash of a password is not shown. */

@@ -42,9 +42,7 @@ final class SessionClient {
 
     private final FrontEnd frontEnd;
     private final ClientConnection connection;
-    private final ClientPort.Config config;
-    private final Authentication authentication;
-    private final Reconfiguration reconfiguration;
+    private final ClientPort port;
     private final ReadRequests reads;
     private final WatchRequests watches;
 
@@ -55,9 +53,7 @@ final class SessionClient {
 
     SessionClient(ClientPort port, ClientConnection connection) {
         frontEnd = port.frontEnd;
-        config = port.config;
-        authentication = new Authentication(config.superuser());
-        reconfiguration = port.reconfiguration;
+        this.port = port;
         this.connection = connection;
         reads = new ReadRequests(frontEnd, this);
         watches = new WatchRequests(frontEnd, this);
@@ -90,7 +86,7 @@ final class SessionClient {
                     + ", but this server has only applied " + zxid);
         }
         identities = connection.identities();
-        int timeout = Math.max(config.minTimeout(), Math.min(config.maxTimeout(), request.getTimeOut()));
+        int timeout = Math.max(port.config.minTimeout(), Math.min(port.config.maxTimeout(), request.getTimeOut()));
         connection.pause();
         frontEnd.submit(
                 request.getSessionId() == 0
@@ -155,7 +151,7 @@ final class SessionClient {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, SET_ACL, CHECK, MULTI ->
                 write(WriteRequest.read(code, packet), header, place);
             case RECONFIG ->
-                reconfiguration.begin(
+                port.reconfiguration.begin(
                         Packets.read(packet, new ReconfigRequest()), identities, body -> reply(place, header, body));
             case ADD_WATCH, CHECK_WATCHES, REMOVE_WATCHES, SET_WATCHES, SET_WATCHES2 ->
                 reply(place, header, watches.read(code, packet));
@@ -188,7 +184,7 @@ final class SessionClient {
     }
 
     private void authenticate(AuthPacket packet, RequestHeader header, Place place) {
-        List<Identity> proved = authentication.prove(packet, identities);
+        List<Identity> proved = new Authentication(port.config.superuser()).prove(packet, identities);
         List<Identity> all =
                 Stream.concat(identities.stream(), proved.stream()).distinct().toList();
         if (proved.isEmpty() || all.stream().mapToInt(Identity::length).sum() > MAX_IDENTITY_CHARACTERS) {

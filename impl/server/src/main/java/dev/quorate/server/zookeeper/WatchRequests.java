@@ -1,6 +1,5 @@
 package dev.quorate.server.zookeeper;
 
-import dev.quorate.zookeeper.Change;
 import dev.quorate.zookeeper.ErrorCode;
 import dev.quorate.zookeeper.Watches;
 import io.netty.buffer.ByteBuf;
@@ -45,15 +44,10 @@ record WatchRequests(FrontEnd frontEnd, SessionClient client) {
                         ? ReplyBody.of()
                         : ReplyBody.failed(ErrorCode.NO_WATCHER);
             }
-            case SET_WATCHES -> {
-                SetWatches set = Packets.read(packet, new SetWatches());
-                List<String> data = paths(set.getDataWatches());
-                List<String> absent = paths(set.getExistWatches());
-                List<String> children = paths(set.getChildWatches());
-                return () -> resume(set.getRelativeZxid(), data, absent, children);
-            }
-            case SET_WATCHES2 -> {
-                SetWatches2 set = Packets.read(packet, new SetWatches2());
+            case SET_WATCHES, SET_WATCHES2 -> {
+                SetWatches2 set = code == OpCode.SET_WATCHES2
+                        ? Packets.read(packet, new SetWatches2())
+                        : complete(Packets.read(packet, new SetWatches()));
                 List<String> data = paths(set.getDataWatches());
                 List<String> absent = paths(set.getExistWatches());
                 List<String> children = paths(set.getChildWatches());
@@ -62,11 +56,19 @@ record WatchRequests(FrontEnd frontEnd, SessionClient client) {
                 return () -> {
                     persistent.forEach(path -> frontEnd.watch(client, path, Watches.Type.PERSISTENT));
                     recursive.forEach(path -> frontEnd.watch(client, path, Watches.Type.RECURSIVE));
-                    return resume(set.getRelativeZxid(), data, absent, children);
+                    frontEnd.resume(client, set.getRelativeZxid(), data, absent, children)
+                            .forEach(missed -> client.notify(missed, UNKNOWN_ZXID));
+                    return ReplyBody.of();
                 };
             }
             default -> throw new IOException(code + " does not concern watches");
         }
+    }
+
+    /** Older clients have no persistent watches. */
+    private static SetWatches2 complete(SetWatches old) {
+        return new SetWatches2(
+                old.getRelativeZxid(), old.getDataWatches(), old.getExistWatches(), old.getChildWatches(), null, null);
     }
 
     private static Watches.Type persistent(int mode) throws IOException {
@@ -86,13 +88,6 @@ record WatchRequests(FrontEnd frontEnd, SessionClient client) {
             case 5 -> List.of(Watches.Type.RECURSIVE);
             default -> throw new IOException("unknown kind of watch " + number);
         };
-    }
-
-    private ReplyBody resume(long seen, List<String> data, List<String> absent, List<String> children) {
-        for (Change missed : frontEnd.resume(client, seen, data, absent, children)) {
-            client.notify(missed, UNKNOWN_ZXID);
-        }
-        return ReplyBody.of();
     }
 
     private static List<String> paths(List<String> paths) throws IOException {
