@@ -9,7 +9,7 @@
   </parent>
   <artifactId>quorate-long-tests</artifactId>
   <name>Quorate: long tests</name>
-  <description>Runs the long tests of the server, the suite and the rig</description>
+  <description>Runs the long tests of the server, the prover, the suite and the rig</description>
 
   <dependencies>
     <dependency>
@@ -28,6 +28,13 @@
     <dependency>
       <groupId>dev.quorate</groupId>
       <artifactId>quorate-suite</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
+      <artifactId>quorate-prover</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -83,6 +90,7 @@
         <configuration>
           <dependenciesToScan>
             <dependency>dev.quorate:quorate-server:test-jar</dependency>
+            <dependency>dev.quorate:quorate-prover:test-jar</dependency>
             <dependency>dev.quorate:quorate-suite:test-jar</dependency>
             <dependency>dev.quorate:quorate-rig:test-jar</dependency>
           </dependenciesToScan>

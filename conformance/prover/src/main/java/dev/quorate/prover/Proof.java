@@ -80,13 +80,21 @@ final class Proof {
     private Map<String, Expr> claims(String list, Expr conjunction) {
         Map<String, Expr> claims = new LinkedHashMap<>();
         for (Expr claim : conjunction.conjuncts()) {
-            if (!claim.is(Operator.DEFINITION) || spec.definition(claim.name()).isEmpty()) {
+            if (!isNamed(claim)) {
                 throw new Refusal("each conjunct of " + list + " must be the name of a definition without parameters")
                         .at(claim.place());
             }
             claims.put(claim.name(), claim);
         }
         return claims;
+    }
+
+    /** A LET may use the name of a later definition for another formula. So the places must agree, too. */
+    private boolean isNamed(Expr claim) {
+        return claim.is(Operator.DEFINITION)
+                && spec.definition(claim.name())
+                        .filter(body -> body.place().equals(claim.operand(0).place()))
+                        .isPresent();
     }
 
     private void assume() {

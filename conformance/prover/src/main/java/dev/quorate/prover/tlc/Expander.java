@@ -35,7 +35,7 @@ import tla2sany.st.Location;
  * @param replacements the definitions that take the place of others
  */
 record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements) {
-    private static final Set<String> STANDARD = Set.of("Naturals", "Integers", "Sequences", "FiniteSets");
+    private static final Set<String> STANDARD = Set.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets");
     private static final Object AT = new Object();
 
     /** What a name stands for: an expression, or an operator that makes one of its arguments. */
@@ -193,8 +193,7 @@ record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements) {
             return arguments -> here.named(operator, name, values(arguments));
         } else if (!(symbol instanceof OpDefNode definition)) {
             return arguments -> here.unknown(name);
-        } else if (definition.getBody() == null
-                || STANDARD.contains(definition.getBody().getLocation().source())) {
+        } else if (isBuiltIn(definition.getBody())) {
             return arguments ->
                     Arrays.stream(definition.getParams() == null ? new FormalParamNode[0] : definition.getParams())
                                     .anyMatch(parameter -> parameter.getArity() > 0)
@@ -205,6 +204,13 @@ record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements) {
         } else {
             return defined(definition, scope, here);
         }
+    }
+
+    /** The standard modules have stand-ins, such as {@code Nat == {}}. An INSTANCE must not bring them in. */
+    private static boolean isBuiltIn(SemanticNode body) {
+        return body instanceof SubstInNode instance
+                ? isBuiltIn(instance.getBody())
+                : body == null || STANDARD.contains(body.getLocation().source());
     }
 
     private Meaning defined(OpDefNode definition, Scope scope, Rewriter here) {

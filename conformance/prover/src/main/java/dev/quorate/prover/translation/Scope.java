@@ -51,6 +51,9 @@ public final class Scope {
     }
 
     Symbolic bound(Expr bound) {
+        if (home(bound).value == null) {
+            throw new Refusal("the prover needs a constant here, but this depends on " + bound.name());
+        }
         return home(bound).value;
     }
 

@@ -48,7 +48,8 @@ public final class Signature {
             binders.add(formula);
         }
         Expr subject = subject(formula);
-        if (subject.is(Operator.CONSTANT)
+        if (isType(formula)
+                && subject.is(Operator.CONSTANT)
                 && subject.operands()
                         .equals(binders.stream().map(each -> each.operand(0)).toList())
                 && !constants.containsKey(subject.name())) {
@@ -68,16 +69,19 @@ public final class Signature {
         Expr formula = invariant.body();
         if (formula.is(Operator.AND)) {
             formula.operands().forEach(this::declareVariables);
-        } else if (subject(formula).is(Operator.VARIABLE)
+        } else if (isType(formula)
+                && subject(formula).is(Operator.VARIABLE)
                 && !variables.containsKey(subject(formula).name())) {
             variables.put(subject(formula).name(), shape(formula, List.of(), List.of()));
         }
     }
 
+    private static boolean isType(Expr formula) {
+        return formula.is(Operator.IN) || formula.is(Operator.SUBSET_OF);
+    }
+
     private static Expr subject(Expr formula) {
-        return formula.is(Operator.IN) || formula.is(Operator.SUBSET_OF)
-                ? formula.operand(0).body()
-                : formula;
+        return isType(formula) ? formula.operand(0).body() : formula;
     }
 
     private Shape shape(Expr formula, List<Expr> binders, List<Sort> parameters) {

@@ -162,6 +162,10 @@ public record SymbolicSet(
                 value -> has(value).or(other.has(value)));
     }
 
+    SymbolicSet without(SymbolicSet other) {
+        return filter(value -> other.has(value).not());
+    }
+
     /** The condition is asked only about values that may be elements, since it may not fit others. */
     SymbolicSet filter(Function<Symbolic, Term> condition) {
         return new SymbolicSet(

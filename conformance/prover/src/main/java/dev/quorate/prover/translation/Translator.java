@@ -103,7 +103,7 @@ public class Translator {
             case SUBSET_OF -> Symbolic.of(set.apply(0).isSubsetOf(set.apply(1)));
             case UNION -> set.apply(0).union(set.apply(1));
             case INTERSECTION -> set.apply(0).filter(set.apply(1)::has);
-            case DIFFERENCE -> set.apply(0).filter(set.apply(1).test().andThen(Term::not));
+            case DIFFERENCE -> set.apply(0).without(set.apply(1));
             case FILTER -> set.apply(1).filter(condition);
             case MAP -> set.apply(1).map(body::apply);
             case FLATTEN -> set.apply(0).flatMap(Symbolic::asSet);
@@ -186,7 +186,7 @@ public class Translator {
         for (Generator each : set(expr.operand(1), scope)
                 .filter(element -> condition(expr, scope, element))
                 .elements()) {
-            Term isThis = chosen == Symbolic.Undefined.VALUE ? Term.TRUE : Symbol.variable(Sort.BOOL);
+            Term isThis = constants.isEmpty() ? Term.TRUE : Symbol.variable(Sort.BOOL);
             Symbolic other = chosen;
             chosen = Symbolic.select(isThis, each::element, () -> other);
             isGood = isThis.select(each.guard(), isGood);
