@@ -262,8 +262,9 @@ public final class Server implements AutoCloseable {
         zookeeper.ifPresent(ClientPort::close);
         etcd.ifPresent(EtcdPort::close);
         background.shutdown();
-        // So that a running checkpoint can be finished.
-        Uninterruptibles.awaitTerminationUninterruptibly(background, 1, TimeUnit.MINUTES);
+        if (!Uninterruptibles.awaitTerminationUninterruptibly(background, 1, TimeUnit.MINUTES)) {
+            LOG.warn("{}: gave up waiting for a checkpoint or a snapshot", config.id());
+        }
         try {
             parts.storage.close();
         } catch (DiskException e) {

@@ -1,9 +1,9 @@
 package dev.quorate.server.peers;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /** One frame. On the wire it consists of the length of the rest (4 bytes), the type (1) and the payload. */
 @SuppressWarnings("ArrayRecordComponent") // Nobody compares frames, and a copy would cost time.
@@ -18,7 +18,7 @@ record Frame(FrameType type, byte[] payload) {
 
     /** A frame with the bytes that were put into a buffer. */
     static Frame of(FrameType type, ByteBuffer written) {
-        return new Frame(type, Arrays.copyOf(written.array(), written.position()));
+        return new Frame(type, ByteBufUtil.getBytes(Unpooled.wrappedBuffer(written.flip())));
     }
 
     void expect(FrameType expected) throws RefusedException {
