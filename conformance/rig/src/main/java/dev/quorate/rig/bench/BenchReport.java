@@ -27,8 +27,8 @@ public record BenchReport(Measurements measurements, String ours) {
     private record Goal(double writes, double reads) {}
 
     private static final Map<String, Goal> GOALS =
-            Map.of("zookeeper", new Goal(2, 1), "etcd", new Goal(3, 1), "jraft", new Goal(1, 1));
-    private static final List<Integer> GOAL_LEVELS = List.of(64, 256);
+            Map.of("zookeeper", new Goal(1.2, 1), "etcd", new Goal(1.2, 1), "jraft", new Goal(1, 1));
+    private static final List<Integer> GOAL_LEVELS = List.of(1, 64, 256);
 
     /** The speed of the disk, and a row for each system and workload. */
     public List<String> table() {

@@ -2,20 +2,43 @@ package dev.quorate.rig.bench;
 
 import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.etcd.EtcdClient;
+import dev.quorate.server.etcd.EtcdMethod;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Connects to our own servers. All clients share one connection. */
+/** Connects to our own servers. All clients share one connection to the leader, as those of jraft do. */
 final class QuorateTarget implements Target {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
+    private static final EtcdMethod<StatusResponse> STATUS =
+            new EtcdMethod<>("Maintenance/Status", true, StatusResponse.parser());
 
     private final EtcdClient client;
 
     private QuorateTarget(List<String> servers) throws IOException {
-        client = EtcdClient.open(servers.stream().map(Addresses::parse).toList(), Optional.empty(), TIMEOUT);
+        List<InetSocketAddress> leaderFirst = new ArrayList<>();
+        for (String server : servers) {
+            InetSocketAddress address = Addresses.parse(server);
+            leaderFirst.add(leads(address) ? 0 : leaderFirst.size(), address);
+        }
+        client = EtcdClient.open(leaderFirst, Optional.empty(), TIMEOUT);
+    }
+
+    private static boolean leads(InetSocketAddress server) throws IOException {
+        try (EtcdClient asking = EtcdClient.open(List.of(server), Optional.empty(), STATUS_TIMEOUT)) {
+            return asking.call(STATUS, StatusRequest.getDefaultInstance())
+                    .thenApply(
+                            status -> status.getLeader() == status.getHeader().getMemberId())
+                    .exceptionally(silent -> false)
+                    .join();
+        }
     }
 
     @Override

@@ -70,7 +70,7 @@ final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--run-in",
-            defaultValue = "15",
+            defaultValue = "30",
             paramLabel = "SECONDS",
             description = {
                 "How long 64 clients warm up the servers' JVMs before the first measurement.",

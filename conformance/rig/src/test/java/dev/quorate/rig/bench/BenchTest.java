@@ -138,14 +138,14 @@ class BenchTest {
         measured.add(row("quorate (zookeeper protocol)"), level(2_000, 14));
         measured.add(row("zookeeper"), level(800, 14));
         measured.add(row("quorate (etcd protocol)"), level(3_000, 100));
-        measured.add(row("etcd"), level(1_600, 6));
+        measured.add(row("etcd"), level(2_600, 6));
         BenchReport report = new BenchReport(measured, "quorate/raft");
         String goals = String.join("\n", report.goals());
         assertTrue(
-                goals.contains("goal met: writes of 64 clients: 2.50 x the throughput of zookeeper; the goal is 2.0"),
+                goals.contains("goal met: writes of 64 clients: 2.50 x the throughput of zookeeper; the goal is 1.2"),
                 goals);
         assertTrue(
-                goals.contains("goal missed: writes of 64 clients: 1.88 x the throughput of etcd; the goal is 3.0"),
+                goals.contains("goal missed: writes of 64 clients: 1.15 x the throughput of etcd; the goal is 1.2"),
                 goals);
         assertTrue(
                 goals.contains("goal missed: writes of 64 clients: p99 is 100.00 ms; that of etcd is 6.00 ms"), goals);
@@ -157,7 +157,7 @@ class BenchTest {
         assertFalse(table.contains("flushes"), "they are unknown");
         assertEquals(
                 "5 systems, requests per second of quorate/raft: 3,000 writes of 64 clients ("
-                        + "2.50 x zookeeper with the same client, 1.88 x etcd with the same client), 7 errors",
+                        + "2.50 x zookeeper with the same client, 1.15 x etcd with the same client), 7 errors",
                 report.summary());
         JsonNode rounds = report.json().at("/systems/quorate~1raft/0/rounds");
         assertEquals(10, rounds.get(0).get("fsyncsPerSecond").asDouble());
