@@ -70,7 +70,9 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
 
     @Override
     public void started(Timers timers) {
-        timers.start(ELECTION, electionTimeout, 2 * electionTimeout);
+        // A single node need not wait for a leader.
+        long timeout = nodes.size() == 1 ? 0 : electionTimeout;
+        timers.start(ELECTION, timeout, 2 * timeout);
     }
 
     @Override

@@ -27,13 +27,18 @@ public final class RaftTiming implements Timing<Node, Event> {
     private static final int TRANSFER = 4;
 
     private final RaftFlowControl flow;
+    private final boolean isAlone;
     private final long electionMin;
     private final long electionMax;
     private final long heartbeatInterval;
 
-    /** The timers of a server. */
-    public RaftTiming(int window) {
-        this(window, 500_000);
+    /**
+     * The timers of a server.
+     *
+     * @param isAlone whether the cluster began with this node only. Then it need not wait for a leader when it starts
+     */
+    public RaftTiming(int window, boolean isAlone) {
+        this(window, 500_000, isAlone);
     }
 
     /**
@@ -42,6 +47,11 @@ public final class RaftTiming implements Timing<Node, Event> {
      * @param electionTimeout the shortest election timeout, in microseconds; the longest is twice as long
      */
     public RaftTiming(int window, long electionTimeout) {
+        this(window, electionTimeout, false);
+    }
+
+    private RaftTiming(int window, long electionTimeout, boolean isAlone) {
+        this.isAlone = isAlone;
         flow = new RaftFlowControl(window);
         electionMin = electionTimeout;
         electionMax = 2 * electionTimeout;
@@ -55,7 +65,7 @@ public final class RaftTiming implements Timing<Node, Event> {
 
     @Override
     public void started(Timers timers) {
-        timers.start(ELECTION, electionMin, electionMax);
+        timers.start(ELECTION, isAlone ? 0 : electionMin, isAlone ? 0 : electionMax);
     }
 
     @Override

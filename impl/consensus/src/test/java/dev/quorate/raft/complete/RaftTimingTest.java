@@ -22,7 +22,7 @@ class RaftTimingTest implements Timing.Timers {
     private static final NodeId N3 = new NodeId("n3");
     private static final RaftComplete RAFT = new RaftComplete(Set.of(N1, N2, N3), 2, 3);
 
-    private final RaftTiming timing = new RaftTiming(2);
+    private final RaftTiming timing = new RaftTiming(2, false);
     private final Set<Integer> running = new HashSet<>();
     private Node state = RAFT.initial(N1);
 

@@ -85,7 +85,7 @@ public final class SupportedProtocols {
                 Map.of("MaxBatch", maxBatch, "Window", window),
                 new RaftComplete(nodes, maxBatch, window, condense),
                 new RaftReplicatedLog(),
-                new RaftTiming(window),
+                new RaftTiming(window, nodes.size() == 1),
                 RaftHeadStart.INSTANCE,
                 new RaftCodec(),
                 new RaftFeatures());
