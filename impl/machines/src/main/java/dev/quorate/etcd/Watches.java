@@ -89,6 +89,10 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
     }
 
     private Map<W, List<Event>> eventsSince(State s) {
+        if (byId.isEmpty()) {
+            // Every server looks after every write, and many have no watches.
+            return Map.of();
+        }
         Map<W, List<Event>> events = new LinkedHashMap<>();
         for (Event event : s.store().eventsSince(revision + 1)) {
             of(event.key()).forEach(id -> add(events, id, event));

@@ -11,6 +11,7 @@ import dev.quorate.rig.processes.LocalServer;
 import dev.quorate.rig.processes.QuorateProgram;
 import dev.quorate.rig.processes.ServerProgram;
 import dev.quorate.rig.processes.ZooKeeperProgram;
+import dev.quorate.suite.cli.Inputs;
 import dev.quorate.testing.Await;
 import java.io.File;
 import java.net.URI;
@@ -74,8 +75,13 @@ public final class Contenders {
     private static QuorateProgram program(String protocol, String clients, List<String> heap) {
         return QuorateProgram.of(protocol, clients)
                 .withJvm(server -> heap)
-                .withJvm(server -> QuorateProgram.COLLECTOR)
+                .withJvm(server -> List.of(serverOptions()))
                 .withHttp();
+    }
+
+    /** Makes a JVM read the options that the script {@code quorate} gives to a server. */
+    private static String serverOptions() {
+        return "@" + Inputs.home().resolve("impl/server/server.jvm").toAbsolutePath();
     }
 
     private static Contender ours(String name, QuorateProgram program, Client client, Scenario scenario) {
@@ -137,7 +143,7 @@ public final class Contenders {
 
     private static Contender unreplicated(Client client) {
         ServerProgram program = (server, peerPorts) -> ChildProcess.java(
-                HEAP,
+                Stream.concat(HEAP.stream(), Stream.of(serverOptions())).toList(),
                 OWN_CLIENT.classPath(),
                 UnreplicatedServer.class.getName(),
                 List.of(client.target(), String.valueOf(server.clientPort())));

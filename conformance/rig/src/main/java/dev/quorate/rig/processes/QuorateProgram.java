@@ -34,7 +34,7 @@ public record QuorateProgram(
     /** The class that runs the server's commands. */
     public static final String MAIN = ServerCommands.class.getName();
 
-    /** The garbage collector for servers, as in the script {@code quorate}. */
+    /** The garbage collector for servers, as in {@code impl/server/server.jvm}. */
     public static final List<String> COLLECTOR = List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50");
 
     private static final String DEFAULT_NAME = "quorate";

@@ -1,6 +1,9 @@
 package dev.quorate.rig.cli;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.quorate.core.NodeId;
+import dev.quorate.rig.processes.ChildProcess;
 import dev.quorate.server.Server;
 import dev.quorate.server.ServerConfig;
 import dev.quorate.server.admin.Addresses;
@@ -15,7 +18,9 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +96,18 @@ class ServeCommandTest {
                 .assertEnds(2, "this is a file, not a folder");
         Run.of("serve", "--local", "2", "--port", String.valueOf(free()), "--data", folder.toString() + "/c")
                 .assertEnds(2, "contains a cluster of 1, not of 2");
+    }
+
+    /** The script {@code quorate} hides a failure of this run. Commands would only start more slowly. */
+    @Tag("long")
+    @Test
+    void theTrainingRunSucceeds() {
+        List<String> command = ChildProcess.java(
+                List.of("-XX:TieredStopAtLevel=1"),
+                System.getProperty("java.class.path"),
+                "dev.quorate.server.cli.TrainingRun",
+                List.of(folder.resolve("data").toString()));
+        assertTrue(ChildProcess.succeeds(command.toArray(String[]::new)));
     }
 
     private static int free() throws IOException {

@@ -7,6 +7,7 @@ import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.AdminClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -147,10 +148,13 @@ final class LocalCluster {
         return arguments;
     }
 
-    /** The garbage collector is that of the script {@code quorate}. The server ends even if this process is killed. */
+    /** The server gets the tuning of this JVM. It ends even if this process is killed. */
     private void start(int id, List<String> jvm, List<String> arguments) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command = new ArrayList<>(List.of(java, "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50"));
+        List<String> command = new ArrayList<>(List.of(java));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.startsWith("-X"))
+                .forEach(command::add);
         command.addAll(jvm);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), ServerCommands.class.getName()));
         command.addAll(arguments);

@@ -20,8 +20,12 @@ public final class ServerCommands {
 
     /** Runs a command and ends the JVM with its exit status. */
     public static void main(String[] arguments) {
+        System.exit(run(arguments));
+    }
+
+    static int run(String... arguments) {
         CommandLine command = command(arguments[0]).setCommandName("quorate " + arguments[0]);
-        System.exit(command.execute(Arrays.copyOfRange(arguments, 1, arguments.length)));
+        return command.execute(Arrays.copyOfRange(arguments, 1, arguments.length));
     }
 
     /** All commands, to be added to a larger command line. */
