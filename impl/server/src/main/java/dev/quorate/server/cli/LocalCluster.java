@@ -223,7 +223,7 @@ final class LocalCluster {
         String peers = addresses(this::peerAddress);
         say("  %s admin status%s", PROGRAM, peers.equals(ClusterInputs.LOCAL) ? "" : " --cluster " + peers);
         // The page of a follower, because the leader will be killed.
-        say("Watch the cluster at http://127.0.0.1:%d/", ports(leader == 1 ? 2 : 1).http);
+        say("Watch the cluster at http://127.0.0.1:%d/", ports(leader == 1 ? ids.size() : 1).http);
         say("Ctrl-C stops all servers.");
     }
 
