@@ -785,6 +785,29 @@
   finds: violates Inductive
   verdict: refuted
 
+- id: raft/rules-are-safe
+  claim: >-
+    With any number of nodes, terms and entries, the rules of Raft guarantee Election Safety, Log Matching, Leader
+    Completeness and State Machine Safety, if the members are fixed.
+  source: Ongaro and Ousterhout (2014), figure 3; Ongaro (2014), appendix B
+  command: prove raft-rules
+  finds: proved ElectionSafety, LogMatching, LeaderCompleteness, Agreement, TermsGrow
+  verdict: proved
+
+- id: raft/keeps-the-rules
+  claim: The algorithm of the paper keeps these rules.
+  source: Ongaro and Ousterhout (2014), figure 2
+  command: check raft/rules
+  finds: verified
+  verdict: checked
+
+- id: raft/complete-keeps-the-rules
+  claim: Raft keeps these rules with snapshots, restarts and leadership transfers.
+  source: Ongaro (2014), chapters 3 and 5
+  command: check raft-complete/rules
+  finds: verified
+  verdict: checked
+
 - id: raft/refines-the-log
   claim: Raft gives one log that only grows.
   source: Ongaro and Ousterhout (2014), section 2

@@ -8,6 +8,9 @@
 (* any number of nodes: RaftRulesProof.tla says why. Each of them is       *)
 (* needed: a model without it violates a property.                         *)
 (*                                                                         *)
+(* The members are fixed, and no node loses its disk. The proof says       *)
+(* nothing about a cluster whose members change.                           *)
+(*                                                                         *)
 (* After D. Ongaro and J. Ousterhout, "In Search of an Understandable      *)
 (* Consensus Algorithm" (USENIX ATC 2014), whose sections are cited as §.  *)
 (***************************************************************************)
@@ -124,4 +127,8 @@ LogMatching ==
 LeaderCompleteness == \A c \in commits, l \in leaders : c.term < l.term => IsPrefix(c.log, led[l.term])
 
 Agreement == \A a, b \in commits : IsPrefix(a.log, b.log) \/ IsPrefix(b.log, a.log)
+
+\* Not in Figure 3, but the comparison of logs in §5.4.1 relies on it.
+TermsGrow ==
+    \A t \in Term : \A i, j \in DOMAIN led[t] : led[t][i].term <= t /\ (i <= j => led[t][i].term <= led[t][j].term)
 =============================================================================

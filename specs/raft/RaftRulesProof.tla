@@ -2,7 +2,7 @@
 (***************************************************************************)
 (* Why Raft's rules are safe for any number of nodes, terms and entries:   *)
 (* an invariant that holds at the start, that no step can break, and that  *)
-(* implies the properties. `./quorate prove raft` shows all three.         *)
+(* implies the properties. `./quorate prove raft-rules` shows all three.   *)
 (***************************************************************************)
 EXTENDS RaftRules
 
@@ -18,9 +18,6 @@ CommitsAreReplicated ==
 
 OnlyLeadersHaveLogs == \A t \in Term : Len(led[t]) > 0 => HasLeader(t)
 AcksExist == \A n \in Node, t \in Term : acked[n][t] <= Len(led[t])
-
-TermsGrow ==
-    \A t \in Term : \A i, j \in DOMAIN led[t] : led[t][i].term <= t /\ (i <= j => led[t][i].term <= led[t][j].term)
 
 \* Up to an entry, a log equals that of the leader that made the entry.
 LogsAreCopies ==
@@ -46,7 +43,7 @@ CommitsStay ==
 
 Lemmas == OneWinner /\ CommitsStay
 
-Safety == ElectionSafety /\ LogMatching /\ LeaderCompleteness /\ Agreement
+Safety == ElectionSafety /\ LogMatching /\ LeaderCompleteness /\ Agreement /\ TermsGrow
 
 -----------------------------------------------------------------------------
 \* Hints for the solver: what each claim needs besides itself. They are not trusted.

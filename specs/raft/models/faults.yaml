@@ -468,7 +468,7 @@ raft-complete/ill-typed:
   like: snapshots-restart
   module: MCRaftCompleteFaults
   with: |
-    Node = {n1}  MaxLog = 1  MaxEntries = 1  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer",
+    Node = {n1}  MaxEntries = 1  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer",
     "ReadIndex", "LeaseExpires", "CheckQuorum", "ClientRequest", "Removed", "Learner"}  Durable <- ForgetSnapshot
     INVARIANT TypeOK
   violates: TypeOK
@@ -851,3 +851,136 @@ raft-induction/forgotten-votes:
   with: NodesRememberVotes <- Unknown
   violates: Inductive
   distinct: 93
+
+raft-rules/acknowledge-late:
+  about: >-
+    Without NoLaterVote, a node acknowledges an entry after it has voted in a later term. The new leader lacks the
+    entry, which the old one commits.
+  like: proof
+  with: Node = {n1}  NoLaterVote <- Dropped2  INVARIANT LeaderCompleteness
+  violates: LeaderCompleteness
+  distinct: 35
+
+raft-rules/any-log:
+  about: >-
+    Without UpToDate, a node votes for a candidate that lacks a committed entry.
+  like: proof
+  with: Node = {n1}  UpToDate <- Dropped3  INVARIANT LeaderCompleteness
+  violates: LeaderCompleteness
+  distinct: 35
+
+raft-rules/commit-alone:
+  about: >-
+    Without Replicated, a leader commits an entry that no quorum holds.
+  like: proof
+  with: Node = {n1}  Replicated <- Dropped2  INVARIANT LeaderCompleteness
+  violates: LeaderCompleteness
+  distinct: 32
+
+raft-rules/commit-by-counting:
+  about: >-
+    Without OwnTerm, a leader commits an entry of an earlier term because a quorum holds it. A later leader lacks the
+    entry, as in Figure 8.
+  like: proof
+  with: Node = {n1}  MaxTerm = 3  MaxLog = 1  OwnTerm <- Dropped2  INVARIANT LeaderCompleteness
+  violates: LeaderCompleteness
+  distinct: 210
+
+raft-rules/entries-without-leader:
+  about: >-
+    Without HasLeader, an entry is made and committed in a term for which nobody was elected.
+  like: proof
+  with: Node = {n1}  HasLeader <- Dropped1  INVARIANT Agreement
+  violates: Agreement
+  distinct: 165
+
+raft-rules/lead-again:
+  about: >-
+    Without LeadsOnce, a leader begins its term again, and commits another command at the same index.
+  like: proof
+  with: |
+    Node = {n1}  Command = {a, b}  MaxTerm = 1  MaxLog = 1  LeadsOnce <- Dropped2  INVARIANT Agreement
+  violates: Agreement
+  distinct: 15
+
+raft-rules/later-entries:
+  about: >-
+    Without OlderEntries, a leader begins its term with an entry of a later one.
+  like: proof
+  with: Node = {n1}  OlderEntries <- Dropped2  INVARIANT TermsGrow
+  violates: TermsGrow
+  distinct: 22
+
+raft-rules/two-votes:
+  about: >-
+    Without OneVote, a node votes for two candidates in one term, and both lead.
+  like: proof
+  with: MaxTerm = 1  MaxLog = 0  OneVote <- Dropped3  INVARIANT ElectionSafety
+  violates: ElectionSafety
+  distinct: 31
+
+raft-rules/unelected:
+  about: >-
+    Without Elected, a candidate leads without the votes of a quorum.
+  like: proof
+  with: MaxTerm = 1  MaxLog = 0  Elected <- Dropped3  INVARIANT ElectionSafety
+  violates: ElectionSafety
+  distinct: 5
+
+raft-rules/two-committers:
+  about: >-
+    Witness: the leaders of two terms commit.
+  like: proof
+  with: Node = {n1}  MaxLog = 2  INVARIANT NeverTwoCommitters
+  violates: NeverTwoCommitters
+  distinct: 150
+
+raft/rules-any-log:
+  about: >-
+    The planted fault of `any-log-wins` breaks the rules with the vote.
+  like: rules
+  with: UpToDate <- AnyLog
+  violates: KeepsRules
+  distinct: 985
+
+raft/rules-by-counting:
+  about: >-
+    The planted fault of `commit-by-counting` breaks the rules with the commit, two terms before an entry is lost.
+  like: rules
+  with: MayCommit <- CommitByCounting
+  size: medium
+  violates: KeepsRules
+  distinct: 6208
+
+raft/rules-forget-vote:
+  about: >-
+    The planted fault of `forget-vote` breaks the rules with the second vote.
+  like: rules
+  with: Durable <- ForgetVote
+  violates: KeepsRules
+  distinct: 124
+
+raft/rules-second-leader:
+  about: >-
+    Witness: in the model `rules`, two leaders commit one after the other.
+  like: rules
+  with: INVARIANT NeverSecondCommitter
+  size: medium
+  violates: NeverSecondCommitter
+  distinct: 8007
+
+raft-complete/rules-any-entry:
+  about: >-
+    The planted fault of `any-entry` breaks the rules.
+  like: rules
+  with: Chosen = {"LeaderSkips"}  Agrees <- AnyEntry  PROPERTY KeepsRules
+  violates: KeepsRules
+  distinct: 137
+
+raft-complete/rules-second-leader:
+  about: >-
+    Witness: in the model `rules`, two leaders commit one after the other.
+  like: rules
+  with: INVARIANT NeverSecondCommitter
+  violates: NeverSecondCommitter
+  distinct: 403
