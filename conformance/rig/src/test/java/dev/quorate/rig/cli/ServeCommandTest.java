@@ -1,9 +1,13 @@
 package dev.quorate.rig.cli;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.rig.processes.ChildProcess;
+import dev.quorate.rig.processes.LocalServer;
+import dev.quorate.rig.processes.Processes;
+import dev.quorate.rig.processes.QuorateProgram;
 import dev.quorate.server.Server;
 import dev.quorate.server.ServerConfig;
 import dev.quorate.server.admin.Addresses;
@@ -12,9 +16,11 @@ import dev.quorate.testing.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +29,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code quorate serve} refuses, and what {@code quorate client} says of what it was asked for. */
@@ -108,6 +116,23 @@ class ServeCommandTest {
                 "dev.quorate.server.cli.TrainingRun",
                 List.of(folder.resolve("data").toString()));
         assertTrue(ChildProcess.succeeds(command.toArray(String[]::new)));
+    }
+
+    /** A port that listens on all addresses would answer at 127.0.0.2. */
+    @Tag("long")
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void byDefaultAllPortsAreForThisMachineOnly() throws IOException {
+        try (Processes cluster = Processes.start(
+                QuorateProgram.of("raft", "--etcd").withHttp().withJvm(server -> ChildProcess.SHORT_LIVED),
+                1,
+                folder)) {
+            LocalServer server = cluster.server(0);
+            for (int port : List.of(server.peerPort(), server.clientPort(), server.httpPort())) {
+                new Socket("127.0.0.1", port).close();
+                assertThrows(ConnectException.class, () -> new Socket("127.0.0.2", port).close(), "port " + port);
+            }
+        }
     }
 
     private static int free() throws IOException {
