@@ -156,6 +156,11 @@ class ProverTest {
     }
 
     @Test
+    void aDefinitionThatDependsOnTheStateCannotBeHidden() {
+        assertRejected("constant definitions", "H == IF Limit = 2 THEN 0 ELSE (2 * count) % 3", "Hidden == {\"H\"}");
+    }
+
+    @Test
     void aBoundOfTheModelDoesNotLeakIntoTheProof() {
         write("Numbers == Nat", "Claim == \\A i \\in Numbers : i <= 1");
         Path root = modules.write("MCTiny", "EXTENDS TinyProof Few == 0..1");

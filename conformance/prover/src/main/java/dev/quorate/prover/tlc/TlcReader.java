@@ -21,8 +21,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.ModuleNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.st.Location;
@@ -72,6 +75,7 @@ final class TlcReader implements Spec.Reader, Spec {
                         : null;
                 if (definition == null
                         || definition.getLevel() != LevelConstants.ConstantLevel
+                        || usesVariable(definition, new HashSet<>())
                         || replaced.contains(definition)
                         || Arrays.stream(definition.getParams()).anyMatch(each -> each.getArity() > 0)) {
                     throw new BadInputException(
@@ -82,6 +86,21 @@ final class TlcReader implements Spec.Reader, Spec {
             }
         });
         return hidden;
+    }
+
+    /** The parser takes {@code 2 * x} for a constant, because the module Naturals says {@code a * b == TRUE}. */
+    private static boolean usesVariable(SemanticNode node, Set<SemanticNode> seen) {
+        if (node == null || !seen.add(node)) {
+            return false;
+        }
+        SemanticNode operator = node instanceof OpApplNode application
+                ? application.getOperator()
+                : node instanceof OpArgNode argument ? argument.getOp() : null;
+        return node.getKind() == ASTConstants.VariableDeclKind
+                || usesVariable(operator, seen)
+                || Stream.ofNullable(node.getChildren())
+                        .flatMap(Arrays::stream)
+                        .anyMatch(child -> usesVariable(child, seen));
     }
 
     @Override
@@ -143,8 +162,7 @@ final class TlcReader implements Spec.Reader, Spec {
 
     @Override
     public synchronized Optional<Value> value(String name, List<Value> arguments, Map<String, Value> state) {
-        return attempt(() -> evaluator
-                .constant(name)
+        return attempt(() -> (state.isEmpty() ? evaluator.constant(name) : Optional.<Value>empty())
                 .orElseGet(() -> TlcValues.toValue(evaluator
                         .definition(name)
                         .value(
