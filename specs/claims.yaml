@@ -614,6 +614,27 @@
 # ---------------------------------------------------------------------------------------------------------------------
 # Multi-Paxos
 
+- id: multi-paxos/safe-for-any-size
+  claim: The rules of Multi-Paxos commit one command in each slot, with any number of nodes, ballots and slots.
+  source: Lamport (2001), sections 2.2 and 3
+  command: prove multi-paxos-rules
+  finds: proved ChosenStays, Agreement, HighestSuffices
+  verdict: proved
+
+- id: multi-paxos/keeps-the-rules
+  claim: The textbook version of Multi-Paxos keeps these rules.
+  source: Lamport (2001), section 3
+  command: check multi-paxos/rules
+  finds: verified
+  verdict: checked
+
+- id: multi-paxos/complete-keeps-the-rules
+  claim: So does the version with snapshots, reads and replaced disks, on one course for each pair of its features.
+  source: Chandra, Griesemer and Redstone, Paxos Made Live (2007), section 5
+  command: check multi-paxos-complete/rules
+  finds: verified
+  verdict: checked
+
 - id: multi-paxos/refines-the-log
   claim: One instance of Paxos per slot gives one log that only grows.
   source: Lamport (2001), section 3

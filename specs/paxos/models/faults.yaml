@@ -806,3 +806,158 @@ multi-paxos-complete/whole-log:
   violates: AcceptedMonotonic
   distinct: 2661
   depth: 18
+
+multi-paxos-rules/accept-late:
+  about: >-
+    Without NoHigherPromise, a node accepts a proposal after it has promised a higher ballot. The new leader does not
+    know, and both leaders commit.
+  like: proof
+  with: NoHigherPromise <- Dropped2  INVARIANT Agreement
+  violates: Agreement
+  distinct: 456
+
+multi-paxos-rules/commit-alone:
+  about: >-
+    Without Chosen, a command is committed that no quorum has accepted. The next leader commits another one.
+  like: proof
+  with: Chosen <- Dropped1  INVARIANT Agreement
+  violates: Agreement
+  distinct: 161
+
+multi-paxos-rules/own-command:
+  about: >-
+    Without RespectsEarlier, a new leader proposes its own command in a slot where another one is chosen.
+  like: proof
+  with: RespectsEarlier <- Dropped1  INVARIANT Agreement
+  violates: Agreement
+  distinct: 446
+
+multi-paxos-rules/two-commands:
+  about: >-
+    Without OneCommand, a ballot has two commands for one slot, and both are committed.
+  like: proof
+  with: OneCommand <- Dropped1  INVARIANT Agreement
+  violates: Agreement
+  distinct: 722
+
+multi-paxos-rules/unprepared:
+  about: >-
+    Without Prepared, a leader skips phase 1. An earlier leader can still have another command chosen.
+  like: proof
+  with: Prepared <- Dropped1  INVARIANT Agreement
+  violates: Agreement
+  distinct: 1063
+
+multi-paxos-rules/own-command-proposed:
+  about: >-
+    As in `own-command`. ChosenStays notices the proposal, before anybody accepts it.
+  like: proof
+  with: RespectsEarlier <- Dropped1  INVARIANT ChosenStays
+  violates: ChosenStays
+  distinct: 127
+
+multi-paxos-rules/any-reported:
+  about: >-
+    Planted fault: a leader takes any command that the promises report. It may contradict a later proposal, which may be
+    chosen.
+  like: three-ballots
+  with: IsHighest <- Dropped2  INVARIANT HighestSuffices
+  violates: HighestSuffices
+  distinct: 657
+
+multi-paxos-rules/overruled:
+  about: >-
+    Witness: the second leader commits a command in a slot for which the first has proposed another one.
+  like: proof
+  with: INVARIANT NeverOverruled
+  violates: NeverOverruled
+  distinct: 172
+
+multi-paxos/rules-forget-accepted:
+  about: >-
+    The planted fault of `forget-accepted` puts a command into a log that the rules have not committed.
+  like: rules
+  with: Durable <- ForgetAccepted  INVARIANT LogsAreCommitted
+  violates: LogsAreCommitted
+  size: medium
+  distinct: 4942
+
+multi-paxos/rules-own-command:
+  about: >-
+    The planted fault of `own-command` breaks the rules with the proposal of the second leader.
+  like: rules
+  with: Command = {a}  Pick <- OwnWay  PROPERTY KeepsRules
+  violates: KeepsRules
+  distinct: 468
+
+multi-paxos/rules-second-leader:
+  about: >-
+    Witness: in the model `rules`, a command is committed, and a second leader has it chosen again.
+  like: rules
+  with: INVARIANT NeverChosenTwice
+  violates: NeverChosenTwice
+  size: medium
+  distinct: 2222
+
+multi-paxos/rules-shared-ballots:
+  about: >-
+    The planted fault of `shared-ballots` breaks the rules with the second command of the ballot.
+  like: rules
+  with: MaxBallot = 1  MaxInFlight = 3  NextBallot <- NextNumber  PROPERTY KeepsRules
+  violates: KeepsRules
+  distinct: 2817
+
+multi-paxos-complete/rules-accept-late:
+  about: >-
+    The planted fault of `accept-late` breaks the rules with the acceptance.
+  like: rules-replaced
+  with: Without = {"Compact", "ReadIndex", "Replace", "Restart"}  Outdated <- NeverOutdated  PROPERTY KeepsRules
+  violates: KeepsRules
+  size: medium
+  distinct: 3830
+
+multi-paxos-complete/rules-compacted-as-empty:
+  about: >-
+    The planted fault of `compacted-as-empty` breaks the rules with the proposal of the second leader.
+  like: rules-compaction
+  with: |
+    Node = {n1, n2, n3}  Without = {"ReadIndex", "Replace", "Restart"}  CanTell <- AlwaysTells  Told <- CompactedAsEmpty
+    Command = {a}  PROPERTY KeepsRules
+  violates: KeepsRules
+  size: medium
+  distinct: 13226
+
+multi-paxos-complete/rules-half-quorum:
+  about: >-
+    The planted fault of `half-quorum` breaks the rules: a leader proposes without the promises of a majority.
+  like: rules-compaction
+  with: IsQuorum <- HalfIsQuorum  PROPERTY KeepsRules
+  violates: KeepsRules
+  distinct: 37
+
+multi-paxos-complete/rules-half-quorum-logs:
+  about: >-
+    With the same fault, a node has a command in its log that the rules have not committed.
+  like: rules-compaction
+  with: IsQuorum <- HalfIsQuorum  INVARIANT LogsAreCommitted
+  violates: LogsAreCommitted
+  size: medium
+  distinct: 2217
+
+multi-paxos-complete/rules-second-leader:
+  about: >-
+    Witness: in the model `rules-compaction`, a command is committed, and a second leader has it chosen again.
+  like: rules-compaction
+  with: INVARIANT NeverChosenTwice
+  violates: NeverChosenTwice
+  size: medium
+  distinct: 8189
+
+multi-paxos-complete/rules-votes-early:
+  about: >-
+    The planted fault of `replaced-votes-early` breaks the rules with the proposal of the second leader.
+  like: rules-replaced
+  with: Command = {a, b}  Blank <- VotesEarly  PROPERTY KeepsRules
+  violates: KeepsRules
+  size: medium
+  distinct: 16561
