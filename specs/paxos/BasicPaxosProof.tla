@@ -13,7 +13,7 @@ EXTENDS BasicPaxos
 Hidden == {"Node", "Proposer", "Owner", "NextOwn"}
 ASSUME IsFiniteSet(Acceptor) /\ None \notin Value
 ASSUME Node = Proposer \cup Acceptor \cup Learners
-ASSUME \A b \in Ballot : Owner(b) \in Proposer
+ASSUME \A b \in {0} \cup Ballot : Owner(b) \in Proposer
 ASSUME \A p \in Proposer, b \in {0} \cup Ballot : NextOwn(p, b) \in Nat
 ASSUME \A p \in Proposer, b \in {0} \cup Ballot : NextOwn(p, b) > b /\ Owner(NextOwn(p, b)) = p
 
@@ -101,6 +101,17 @@ Safety == Agreement /\ Nontriviality
 
 -----------------------------------------------------------------------------
 \* Hints for the solver: what each claim needs besides itself. They are not trusted.
+allVotesBy == TypeOK /\ AcceptorsRemember
+askedBy == TypeOK /\ RequestsAreAsked
+TypesBy == TypeOK /\ PromisesAreTrue
+TypeOKBy == Types
+OneProposalPerBallotBy == TypeOK /\ BallotsAreUsedOnce
+ProposalsAreAskedBy == TypeOK /\ PromisesAreTrue /\ RequestsAreAsked
+BallotsAreUsedOnceBy == TypeOK
+AcceptorsRememberBy == TypeOK
+PromisesAreTrueBy == TypeOK /\ AcceptorsRemember
+LearnersAreRightBy == Types
+RequestsAreAskedBy == Types
 OneValuePerBallotBy == OneProposalPerBallot
 ChoicesStandBy == TypeOK /\ ProposalsAreSafe
 ProposalsAreSafeBy == TypeOK /\ AcceptorsRemember /\ PromisesAreTrue /\ OneValuePerBallot

@@ -24,7 +24,6 @@ record Examples(Proof proof, Solver solver) {
     record Size(int elements, int largest) {}
 
     private static final List<Size> SIZES = List.of(new Size(1, 1), new Size(2, 2), new Size(3, 3), new Size(5, 4));
-    private static final int STEPS = 20_000_000;
     private static final Optional<Value> TRUE = Optional.of(Value.of(true));
 
     /** Whether some state allows an action to change it. For Init: whether there is an initial state. */
@@ -71,7 +70,7 @@ record Examples(Proof proof, Solver solver) {
     private Optional<Structure> find(List<Term> formulas, Size size) {
         Structure structure = proof.signature().structure();
         long t0 = System.nanoTime();
-        boolean sat = solver.satisfy(formulas, structure, size.elements(), size.largest(), STEPS);
+        boolean sat = solver.satisfy(formulas, structure, size.elements(), size.largest());
         if (System.getProperty("smt") != null)
             System.err.println("example " + size + " " + sat + " " + (System.nanoTime() - t0) / 1000000 + " ms "
                     + (sat ? values(proof.state(), structure) : ""));

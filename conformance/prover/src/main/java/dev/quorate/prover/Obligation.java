@@ -16,10 +16,10 @@ import java.util.Optional;
  */
 record Obligation(Kind kind, String claim, List<String> given, Optional<Step> step, List<List<Term>> facts, Term goal) {
     /** The limit on z3's steps for a first attempt, and for the last. */
-    private static final int FEW = Integer.getInteger("few", 20_000);
+    private static final int FEW = Integer.getInteger("few", 50_000);
 
-    private static final int MANY = Integer.getInteger("many", 300_000);
-    private static final int MOST = Integer.getInteger("most", 5_000_000);
+    private static final int MANY = Integer.getInteger("many", 3_000_000);
+    private static final int MOST = Integer.getInteger("most", 30_000_000);
 
     enum Kind {
         /** TLA+ fixes the value of the claim. */
@@ -40,13 +40,15 @@ record Obligation(Kind kind, String claim, List<String> given, Optional<Step> st
     List<Term> attempt(Solver solver) {
         dev.quorate.prover.logic.Debug.CURRENT.set(toString());
         List<Term> open = Solver.open(allFacts(), goal);
-        if (open.isEmpty() || solver.proves(facts.get(0), Term.and(open), 1, FEW * 2)) {
+        if (open.isEmpty() || Boolean.getBoolean("whole") && solver.proves(facts.get(0), Term.and(open), MANY)) {
             return List.of();
         }
-        return open.stream()
-                .filter(part -> open.size() == 1 || !solver.proves(facts.get(0), part, 1, FEW))
-                .filter(part -> !proves(solver, part, MANY))
-                .toList();
+        return open.stream().filter(part -> !proves(solver, part, MANY)).toList();
+    }
+
+    boolean isEasy(Solver solver) {
+        dev.quorate.prover.logic.Debug.CURRENT.set(toString());
+        return solver.proves(facts.get(0), goal, FEW);
     }
 
     /** Whether the solver shows the remaining parts with the greatest effort. */
@@ -56,7 +58,7 @@ record Obligation(Kind kind, String claim, List<String> given, Optional<Step> st
     }
 
     private boolean proves(Solver solver, Term part, int steps) {
-        return facts.stream().skip(facts.size() > 1 ? 1 : 0).anyMatch(some -> solver.proves(some, part, 9, steps));
+        return facts.stream().anyMatch(some -> solver.proves(some, part, steps));
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -136,7 +137,7 @@ final class Proof {
         Steps steps = new Steps(translator, name, required(name), before, spec.variables());
         steps.definedness().forEach((action, goal) -> add(Kind.DEFINED, action, goal));
         for (Step step : steps.all()) {
-            Scope after = new Scope(step.next());
+            Scope after = new Scope(framed(step, before));
             invariant.forEach((claim, formula) ->
                     obligations.add(obligation(kind, claim, Optional.of(step), translator.formula(formula, after))));
         }
@@ -144,15 +145,35 @@ final class Proof {
         steps.all().forEach(step -> actions.get(step.action()).add(step));
     }
 
+    /**
+     * The state after a step. Where the hint {@code <variable>By} shows that a variable keeps its value, although the
+     * step computes it again, it is the old value itself. Then what the invariant says of it needs no proof.
+     */
+    private Map<String, Symbolic> framed(Step step, Map<String, Symbolic> before) {
+        Map<String, Symbolic> after = new TreeMap<>(step.next());
+        before.forEach((variable, old) -> {
+            if (spec.definition(variable + "By").isPresent()
+                    && obligation(
+                                    Kind.KEPT,
+                                    variable,
+                                    Optional.of(step),
+                                    after.get(variable).isEqualTo(old))
+                            .isEasy(new dev.quorate.prover.logic.Solver(0))) {
+                after.put(variable, old);
+            }
+        });
+        return after;
+    }
+
     private void add(Kind kind, String claim, Term goal) {
         obligations.add(obligation(kind, claim, Optional.empty(), goal));
     }
 
-    /** The solver gets the types and the claim itself; then also what {@code <claim>By} names; then everything. */
+    /** If there is a hint {@code <claim>By}, the solver first gets only what it names, the types, and the claim itself. */
     private Obligation obligation(Kind kind, String claim, Optional<Step> step, Term goal) {
         List<String> few = Stream.concat(known.keySet().stream().limit(1), Stream.of(claim))
                 .toList();
-        List<List<String>> choices = new ArrayList<>(List.of(few));
+        List<List<String>> choices = new ArrayList<>();
         spec.definition(claim + "By")
                 .map(hint -> Stream.concat(few.stream(), claims(claim + "By", hint).keySet().stream())
                         .toList())

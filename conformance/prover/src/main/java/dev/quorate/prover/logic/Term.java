@@ -43,12 +43,20 @@ public final class Term {
     private final List<Term> operands;
     private final int hash;
 
+    /** One bit for each kind that occurs in this term. */
+    private final int kinds;
+
     private Term(Kind kind, Sort sort, Object head, List<Term> operands) {
         this.kind = kind;
         this.sort = sort;
         this.head = head;
         this.operands = List.copyOf(operands);
         hash = Objects.hash(kind.ordinal(), head, this.operands);
+        int all = 1 << kind.ordinal();
+        for (Term operand : operands) {
+            all |= operand.kinds;
+        }
+        kinds = all;
     }
 
     private static Term formula(Kind kind, Term... operands) {
@@ -228,31 +236,56 @@ public final class Term {
         };
     }
 
-    /** The body of this quantifier, for a new constant. */
-    Term opened() {
-        return operand(1).renamed(operand(0), Symbol.variable(operand(0).sort));
+    /** The body of this quantifier, for a term in which no bound variable occurs. */
+    Term instance(Term value) {
+        return operand(1).replaced(operand(0), value);
     }
 
-    private Term renamed(Term variable, Term fresh) {
-        return equals(variable) ? fresh : contains(variable) ? map(each -> each.renamed(variable, fresh)) : this;
+    private Term replaced(Term variable, Term value) {
+        if (equals(variable)) {
+            return value;
+        }
+        boolean isShadowed = isQuantifier() && operand(0).equals(variable);
+        return isShadowed || !contains(variable) ? this : map(each -> each.replaced(variable, value));
+    }
+
+    boolean isQuantifier() {
+        return kind == Kind.FORALL || kind == Kind.EXISTS;
+    }
+
+    /** Whether an operator occurs in this term. */
+    boolean uses(Kind operator) {
+        return (kinds & 1 << operator.ordinal()) != 0;
     }
 
     /** Whether a variable occurs in this term, or is bound in it. */
     public boolean contains(Term variable) {
-        return equals(variable) || operands.stream().anyMatch(each -> each.contains(variable));
+        for (Term operand : operands) {
+            if (operand.contains(variable)) {
+                return true;
+            }
+        }
+        return head == variable.head;
     }
 
     /** Formulas whose conjunction is this one. Conjunctions below "for all" and "implies" are taken apart, too. */
     public List<Term> conjuncts() {
+        if (!uses(Kind.AND)) {
+            return isTrue() ? List.of() : List.of(this);
+        }
         List<Term> all = new ArrayList<>();
         int last = operands.size() - 1;
         switch (kind) {
             case AND -> operands.forEach(each -> all.addAll(each.conjuncts()));
             case FORALL -> operand(1).conjuncts().forEach(each -> all.add(each.forAll(operands.subList(0, 1))));
-            case OR ->
-                operand(last)
-                        .conjuncts()
-                        .forEach(each -> all.add(or(operands.subList(0, last)).or(each)));
+            case OR -> {
+                // Each copy of an existential quantifier would bring the solver witnesses of its own.
+                Term premises = or(operands.subList(0, last));
+                (premises.uses(Kind.EXISTS)
+                                ? List.of(operand(last))
+                                : operand(last).conjuncts())
+                        .forEach(each -> all.add(premises.or(each)));
+            }
             default -> all.add(this);
         }
         all.removeIf(Term::isTrue);
@@ -298,6 +331,29 @@ public final class Term {
         return (Symbol) head;
     }
 
+    /** An object that is equal for two applications, or two tests of membership, of the same function. */
+    Object function() {
+        return kind == Kind.MEMBER ? operand(1).sort.key() : head;
+    }
+
+    /** An object that is equal for terms that differ only in the names of their bound variables. */
+    Object form() {
+        return form(List.of());
+    }
+
+    private Object form(List<Term> bound) {
+        if (isQuantifier()) {
+            List<Term> inner = new ArrayList<>(bound);
+            inner.add(operand(0));
+            return List.of(kind, operand(0).sort.key(), operand(1).form(inner));
+        } else if (operands.isEmpty()) {
+            return bound.contains(this) ? (Object) bound.lastIndexOf(this) : this;
+        }
+        return List.of(
+                head == null ? kind : head,
+                operands.stream().map(each -> each.form(bound)).toList());
+    }
+
     public Sort sort() {
         return sort;
     }
@@ -327,10 +383,5 @@ public final class Term {
     @Override
     public int hashCode() {
         return hash;
-    }
-
-    @Override
-    public String toString() {
-        return new Script(false).text(this);
     }
 }

@@ -92,6 +92,6 @@ class TranslatorTest {
     private static boolean isProved(List<Term> facts, Case one, boolean claim) {
         Term formula = one.formula().orElseThrow();
         return Solver.open(facts, one.defined().and(claim ? formula : formula.not())).stream()
-                .allMatch(part -> new Solver(0).proves(facts, part, 2, 50_000));
+                .allMatch(part -> new Solver(0).proves(facts, part, 300_000));
     }
 }

@@ -1,0 +1,194 @@
+package dev.quorate.prover.logic;
+
+import dev.quorate.prover.logic.InstanceSearch.Instance;
+import dev.quorate.prover.logic.Term.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Tries to show that some formulas contradict each other. z3 gets no quantifiers: each "exists" gets a new constant, and
+ * each "for all" a name that implies some of its instances. While z3 finds a model, it gets instances that this model
+ * breaks.
+ *
+ * <p>If the formulas have a model, so has all that z3 gets, whichever instances are picked. So a contradiction rests on
+ * this class, and not on {@link Candidate} or {@link InstanceSearch}.
+ */
+final class Refutation {
+    /**
+     * A formula that begins with "for all".
+     *
+     * @param name the constant that stands for it
+     * @param terms its parts that have no bound variables, and are no formulas
+     * @param instances what z3 knows of it
+     * @param tried the values of the variables in these
+     */
+    record Universal(Term name, Term formula, Set<Term> terms, List<Term> instances, Set<List<Term>> tried) {}
+
+    private final Z3 z3;
+    private final List<Term> facts = new ArrayList<>();
+    private final Set<Symbol> symbols = new HashSet<>();
+    private final Map<Term, Term> grounded = new HashMap<>();
+    private final Map<Term, Term> switches = new HashMap<>();
+    private final Map<Term, Universal> universals = new HashMap<>();
+    private final Map<Term, Integer> costs = new HashMap<>();
+
+    Refutation(Z3 z3) {
+        this.z3 = z3;
+    }
+
+    /** Adds a formula, and the axioms of its symbols. */
+    void assume(Term formula) {
+        addAxioms(formula);
+        state(ground(formula, 0));
+    }
+
+    private void addAxioms(Term term) {
+        if (term.kind() == Kind.APPLICATION && symbols.add(term.symbol())) {
+            term.symbol().axioms().forEach(this::assume);
+        }
+        term.operands().forEach(this::addAxioms);
+    }
+
+    private void state(Term fact) {
+        facts.add(fact);
+        z3.add(fact);
+    }
+
+    int rounds, count;
+    long work;
+
+    /** Whether a contradiction is found within a limit on the work of looking for instances. */
+    boolean succeeds(long limit) {
+        for (work = 0; work < limit; rounds++) {
+            long t0 = System.nanoTime();
+            Z3.Answer answer = z3.check();
+            long t1 = System.nanoTime();
+            Debug.Z.addAndGet(t1 - t0);
+            if (answer != Z3.Answer.SATISFIABLE) {
+                return answer == Z3.Answer.UNSATISFIABLE;
+            }
+            Candidate candidate = new Candidate(z3, this);
+            long t2 = System.nanoTime();
+            Debug.M.addAndGet(t2 - t1);
+            List<Instance> broken = new InstanceSearch(candidate, limit - work).next();
+            long t3 = System.nanoTime();
+            Debug.S.addAndGet(t3 - t2);
+            if (broken.isEmpty()) {
+                return false;
+            }
+            broken.forEach(this::add);
+            Debug.A.addAndGet(System.nanoTime() - t3);
+            work += candidate.work();
+        }
+        return false;
+    }
+
+    private void add(Instance instance) {
+        count++;
+        if (Boolean.getBoolean("v"))
+            System.err.println("@" + rounds + " cost " + instance.cost() + " "
+                    + Debug.show(instance.universal().name()) + " "
+                    + instance.values().values().stream().map(Debug::show).toList()
+                    + (instance.universal().instances().isEmpty()
+                            ? "  " + Debug.show(instance.universal().formula())
+                            : ""));
+        Universal universal = instance.universal();
+        Term ground = ground(instantiated(universal.formula(), instance.values()), instance.cost() + 1);
+        universal.instances().add(ground);
+        z3.add(universal.name().implies(ground));
+    }
+
+    /** A formula that another one implies: it has values for the variables of "for all", also below "or". */
+    private static Term instantiated(Term formula, Map<Term, Term> values) {
+        if (formula.kind() == Kind.FORALL && values.containsKey(formula.operand(0))) {
+            return instantiated(formula.instance(values.get(formula.operand(0))), values);
+        }
+        return formula.kind() == Kind.OR ? formula.map(each -> instantiated(each, values)) : formula;
+    }
+
+    /**
+     * A formula without quantifiers that holds wherever this one does, given fitting values of its new constants.
+     *
+     * @param cost that of the new constants
+     */
+    private Term ground(Term formula, int cost) {
+        if (!formula.uses(Kind.FORALL) && !formula.uses(Kind.EXISTS)) {
+            return formula;
+        } else if (!grounded.containsKey(formula)) {
+            grounded.put(
+                    formula,
+                    switch (formula.kind()) {
+                        case AND, OR -> formula.map(each -> ground(each, cost));
+                        case EXISTS -> {
+                            Term witness = Symbol.variable(formula.operand(0).sort());
+                            costs.put(witness, cost);
+                            yield ground(formula.instance(witness), cost);
+                        }
+                        case FORALL ->
+                            Term.and(formula.conjuncts().stream()
+                                    .map(each -> each.kind() == Kind.FORALL ? name(each) : ground(each, cost))
+                                    .toList());
+                        default -> exact(formula, cost);
+                    });
+        }
+        return grounded.get(formula);
+    }
+
+    private Term name(Term formula) {
+        Term name = Symbol.variable(Sort.BOOL);
+        Set<Term> terms = new LinkedHashSet<>();
+        isClosed(formula, new ArrayList<>(), terms);
+        universals.put(name, new Universal(name, formula, terms, new ArrayList<>(), new HashSet<>()));
+        return name;
+    }
+
+    /** Whether a term has no quantifier and no bound variable. Collects such parts, unless they are formulas. */
+    private static boolean isClosed(Term term, List<Term> bound, Set<Term> found) {
+        if (term.isQuantifier()) {
+            bound.add(term.operand(0));
+        }
+        boolean isClosed = !term.operands().isEmpty() || !bound.contains(term);
+        for (Term operand : term.operands()) {
+            isClosed &= isClosed(operand, bound, found);
+        }
+        if (isClosed && term.sort() != Sort.BOOL) {
+            found.add(term);
+        }
+        return isClosed;
+    }
+
+    /** A term of the same value without quantifiers. Inside a term, a quantifier may be needed as true or as false. */
+    private Term exact(Term term, int cost) {
+        if (!term.isQuantifier()) {
+            return term.map(each -> exact(each, cost));
+        } else if (!switches.containsKey(term)) {
+            Term holds = Symbol.variable(Sort.BOOL);
+            switches.put(term, holds);
+            state(holds.select(ground(term, cost), ground(term.not(), cost)));
+        }
+        return switches.get(term);
+    }
+
+    List<Term> facts() {
+        return facts;
+    }
+
+    /** The formula that has this name; null if it is no such name. */
+    Universal universal(Term name) {
+        return universals.get(name);
+    }
+
+    /** How far a term is from the formulas that were given: each instantiation and each function adds to it. */
+    int cost(Term term) {
+        int cost = costs.getOrDefault(term, 0);
+        for (Term operand : term.operands()) {
+            cost = Math.max(cost, 1 + cost(operand));
+        }
+        return cost;
+    }
+}
