@@ -3,8 +3,9 @@
 #
 #   command   what decides it: `./quorate` runs it as it stands
 #   finds     what that finds, in its own words; anything else fails the run
-#   verdict   checked: all behaviours of a bounded model are as the claim says
-#             tested: a sample is as the claim says: simulated runs, or the steps from random states
+#   verdict   proved: the claim holds for any size, as `./quorate prove` shows
+#             checked: all behaviours of a bounded model are as the claim says
+#             tested: a sample is as the claim says: simulated runs
 #             refuted: the claim says that something always holds, and there is a behaviour in which it does not
 #             shown: the claim says that something can happen, and there is a behaviour in which it does
 #             counted: the claim says a number
@@ -506,6 +507,13 @@
   finds: verified
   verdict: checked
 
+- id: consensus/votes-at-any-size
+  claim: With any number of acceptors and ballots, and any quorums that overlap, safe votes choose at most one value.
+  source: Lamport (1998), section 2.1, theorem 1
+  command: prove voting
+  finds: proved Consensus!Agreement
+  verdict: proved
+
 - id: consensus/quorums-meet
   claim: Half of the acceptors are enough for a quorum.
   source: Lamport (1998), section 2.1, condition B2, which says that any two quorums overlap
@@ -522,21 +530,14 @@
   finds: verified
   verdict: checked
 
-- id: basic-paxos/induction
+- id: basic-paxos/safe-at-any-size
   claim: >-
-    With any number of nodes and ballots, no step breaks the invariant from which agreement follows. Tried from random
-    states with five acceptors.
-  source: Lamport, Paxos Made Simple (2001), section 2.2; Using TLC to Check Inductive Invariance (2018)
-  command: check basic-paxos-induction/large
-  finds: verified
-  verdict: tested
-
-- id: basic-paxos/induction-with-used-ballots
-  claim: This invariant stays inductive without the rule that a proposer uses a ballot only once.
-  source: Lamport (2001), section 2.2, which has this rule
-  command: check basic-paxos-induction/ballot-again
-  finds: violates Inductive
-  verdict: refuted
+    With any number of nodes, ballots and messages, Basic Paxos chooses at most one value, which a client has asked for,
+    and no learner learns another.
+  source: Lamport, Paxos Made Simple (2001), sections 2.1 and 2.2
+  command: prove basic-paxos
+  finds: proved Agreement, Nontriviality
+  verdict: proved
 
 - id: basic-paxos/first-round
   claim: The first round can succeed, with Prepare, Promise, Accept and Accepted.
@@ -789,22 +790,6 @@
   command: check raft/small
   finds: verified
   verdict: checked
-
-- id: raft/induction
-  claim: >-
-    With any number of nodes, terms and entries, no step breaks the invariant from which ElectionSafety and LogMatching
-    follow. Tried from random states with five nodes.
-  source: Ongaro (2014), appendix B; Lamport, Using TLC to Check Inductive Invariance (2018)
-  command: check raft-induction/large
-  finds: verified
-  verdict: tested
-
-- id: raft/induction-with-forgotten-votes
-  claim: This invariant stays inductive without the rule that a node remembers its vote.
-  source: Ongaro (2014), section 3.8, which requires votes on disk
-  command: check raft-induction/forgotten-votes
-  finds: violates Inductive
-  verdict: refuted
 
 - id: raft/rules-are-safe
   claim: >-
@@ -1248,22 +1233,6 @@
   command: check zab-complete/small
   finds: verified
   verdict: checked
-
-- id: zab/induction
-  claim: >-
-    With any number of servers and epochs, no step breaks the invariant from which it follows that an epoch has one
-    primary. Tried from random states with five servers.
-  source: Junqueira, Reed and Serafini (2011); Lamport, Using TLC to Check Inductive Invariance (2018)
-  command: check zab-induction/large
-  finds: verified
-  verdict: tested
-
-- id: zab/induction-with-old-messages
-  claim: This invariant stays inductive without the rule that messages of an earlier leadership do not arrive.
-  source: Junqueira, Reed and Serafini (2011), which assumes such channels
-  command: check zab-induction/old-messages
-  finds: violates Inductive
-  verdict: refuted
 
 - id: zab/same-as-raft
   claim: Zab is basically the same as Raft, because both give one log that only grows (raft/refines-the-log).

@@ -104,7 +104,7 @@ Safety == Agreement /\ Nontriviality
 allVotesBy == TypeOK /\ AcceptorsRemember
 askedBy == TypeOK /\ RequestsAreAsked
 TypesBy == TypeOK /\ PromisesAreTrue
-TypeOKBy == Types
+TypeOKBy == PromisesAreTrue
 OneProposalPerBallotBy == TypeOK /\ BallotsAreUsedOnce
 ProposalsAreAskedBy == TypeOK /\ PromisesAreTrue /\ RequestsAreAsked
 BallotsAreUsedOnceBy == TypeOK

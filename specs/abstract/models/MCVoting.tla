@@ -3,7 +3,7 @@
 (* Voting as a bounded model, with one fault for each condition, to show   *)
 (* why the condition is necessary.                                         *)
 (***************************************************************************)
-EXTENDS VotingProof, TLC
+EXTENDS Voting, TLC
 
 CONSTANT MaxBallot      \* ballots are numbered from 1 to MaxBallot
 

@@ -232,3 +232,11 @@ voting/half-quorum:
   violates: RefinesConsensus
   distinct: 17
   depth: 4
+
+voting/proof-any-value:
+  about: >-
+    Planted fault: as in `any-value`. The invariant of the proof notices the first unsafe vote, and the proof fails.
+  like: proof
+  with: ShowsSafe <- Anything  INVARIANT VotesAreSafe
+  violates: VotesAreSafe
+  distinct: 5

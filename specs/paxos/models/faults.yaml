@@ -111,6 +111,14 @@ basic-paxos/own-value:
   distinct: 1772
   depth: 16
 
+basic-paxos/proof-own-value:
+  about: >-
+    Planted fault: as in `own-value`. The invariant of the proof notices the unsafe proposal, and the proof fails.
+  like: proof
+  with: Acceptor = {a1}  Pick <- OwnValue  INVARIANT ProposalsAreSafe
+  violates: ProposalsAreSafe
+  distinct: 1385
+
 basic-paxos/own-value-refinement:
   about: >-
     Planted fault: as in `own-value`, a proposer ignores the vote that a promise reports. The acceptor then votes for an
@@ -138,13 +146,6 @@ basic-paxos/vote-without-promise:
   violates: RefinesVoting
   distinct: 217
   depth: 10
-
-basic-paxos-induction/ballot-again:
-  about: A weaker invariant, in which a proposer may use a ballot twice, is not inductive.
-  like: small
-  with: BallotsAreUsedOnce <- Unknown
-  violates: Inductive
-  distinct: 165
 
 fast-paxos/any-voted-value:
   about: >-

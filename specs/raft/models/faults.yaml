@@ -845,13 +845,6 @@ raft-complete/without-configuration:
   depth: 4
   trace: without-configuration
 
-raft-induction/forgotten-votes:
-  about: A weaker invariant, in which a node may have forgotten its vote, is not inductive.
-  like: small
-  with: NodesRememberVotes <- Unknown
-  violates: Inductive
-  distinct: 93
-
 raft-rules/acknowledge-late:
   about: >-
     Without NoLaterVote, a node acknowledges an entry after it has voted in a later term. The new leader lacks the

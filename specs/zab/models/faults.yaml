@@ -959,13 +959,6 @@ zab-complete/wiped:
   distinct: 3437
   depth: 29
 
-zab-induction/old-messages:
-  about: A weaker invariant, in which messages of an earlier leadership may arrive, is not inductive.
-  like: small
-  with: MessagesAreCurrent <- Unknown
-  violates: Inductive
-  distinct: 384
-
 zookeeper/delivered:
   about: >-
     Witness: two servers elect a leader, and both deliver a transaction.

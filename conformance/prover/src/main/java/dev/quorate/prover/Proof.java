@@ -3,6 +3,7 @@ package dev.quorate.prover;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.prover.Obligation.Kind;
 import dev.quorate.prover.logic.Refusal;
+import dev.quorate.prover.logic.Solver;
 import dev.quorate.prover.logic.Term;
 import dev.quorate.prover.spec.Expr;
 import dev.quorate.prover.spec.Operator;
@@ -34,6 +35,9 @@ import java.util.stream.Stream;
  * </ol>
  */
 final class Proof {
+    /** The limit on the solver's work for showing that a variable is unchanged. */
+    private static final long PLAIN = 50_000;
+
     private final Spec spec;
     private final Translator translator;
     private final Definedness definedness;
@@ -153,16 +157,18 @@ final class Proof {
         Map<String, Symbolic> after = new TreeMap<>(step.next());
         before.forEach((variable, old) -> {
             if (spec.definition(variable + "By").isPresent()
-                    && obligation(
-                                    Kind.KEPT,
-                                    variable,
-                                    Optional.of(step),
-                                    after.get(variable).isEqualTo(old))
-                            .isEasy(new dev.quorate.prover.logic.Solver(0))) {
+                    && isPlain(variable, step, after.get(variable).isEqualTo(old))) {
                 after.put(variable, old);
             }
         });
         return after;
+    }
+
+    private boolean isPlain(String variable, Step step, Term isUnchanged) {
+        List<Term> facts = obligation(Kind.KEPT, variable, Optional.of(step), isUnchanged)
+                .facts()
+                .get(0);
+        return isUnchanged.isTrue() || new Solver(0).proves(facts, isUnchanged, PLAIN);
     }
 
     private void add(Kind kind, String claim, Term goal) {

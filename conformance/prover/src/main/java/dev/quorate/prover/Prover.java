@@ -6,7 +6,6 @@ import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.value.Status;
 import dev.quorate.prover.logic.Solver;
-import dev.quorate.prover.logic.Term;
 import dev.quorate.prover.spec.Spec;
 import dev.quorate.prover.translation.Translator;
 import java.util.List;
@@ -28,6 +27,9 @@ public record Prover(Catalog catalog, int seed) {
 
     /** What every proof trusts, besides the solver. */
     public static final String TRUSTED = "TLC's parser, and Quorate's translation of TLA+ into first-order logic";
+
+    /** The limit on the solver's work in its first attempt at a formula. It is worth about a tenth of a second. */
+    private static final long FIRST_LIMIT = 400_000;
 
     private static final Pattern COMMENT = Pattern.compile("\\\\\\*.*|(?s:\\(\\*.*?\\*\\))");
     private static final Pattern REPLACEMENT = Pattern.compile("(\\w+)\\s*<-\\s*(\\w+)");
@@ -88,7 +90,9 @@ public record Prover(Catalog catalog, int seed) {
         String with = faults.entrySet().stream()
                 .map(fault -> fault.getKey() + " <- " + fault.getValue())
                 .collect(Collectors.joining(", "));
-        return (status == Status.OK ? "proved " + String.join(", ", proof.theorems()) : "not proved")
+        return (status == Status.OK
+                        ? "proved " + String.join(", ", proof.theorems())
+                        : status == Status.FAILED ? "the proof fails" : "the proof is incomplete")
                 + (faults.isEmpty() ? "" : " with " + with);
     }
 
@@ -115,40 +119,39 @@ public record Prover(Catalog catalog, int seed) {
 
     private record Verdict(Status status, List<String> problems) {}
 
-    /** A counterexample is much cheaper than the greatest effort, so the search for one comes first. */
+    /** A small counterexample is much cheaper than the last attempt, so the search for one comes before it. */
     private Verdict decide(Proof proof, Consumer<String> progress) {
-        Solver solver = new Solver(seed);
-        Examples examples = new Examples(proof, solver);
-        List<Obligation> all = proof.obligations().stream()
-                .filter(o -> o.toString().matches(System.getProperty("only", ".*")))
-                .toList();
-        List<List<Term>> parts = all.parallelStream()
-                .map(obligation -> {
-                    progress.accept(obligation.toString());
-                    return obligation.attempt(solver);
-                })
-                .toList();
-        List<Integer> open = java.util.stream.IntStream.range(0, all.size())
-                .filter(i -> !parts.get(i).isEmpty())
-                .boxed()
-                .toList();
-        Optional<String> counterexample =
-                examples.refute(open.stream().map(all::get).toList());
+        Examples examples = new Examples(proof, new Solver(seed));
+        List<Obligation> open = attempt(
+                proof.obligations().stream()
+                        .filter(o -> o.toString().matches(System.getProperty("only", ".*")))
+                        .toList(),
+                FIRST_LIMIT,
+                progress);
+        open = attempt(open, 10 * FIRST_LIMIT, progress);
+        Optional<String> counterexample = examples.refute(open);
         if (counterexample.isPresent()) {
             return new Verdict(Status.FAILED, List.of(counterexample.get()));
         }
-        List<String> problems = open.parallelStream()
-                .filter(i -> !all.get(i).insist(solver, parts.get(i)))
-                .map(i ->
-                        "The solver has neither shown nor refuted that " + all.get(i) + ". A lemma or a hint may help.")
+        List<String> problems = attempt(open, 100 * FIRST_LIMIT, progress).stream()
+                .map(each -> "The solver has neither shown nor refuted that " + each + ". A lemma or a hint may help.")
                 .distinct()
                 .toList();
-        if (problems.isEmpty() && System.getProperty("only") == null) {
+        if (problems.isEmpty()) {
             problems = proof.actions().keySet().stream()
                     .filter(action -> !examples.isPossible(action))
                     .map(action -> "No small state was found that allows " + action + ". So the proof may be vacuous.")
                     .toList();
         }
         return new Verdict(problems.isEmpty() ? Status.OK : Status.UNDECIDED, problems);
+    }
+
+    private List<Obligation> attempt(List<Obligation> obligations, long limit, Consumer<String> progress) {
+        return obligations.parallelStream()
+                .flatMap(obligation -> {
+                    progress.accept(obligation.toString());
+                    return obligation.attempt(new Solver(seed), limit).stream();
+                })
+                .toList();
     }
 }

@@ -46,14 +46,16 @@ class PagesTest {
         assertEquals(List.of(), tooLong);
     }
 
-    /** Quorate has no prover. A bounded model is "checked", and a sample is "tested". */
+    /** Only the prover proves. A bounded model is "checked", and a sample is "tested". */
     @Test
-    void noCommandOrReportSaysProved() throws IOException {
+    void onlyTheProverAndThoseWhoReportItsResultsSayProved() throws IOException {
         Pattern word = Pattern.compile("(?i)\\b(prove[dns]?|proofs?)\\b");
         Pattern text = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
         List<String> found = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Repository.ROOT.resolve("conformance"))) {
             for (Path file : files.filter(each -> each.toString().matches(".*/src/main/.*\\.(java|js|html)"))
+                    .filter(each -> !each.toString()
+                            .matches(".*/(prover/.*|(Prove|Verify|Claims)Command.java|Claims.java|ReportIndex.java)"))
                     .toList()) {
                 text.matcher(Files.readString(file))
                         .results()
@@ -62,12 +64,6 @@ class PagesTest {
             }
         }
         assertEquals(List.of(), found);
-        for (String output : List.of("specs/TOUR.md", "specs/claims.yaml")) {
-            assertFalse(
-                    word.matcher(Files.readString(Repository.ROOT.resolve(output)))
-                            .find(),
-                    output);
-        }
     }
 
     @Test

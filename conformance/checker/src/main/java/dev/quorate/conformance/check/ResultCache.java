@@ -94,17 +94,14 @@ public final class ResultCache {
         });
     }
 
-    /** The results of successful checks of Java code without a model. */
+    /** The results of successful checks other than the search of a model. */
     public final class Stored {
         private final Path file;
         private final String key;
 
-        private Stored(Binding<?, ?, ?> binding, String name, ContentHash.Growing content, Class<?> check) {
-            file = folder.resolve(binding.spec()).resolve(name + ".json");
-            key = content.addClasses(check)
-                    .addClasses(ResultCache.class)
-                    .addClasses(binding.getClass())
-                    .value();
+        private Stored(String spec, String name, ContentHash.Growing content, Class<?> check) {
+            file = folder.resolve(spec).resolve(name + ".json");
+            key = content.addClasses(check).addClasses(ResultCache.class).value();
         }
 
         /** The results, with the date of the check; empty if something has changed since. */
@@ -127,15 +124,31 @@ public final class ResultCache {
     /** The result of simulating a protocol for this many steps, and validating its log. */
     public Stored simulation(Binding<?, ?, ?> binding, long steps) {
         return new Stored(
-                binding,
+                binding.spec(),
                 "simulation",
-                hash.addTraceModules("steps " + steps).add(jars).addClasses(Validation.class),
+                hash.addTraceModules("steps " + steps)
+                        .add(jars)
+                        .addClasses(Validation.class)
+                        .addClasses(binding.getClass()),
                 Simulated.class);
     }
 
     /** The results of replaying these traces. */
     public Stored replays(Binding<?, ?, ?> binding, List<Path> traces) {
-        return new Stored(binding, "traces", hash.add(traces.toString()).add(traces), Replay.class);
+        return new Stored(
+                binding.spec(),
+                "traces",
+                hash.add(traces.toString()).add(traces).addClasses(binding.getClass()),
+                Replay.class);
+    }
+
+    /** The result of the proof that belongs to a model, by this class and this solver. */
+    public Stored proof(Model model, Class<?> prover, String solver) {
+        return new Stored(
+                model.spec(),
+                model.name() + ".smt",
+                hash.add(solver).add(model.file()).addModules(model.module()),
+                prover);
     }
 
     private Optional<JsonNode> read(Path file, String key) {

@@ -34,10 +34,11 @@ public interface Spec {
      * @throws BadInputException if TLC rejects the model, or it has no proof module
      */
     static <T> T with(Model model, List<Path> library, Map<String, String> replacements, Function<Spec, T> work) {
+        // With slashes, because that is how the result cache finds the classes that a result depends on.
+        String reader = "dev/quorate/prover/tlc/TlcReader".replace('/', '.');
         TlcLoader copy = TlcLoader.borrow(List.of());
         try {
-            return work.apply(
-                    ((Reader) copy.create("dev.quorate.prover.tlc.TlcReader")).read(model, library, replacements));
+            return work.apply(((Reader) copy.create(reader)).read(model, library, replacements));
         } finally {
             copy.release();
         }

@@ -4,9 +4,13 @@ import java.util.Locale;
 
 /** The verdict on a claim. */
 public enum ClaimVerdict {
+    /** The claim holds for any size. Only {@code quorate prove} can say so. */
+    PROVED,
+
     /** The claim holds in every behaviour of a bounded model. That is no proof for larger ones. */
     CHECKED,
-    /** The claim holds in a sample: in simulated runs, or in the steps from random states. */
+
+    /** The claim holds in a sample: in simulated runs. */
     TESTED,
 
     /** The claim says that something always holds, and there is a counterexample. */

@@ -63,6 +63,11 @@ public record Claims(List<Claim> list) {
             throw new BadInputException(place + ": expected an id such as raft/two-leaders, found \"" + id + "\"");
         }
         String verdict = text(node, "verdict", place);
+        boolean isByProof = text(node, "command", place).matches("prove(\\s+[\\w][\\w-]*)+")
+                && text(node, "finds", place).startsWith("proved ");
+        if (isByProof != verdict.equals(ClaimVerdict.PROVED.toString())) {
+            throw new BadInputException(place + ": the verdict is \"proved\" exactly if `prove SPEC` finds a proof");
+        }
         return new Claim(
                 id,
                 text(node, "claim", place),
@@ -73,7 +78,7 @@ public record Claims(List<Claim> list) {
                         .filter(known -> known.toString().equals(verdict))
                         .findAny()
                         .orElseThrow(() -> new BadInputException(place + ": unknown verdict \"" + verdict
-                                + "\"; expected checked, tested, refuted, shown or counted")),
+                                + "\"; expected proved, checked, tested, refuted, shown or counted")),
                 node.has("trace") ? Optional.of(text(node, "trace", place)) : Optional.empty());
     }
 

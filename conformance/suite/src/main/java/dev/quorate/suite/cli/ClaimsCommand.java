@@ -29,8 +29,9 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Verdicts:",
+            "  proved    It holds for any number of nodes.",
             "  checked   It holds in every execution of a bounded model.",
-            "  tested    It holds in simulated runs, or in the steps from random states.",
+            "  tested    It holds in simulated runs.",
             "  refuted   It says that something always holds. There is a counterexample.",
             "  shown     It says that something can happen. There is an example.",
             "  counted   It gives a number. Counting gives the same number."
@@ -120,7 +121,9 @@ final class ClaimsCommand implements Callable<Integer> {
                 decider.extent(),
                 "trace",
                 claim.trace());
-        Status status = problems.isEmpty() ? Status.OK : Status.FAILED;
+        Status status = problems.isEmpty()
+                ? Status.OK
+                : found.equals(ProveCommand.NO_SOLVER) ? Status.UNDECIDED : Status.FAILED;
         return new Result(
                 Result.Kind.CLAIM,
                 "",

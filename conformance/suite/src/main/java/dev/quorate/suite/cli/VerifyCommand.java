@@ -13,6 +13,7 @@ import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.trace.Traces;
 import dev.quorate.conformance.value.Status;
+import dev.quorate.prover.Prover;
 import dev.quorate.suite.claim.Claim;
 import dev.quorate.suite.claim.Claims;
 import dev.quorate.suite.report.ResultOf;
@@ -33,11 +34,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Checks all specs, and the Java code against them. */
+/** Checks all specs, and the Java code against them. Runs the proofs. */
 @Command(
         name = "verify",
         mixinStandardHelpOptions = true,
-        description = "Check all specs, and the Java code against them, with small models.")
+        description = "Check all specs and their Java code with small models, and run the proofs.")
 final class VerifyCommand implements Callable<Integer> {
     /** These specs are checked first, because most people come for them. */
     private static final List<String> FIRST =
@@ -90,6 +91,7 @@ final class VerifyCommand implements Callable<Integer> {
         tasks.addAll(
                 Math.min(FIRST_MODELS, tasks.size()),
                 new SimulationTasks(checks, cache, inputs.size(), console).of(protocols(models)));
+        tasks.addAll(Math.min(FIRST_MODELS, tasks.size()), proofs(catalog, models, cache));
         Traces traces = inputs.traces();
         traces.files().stream()
                 .collect(Collectors.groupingBy(traces::specOf, TreeMap::new, Collectors.toList()))
@@ -97,9 +99,36 @@ final class VerifyCommand implements Callable<Integer> {
         ParallelTasks.run(tasks, Supplier::get, found -> found.forEach(result -> add(result, results, models)));
         inputs.json().write("verify", results);
         summarize(results, confirmed);
+        summarizeProofs(results.of(Kind.PROOF), Prover.proofsAmong(models));
         report.write(results, claims(), Inputs.home(), inputs, console);
         console.line("verify: %s, %.1f s", results.status().word(), results.seconds());
         return results.status().exitStatus();
+    }
+
+    private static List<Supplier<List<Result>>> proofs(Catalog catalog, List<Model> models, ResultCache cache) {
+        return Prover.proofsAmong(models).stream()
+                .<Supplier<List<Result>>>map(model -> () -> Prover.solver()
+                        .map(solver -> cache.proof(model, Prover.class, solver))
+                        .map(stored -> stored.results().orElseGet(() -> {
+                            List<Result> found = List.of(new Prover(catalog, 0).prove(model, any -> {}));
+                            stored.store(found);
+                            return found;
+                        }))
+                        .orElse(List.of()))
+                .toList();
+    }
+
+    private void summarizeProofs(Results results, List<Model> proofs) {
+        if (results.size() < proofs.size()) {
+            console.line("proofs           " + ProveCommand.NO_SOLVER);
+        } else if (!proofs.isEmpty()) {
+            console.line(
+                    "proofs           %d of %d proved for any size (%s)%s",
+                    results.count(Status.OK),
+                    proofs.size(),
+                    proofs.stream().map(Model::spec).collect(Collectors.joining(", ")),
+                    results.unchanged());
+        }
     }
 
     private static List<Binding<?, ?, ?>> protocols(List<Model> models) {

@@ -173,13 +173,23 @@ final class ReportIndex {
         html.append("</details></section>\n");
     }
 
-    /** Whether a model of this run has decided a claim; otherwise, the command that does. */
+    /** Whether a model or a proof of this run has decided a claim; otherwise, the command that does. */
     private String decision(Claim claim) {
-        return models.list().stream()
-                .filter(model -> claim.arguments().equals(List.of("check", model.id())))
+        return Stream.concat(models.list().stream(), run.results().of(Kind.PROOF).list().stream())
+                .filter(result -> claim.arguments()
+                        .equals(
+                                result.kind() == Kind.MODEL
+                                        ? List.of("check", result.id())
+                                        : List.of("prove", result.group())))
                 .findFirst()
-                .map(model -> (model.passed() && model.fact("expected").equals(claim.finds()) ? "✓" : "✕") + " model "
-                        + escaped(model.id()))
+                .map(result -> {
+                    boolean isModel = result.kind() == Kind.MODEL;
+                    boolean isFound =
+                            result.fact(isModel ? "expected" : "found").equals(claim.finds());
+                    return (result.passed() && isFound ? "✓ " : "✕ ")
+                            + (isModel ? "model " : "")
+                            + escaped(result.id());
+                })
                 .orElse("not in this run: <code>quorate claims " + escaped(claim.id()) + "</code>");
     }
 

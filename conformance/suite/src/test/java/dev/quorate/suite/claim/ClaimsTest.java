@@ -67,6 +67,7 @@ class ClaimsTest {
                     claim.finds().startsWith("violates ") || claim.finds().startsWith("not ");
             assertTrue(
                     switch (claim.verdict()) {
+                        case PROVED -> claim.finds().startsWith("proved ");
                         case CHECKED -> holds && isExhaustive(claim);
                         case TESTED -> holds && !isExhaustive(claim);
                         case REFUTED, SHOWN -> fails;
@@ -76,10 +77,9 @@ class ClaimsTest {
         });
     }
 
-    /** Whether the command searches every state of a model. The models of inductive invariants draw random states. */
+    /** Whether the command searches every state of a model. */
     private static boolean isExhaustive(Claim claim) {
-        return claim.arguments().get(0).equals("check")
-                && !Repository.model(claim.arguments().get(1)).spec().endsWith("-induction");
+        return claim.arguments().get(0).equals("check");
     }
 
     @TestFactory
@@ -99,7 +99,13 @@ class ClaimsTest {
         assertEquals(1, read(WHOLE).list().size());
         assertRefused(text -> text.replace("source", "sauce"), "claim 1: unknown field \"sauce\"");
         assertRefused(text -> text.replace("  source: a paper\n", ""), "claim 1: missing field \"source\"");
-        assertRefused(text -> text.replace("checked", "proved"), "claim 1: unknown verdict \"proved\"");
+        assertRefused(text -> text.replace("checked", "sure"), "claim 1: unknown verdict \"sure\"");
+        assertRefused(text -> text.replace("checked", "proved"), "\"proved\" exactly if");
+        String proof = WHOLE.replace("check raft/small", "prove raft").replace("verified", "proved Agreement");
+        assertEquals(1, read(proof.replace("checked", "proved")).list().size());
+        assertRefused(text -> proof, "\"proved\" exactly if");
+        assertRefused(
+                text -> proof.replace("checked", "proved").replace("prove raft", "prove raft/fault"), "exactly if");
         assertRefused(text -> text.replace("raft/safe", "safe"), "expected an id such as");
         assertRefused(text -> text + text, "two claims have the id raft/safe");
         assertRefused(text -> "claims:\n", "expected a list of claims");
