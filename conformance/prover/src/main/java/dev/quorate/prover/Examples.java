@@ -1,5 +1,6 @@
 package dev.quorate.prover;
 
+import dev.quorate.conformance.value.Failure;
 import dev.quorate.conformance.value.Value;
 import dev.quorate.prover.logic.Solver;
 import dev.quorate.prover.logic.Structure;
@@ -8,12 +9,12 @@ import dev.quorate.prover.spec.Spec;
 import dev.quorate.prover.translation.Steps.Step;
 import dev.quorate.prover.translation.Symbolic;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Looks for small concrete states, with the constants of the proof's model. The solver proposes them from the translated
@@ -109,31 +110,55 @@ record Examples(Proof proof, Solver solver) {
     }
 
     private String report(Obligation obligation, Structure found) {
-        List<String> lines =
-                new ArrayList<>(List.of("It is false that " + obligation + ". TLC's evaluator confirms this:"));
+        List<String> lines = new ArrayList<>();
+        lines.add("It is false that " + obligation + ", and TLC's evaluator confirms it.");
         Map<String, Value> before = obligation.given().isEmpty() ? Map.of() : values(proof.state(), found);
         if (!before.isEmpty()) {
             lines.add("In this state, which need not be reachable, "
-                    + (obligation.kind() == Obligation.Kind.DEFINED
-                            ? "TLC cannot evaluate it:"
-                            : obligation.kind() == Obligation.Kind.IMPLIED
-                                    ? "the invariant holds, but not " + obligation.claim() + ":"
-                                    : "the invariant holds:"));
-            before.forEach((name, value) -> lines.add("    " + name + " = " + value));
+                    + switch (obligation.kind()) {
+                        case DEFINED -> "TLC cannot evaluate it:";
+                        case IMPLIED -> "the invariant holds, but " + obligation.claim() + " does not:";
+                        case INITIAL, KEPT -> "the invariant holds:";
+                    });
+            before.forEach((name, value) -> show(name, value, Optional.empty(), lines));
         }
         obligation.step().ifPresent(step -> {
-            String choices = step.parameters().stream()
-                    .map(each -> each.getKey() + " = " + each.getValue().in(found, Map.of()))
-                    .collect(Collectors.joining(", "));
-            lines.add("After %s%s, %s does not hold:"
-                    .formatted(step.action(), choices.isEmpty() ? "" : " with " + choices, obligation.claim()));
-            values(step.next(), found).forEach((name, value) -> {
-                if (!value.equals(before.get(name))) {
-                    lines.add("    " + name + " = " + value);
-                }
-            });
+            lines.add(step.action() + (step.parameters().isEmpty() ? "" : " with"));
+            step.parameters()
+                    .forEach(each -> show(each.getKey(), each.getValue().in(found, Map.of()), Optional.empty(), lines));
+            lines.add("leads to a state in which " + obligation.claim() + " does not hold:");
+            values(step.next(), found)
+                    .forEach((name, value) -> show(name, value, Optional.ofNullable(before.get(name)), lines));
         });
         return String.join("\n", lines);
+    }
+
+    /** Shows what is not as before. A long value gets a line for each part. */
+    private static void show(String name, Value value, Optional<Value> before, List<String> lines) {
+        String line = "    " + name + " = " + value;
+        if (before.equals(Optional.of(value))) {
+            return;
+        } else if (line.length() > Failure.WIDTH && value instanceof Value.SetValue set) {
+            lines.add("    " + name + " = {");
+            set.elements().stream().map(each -> "        " + each).sorted().forEach(lines::add);
+            lines.add("    }");
+        } else if (line.length() > Failure.WIDTH && value.isFunction()) {
+            Map<Value, Value> old = before.map(Value::asMappings).orElse(Map.of());
+            value.asMappings().entrySet().stream()
+                    .sorted(Map.Entry.comparingByKey(Comparator.comparing(Value::toString)))
+                    .forEach(part -> show(
+                            name
+                                    + (part.getKey() instanceof Value.Str field
+                                            ? "." + field.value()
+                                            : "[" + part.getKey() + "]"),
+                            part.getValue(),
+                            Optional.ofNullable(old.get(part.getKey()))
+                                    .filter(any ->
+                                            old.size() == value.asMappings().size()),
+                            lines));
+        } else {
+            lines.add(line);
+        }
     }
 
     private static Map<String, Value> values(Map<String, Symbolic> state, Structure structure) {

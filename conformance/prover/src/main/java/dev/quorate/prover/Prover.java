@@ -97,7 +97,7 @@ public record Prover(Catalog catalog, int seed) {
     }
 
     /** What a model replaces, beyond the bounds that the model of the proof sets in the same way. */
-    private Map<String, String> faults(Model model) {
+    Map<String, String> faults(Model model) {
         Model plain = proofsAmong(catalog.models()).stream()
                 .filter(each -> each.spec().equals(model.spec()))
                 .findFirst()

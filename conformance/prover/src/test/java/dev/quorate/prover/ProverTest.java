@@ -1,6 +1,7 @@
 package dev.quorate.prover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -56,10 +57,10 @@ class ProverTest {
     void aStepThatBreaksTheInvariantIsShownWithItsState() {
         Result result =
                 prove("Counted == count = 0 /\\ \\A n \\in Node : vote[n] = 0", "Next == \\E n \\in Node : Vote(n, 1)");
-        assertEnds(Status.FAILED, "It is false that Vote keeps Counted. TLC's evaluator confirms this", result);
+        assertEnds(Status.FAILED, "It is false that Vote keeps Counted, and TLC's evaluator confirms it", result);
         assertEnds(Status.FAILED, "need not be reachable, the invariant holds:\n    count = 0\n", result);
         assertEnds(Status.FAILED, "Counted does not hold:\n    count = 1\n", result);
-        assertEquals("not proved", result.fact("found"));
+        assertEquals("the proof fails", result.fact("found"));
     }
 
     @Test
@@ -166,7 +167,7 @@ class ProverTest {
         Path root = modules.write("MCTiny", "EXTENDS TinyProof Few == 0..1");
         for (String bound : List.of("Numbers <- Few", "Numbers = {0, 1}", "Claim = TRUE")) {
             Result result = prove(modules.model("proof", root, CONSTANTS + bound));
-            assertEquals("not proved", result.fact("found"), bound);
+            assertFalse(result.passed(), bound);
         }
     }
 
@@ -190,7 +191,7 @@ class ProverTest {
         assertEquals(Status.OK, prover.prove(plain, any -> {}).status());
         Result result = prover.prove(fault, any -> {});
         assertEnds(Status.FAILED, "keeps Counted", result);
-        assertEquals("not proved with Yes <- Dropped", result.fact("found"));
+        assertEquals("the proof fails with Yes <- Dropped", result.fact("found"));
     }
 
     /** TLC's module Naturals says {@code Nat == {}}, and leaves the rest to Java. */

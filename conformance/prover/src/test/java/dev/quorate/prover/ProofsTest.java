@@ -1,0 +1,145 @@
+package dev.quorate.prover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.conformance.check.Result;
+import dev.quorate.conformance.model.Catalog;
+import dev.quorate.conformance.model.Model;
+import dev.quorate.conformance.value.Status;
+import dev.quorate.conformance.value.Value;
+import dev.quorate.prover.spec.Expr;
+import dev.quorate.prover.spec.Operator;
+import dev.quorate.prover.spec.Spec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The proofs of our own specs hold, and those of the rules fail without any one guard. */
+class ProofsTest {
+    private static final Catalog CATALOG = Catalog.read(Path.of("../../specs"));
+
+    static List<Model> proofs() {
+        return Prover.proofsAmong(CATALOG.models());
+    }
+
+    static Stream<Model> rules() {
+        return proofs().stream().filter(model -> model.spec().endsWith("-rules"));
+    }
+
+    @Test
+    void noProofIsMissing() {
+        assertTrue(proofs().stream()
+                .map(Model::spec)
+                .toList()
+                .containsAll(List.of("voting", "basic-paxos", "multi-paxos-rules", "raft-rules", "zab-rules")));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("proofs")
+    void theProofHolds(Model proof) {
+        assertResult(Status.OK, proof, 0);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("proofs")
+    void theProofHoldsWithFiveMoreSeeds(Model proof) {
+        IntStream.rangeClosed(1, 5).forEach(seed -> assertResult(Status.OK, proof, seed));
+    }
+
+    /** The tests of the suite check that these models have the violation that they expect. */
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("rules")
+    void eachGuardHasAModelThatIsUnsafeWithoutIt(Model proof) {
+        assertFalse(withoutEachGuard(proof).isEmpty());
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("rules")
+    void theProofFailsWithoutAnyOneGuard(Model proof) {
+        withoutEachGuard(proof).forEach(model -> assertResult(Status.FAILED, model, 0));
+    }
+
+    @Tag("full")
+    @Test
+    void theProofsOfPaxosFailWithAPlantedFault() {
+        for (String id : List.of("voting/proof-any-value", "basic-paxos/proof-own-value")) {
+            assertResult(
+                    Status.FAILED,
+                    CATALOG.models().stream()
+                            .filter(each -> each.id().equals(id))
+                            .findFirst()
+                            .orElseThrow(),
+                    0);
+        }
+    }
+
+    private static void assertResult(Status expected, Model model, int seed) {
+        Result result = new Prover(CATALOG, seed).prove(model, progress -> {});
+        assertEquals(expected, result.status(), () -> model + " with seed " + seed + ": " + result.problems());
+    }
+
+    private static List<Model> withoutEachGuard(Model proof) {
+        Set<String> guards = new TreeSet<>();
+        List<String> safety = Spec.with(proof, CATALOG.library(), Map.of(), spec -> {
+            addGuards(spec.definition("Next").orElseThrow(), guards);
+            return spec.definition("Safety").orElseThrow().conjuncts().stream()
+                    .map(Expr::name)
+                    .toList();
+        });
+        return guards.stream()
+                .map(guard -> CATALOG.models().stream()
+                        .filter(model -> model.spec().equals(proof.spec()))
+                        .filter(model -> model.expectation()
+                                .violates()
+                                .filter(safety::contains)
+                                .isPresent())
+                        .filter(model -> dropsOnly(guard, model))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new AssertionError("no model of " + proof.spec() + " is unsafe without " + guard)))
+                .toList();
+    }
+
+    /** A guard is a conjunct of an action that has no prime. */
+    private static void addGuards(Expr action, Set<String> guards) {
+        if (!action.uses(Operator.PRIME)) {
+            assertTrue(action.is(Operator.DEFINITION), action.place() + ": this guard has no name");
+            guards.add(action.name());
+        } else if (action.is(Operator.EXISTS)) {
+            addGuards(action.operand(2), guards);
+        } else if (!action.is(Operator.EQUAL)) {
+            action.operands().forEach(part -> addGuards(part, guards));
+        }
+    }
+
+    private static boolean dropsOnly(String guard, Model model) {
+        Map<String, String> faults = new Prover(CATALOG, 0).faults(model);
+        return faults.keySet().equals(Set.of(guard))
+                && Spec.with(
+                        model,
+                        CATALOG.library(),
+                        faults,
+                        spec -> hasTrueGuard(spec.definition("Next").orElseThrow()));
+    }
+
+    private static boolean hasTrueGuard(Expr within) {
+        if (within.is(Operator.DEFINITION) && !within.uses(Operator.PRIME)) {
+            return within.body().is(Operator.LITERAL) && within.body().value().equals(Value.of(true));
+        }
+        return within.operands().stream().anyMatch(part -> hasTrueGuard(part));
+    }
+}
