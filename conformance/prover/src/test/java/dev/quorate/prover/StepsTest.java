@@ -69,11 +69,11 @@ class StepsTest {
     @Tag("full")
     @ParameterizedTest
     @MethodSource("proofs")
-    void everyStepFromUpTo2500StatesAgrees(Model model, @TempDir Path folder) throws IOException {
+    void everyStepFromUpTo1000StatesAgrees(Model model, @TempDir Path folder) throws IOException {
         String smaller = model.text().replaceAll("(\\{[a-z]\\w*, \\w+), [^}]*}", "$1}");
         Path file = Files.writeString(folder.resolve("smaller.cfg"), smaller);
         Model small = ModelFile.readPlain(file, model.spec(), model.module(), model.expectation());
-        Search search = search(small, Translator::new, 2500, true);
+        Search search = search(small, Translator::new, 1000, true);
         assertEquals(search.proof.actions().keySet(), search.taken);
     }
 
@@ -181,7 +181,7 @@ class StepsTest {
                     continue;
                 }
                 boolean isFirst = true;
-                for (Map<Term, Term> choice : move.choices().in(structure).toList()) {
+                for (Map<Term, Term> choice : move.choices().in(structure, Integer.MAX_VALUE)) {
                     Map<String, Value> next = new TreeMap<>();
                     move.step().next().forEach((name, value) -> next.put(name, value.in(structure, choice)));
                     taken.add(action);

@@ -1,5 +1,6 @@
 package dev.quorate.prover.logic;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,21 +21,25 @@ public record Choices(List<Term> constants, Term demand) {
         return new Choices(symbols.stream().map(symbol -> symbol.of(List.of())).toList(), condition.and(axioms));
     }
 
-    /** All solutions. It tries each value, and does not ask the solver. */
-    public Stream<Map<Term, Term>> in(Structure structure) {
-        return extend(Map.of(), demand, structure);
+    /** The first solutions. It tries each value, and does not ask the solver. */
+    public List<Map<Term, Term>> in(Structure structure, int most) {
+        return extend(Map.of(), demand, structure, most);
     }
 
-    private Stream<Map<Term, Term>> extend(Map<Term, Term> chosen, Term before, Structure structure) {
+    private List<Map<Term, Term>> extend(Map<Term, Term> chosen, Term before, Structure structure, int most) {
         Term rest = structure.evaluate(before, chosen);
         if (rest.isFalse() || chosen.size() == constants.size()) {
-            return rest.isTrue() ? Stream.of(chosen) : Stream.empty();
+            return rest.isTrue() ? List.of(chosen) : List.of();
         }
         Term next = constants.get(chosen.size());
-        return structure.range(next.sort()).stream().flatMap(value -> {
-            Map<Term, Term> more = new HashMap<>(chosen);
-            more.put(next, value);
-            return extend(more, rest, structure);
-        });
+        List<Map<Term, Term>> found = new ArrayList<>();
+        for (Term value : structure.range(next.sort())) {
+            if (found.size() < most) {
+                Map<Term, Term> more = new HashMap<>(chosen);
+                more.put(next, value);
+                found.addAll(extend(more, rest, structure, most - found.size()));
+            }
+        }
+        return found;
     }
 }

@@ -153,9 +153,9 @@ final class Sample {
 
     /** The axioms of a CHOOSE must have a solution even where it is not defined. Else they would prove anything. */
     private static Optional<Value> evaluate(Symbolic value, Term defined, Optional<Term> formula, Structure structure) {
-        Optional<Map<Term, Term>> choice = Choices.of(Term.TRUE, List.of(defined, formula.orElse(defined)), structure)
-                .in(structure)
-                .findFirst();
+        Optional<Map<Term, Term>> choice =
+                Choices.of(Term.TRUE, List.of(defined, formula.orElse(defined)), structure).in(structure, 1).stream()
+                        .findFirst();
         if (choice.isEmpty()) {
             return Optional.of(Value.model("contradictory axioms"));
         }
