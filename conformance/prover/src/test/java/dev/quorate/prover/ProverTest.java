@@ -64,6 +64,12 @@ class ProverTest {
     }
 
     @Test
+    void aConcreteStateMayHaveTheNegativeNumbersOfTheSpec() {
+        Result result = prove("Init == vote = [n \\in Node |-> 0] /\\ count = -1", "Counted == count = -1");
+        assertEnds(Status.FAILED, "the invariant holds:\n    count = -1\n", result);
+    }
+
+    @Test
     void anInitialStateThatBreaksTheInvariantFails() {
         assertEnds(Status.FAILED, "Init implies Counted", prove("Counted == count > 0"));
     }

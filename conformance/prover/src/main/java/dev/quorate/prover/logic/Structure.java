@@ -188,7 +188,10 @@ public final class Structure {
                 .put(application.operands().stream().map(Term::value).toList(), value.value());
     }
 
-    /** The free symbols of some formulas that are not interpreted yet. Their strings join the range of strings. */
+    /**
+     * The free symbols of some formulas that are not interpreted yet. Their strings and negative numbers, such
+     * as -1 for "none", join the ranges.
+     */
     List<Symbol> unknowns(List<Term> formulas) {
         Set<Symbol> unknowns = new LinkedHashSet<>();
         formulas.forEach(formula -> collect(formula, Set.of(), unknowns));
@@ -200,8 +203,8 @@ public final class Structure {
         if (term.kind() == Term.Kind.FORALL || term.kind() == Term.Kind.EXISTS) {
             bound = new HashSet<>(outer);
             bound.add(term.operand(0));
-        } else if (term.isLiteral() && term.sort() == Sort.STRING) {
-            add(Sort.STRING, term.value());
+        } else if (term.isLiteral() && (term.sort() == Sort.STRING || (term.sort() == Sort.INT && term.number() < 0))) {
+            add(term.sort(), term.value());
         } else if (term.kind() == Term.Kind.APPLICATION
                 && !bound.contains(term)
                 && !tables.containsKey(term.symbol())
