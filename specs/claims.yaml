@@ -1234,6 +1234,36 @@
   finds: verified
   verdict: checked
 
+- id: zab/proved
+  claim: >-
+    With any number of servers, epochs and transactions, Zab's rules guarantee one leader per epoch, agreement, local
+    and global primary order, and primary integrity.
+  source: Junqueira, Reed and Serafini (2011), section 3
+  command: prove zab-rules
+  finds: proved OneLeaderPerEpoch, Agreement, LocalPrimaryOrder, GlobalPrimaryOrder, PrimaryIntegrity
+  verdict: proved
+
+- id: zab/keeps-the-rules
+  claim: Zab as in the paper keeps these rules.
+  source: Junqueira, Reed and Serafini (2011), section 4
+  command: check zab/rules
+  finds: verified
+  verdict: checked
+
+- id: zab/complete-keeps-the-rules
+  claim: So does Zab with ZooKeeper's synchronization, on courses with snapshots, restarts and lost disks.
+  source: Medeiros, ZooKeeper's atomic broadcast protocol, theory and practice (2012)
+  command: check zab-complete/rules
+  finds: verified
+  verdict: checked
+
+- id: zab/one-epoch
+  claim: Zab needs only one epoch, so a server may report the epoch that it accepts as that of its history.
+  source: Junqueira, Reed and Serafini (2011), section 4, which keeps two
+  command: check zab-rules/one-epoch
+  finds: violates Agreement
+  verdict: refuted
+
 - id: zab/same-as-raft
   claim: Zab is basically the same as Raft, because both give one log that only grows (raft/refines-the-log).
   source: the textbook

@@ -263,6 +263,38 @@ zab/renumbered:
   distinct: 659
   depth: 18
 
+zab/rules-in-front:
+  about: >-
+    With the fault of `in-front`, a follower does not hold the history that it has acknowledged.
+  like: rules
+  with: Command = {a, b}  MaxEpoch = 1  MaxHistory = 2  HandlePropose <- InFront
+  violates: ServersMatchRules
+  distinct: 851
+
+zab/rules-like-raft:
+  about: >-
+    The fault of `like-raft` breaks the rules: a leader broadcasts before it is established.
+  like: rules
+  with: MaxHistory = 2  Deliver <- DeliverLikeRaft  ACTION_CONSTRAINT LinkNoRestart LinkCalm
+  violates: KeepsRules
+  distinct: 374
+
+zab/rules-own-history:
+  about: >-
+    The fault of `own-history` breaks the rules: the initial history is not the latest of a quorum.
+  like: rules
+  with: InitialHistory <- OwnHistory
+  violates: KeepsRules
+  distinct: 1542
+
+zab/rules-second-leader:
+  about: >-
+    Witness: in the model that checks the rules, two different leaders deliver the same transaction.
+  like: rules
+  with: INVARIANT NeverSecondLeader
+  violates: NeverSecondLeader
+  distinct: 4010
+
 zab/truncated:
   about: A follower drops a transaction that only it and its old leader had, or that leader does.
   like: discovery
@@ -849,6 +881,35 @@ zab-complete/request-early:
   distinct: 92
   depth: 9
 
+zab-complete/rules-ack-early:
+  about: >-
+    The fault of `ack-early` breaks the rules: a leader delivers a history that no quorum holds.
+  like: rules
+  with: |
+    Played = {"three epochs"}  HandleNewLeader <- AckEarly  HandlePropose <- KeepInMemory
+    HandleCommitLeader <- WriteLate
+  violates: KeepsRules
+  distinct: 20
+
+zab-complete/rules-epoch-first:
+  about: >-
+    The fault of `epoch-first` breaks the rules: a server reports a current epoch whose initial history it lacks.
+  like: rules-observer
+  with: |
+    Node = {n1, n2}  Observer = {}  MaxEpoch = 3  Without = {"Compact", "Disconnect", "ReadIndex", "Replace", "Restart"}
+    Keep <- EpochFirst
+  violates: KeepsRules
+  size: medium
+  distinct: 9319
+
+zab-complete/rules-second-leader:
+  about: >-
+    Witness: in the model that checks the rules, two different leaders deliver the same transaction.
+  like: rules
+  with: Played = {"snapshots, restarts"}  INVARIANT NeverSecondLeader
+  violates: NeverSecondLeader
+  distinct: 77
+
 zab-complete/shown-early:
   about: >-
     Planted fault: a server answers a write as soon as the write is on its own disk. No server may have delivered it
@@ -958,6 +1019,79 @@ zab-complete/wiped:
   violates: DeliveredSurvives
   distinct: 3437
   depth: 29
+
+zab-rules/accept-twice:
+  about: >-
+    Without NewEpoch, a server accepts one epoch for two candidates. Both lead it.
+  like: proof
+  with: MaxEpoch = 1  MaxHistory = 0  NewEpoch <- Dropped2  INVARIANT OneLeaderPerEpoch
+  violates: OneLeaderPerEpoch
+  distinct: 22
+
+zab-rules/any-history:
+  about: >-
+    Without LatestOfQuorum, a candidate leads without asking the others.
+  like: proof
+  with: MaxEpoch = 1  MaxHistory = 0  LatestOfQuorum <- Dropped3  INVARIANT OneLeaderPerEpoch
+  violates: OneLeaderPerEpoch
+  distinct: 18
+
+zab-rules/broadcast-early:
+  about: >-
+    Without Established, a leader broadcasts before it has delivered its initial history, as in Raft.
+  like: proof
+  with: Node = {n1}  Established <- Dropped1  INVARIANT PrimaryIntegrity
+  violates: PrimaryIntegrity
+  distinct: 11
+
+zab-rules/help-old-leader:
+  about: >-
+    Without NoLaterEpoch, a server helps an earlier leader to deliver a transaction that the later one lacks.
+  like: proof
+  with: Node = {n1}  NoLaterEpoch <- Dropped2  INVARIANT Agreement
+  violates: Agreement
+  distinct: 129
+
+zab-rules/hide-history:
+  about: >-
+    Without HidesNothing, a server reports less than it has acknowledged. A delivered transaction is lost.
+  like: proof
+  with: Node = {n1}  HidesNothing <- Dropped2  INVARIANT Agreement
+  violates: Agreement
+  distinct: 129
+
+zab-rules/inherited:
+  about: >-
+    Witness: a leader delivers a transaction of an earlier epoch without one of its own, which Raft forbids.
+  like: proof
+  with: INVARIANT NeverInherited
+  violates: NeverInherited
+  distinct: 568
+
+zab-rules/lead-twice:
+  about: >-
+    Without LeadsOnce, a leader starts its epoch again, and forgets what it has delivered.
+  like: proof
+  with: Node = {n1}  Command = {a, b}  MaxEpoch = 1  LeadsOnce <- Dropped2  INVARIANT Agreement
+  violates: Agreement
+  distinct: 17
+
+zab-rules/no-quorum:
+  about: >-
+    Without Replicated, a leader delivers a transaction that the next one need not hear of.
+  like: proof
+  with: Node = {n1}  Replicated <- Dropped2  INVARIANT Agreement
+  violates: Agreement
+  distinct: 199
+
+zab-rules/one-epoch:
+  about: >-
+    Without Adopted, a server names a current epoch whose initial history it lacks, as if it stored only one epoch. Its
+    stale history wins, and a delivered transaction is lost.
+  like: proof
+  with: Node = {n1}  Adopted <- Dropped2  INVARIANT Agreement
+  violates: Agreement
+  distinct: 407
 
 zookeeper/delivered:
   about: >-
