@@ -30,7 +30,7 @@ VARIABLES
     leaders,    \* who has ever led which epoch
     led,        \* led[e]: the history of the leader of epoch e; epoch 0 never has a leader
     initial,    \* initial[e]: the length of the initial history, with which that leader started
-    acked,      \* acked[n][e]: n has confirmed that it holds this many transactions of led[e], or -1
+    acked,      \* acked[n][e]: how much of led[e] n has confirmed to hold; -1 if it never has
     commits     \* every history that a leader has ever delivered, with the leader's epoch
 
 vars == <<accepts, leaders, led, initial, acked, commits>>

@@ -111,5 +111,6 @@ AgreementBy == CommitsAreReplicated /\ CommitsStay /\ OnlyLeadersHaveHistories
 LocalPrimaryOrderBy == CommitsAreReplicated /\ HistoriesAreCopies /\ EpochsGrow
 GlobalPrimaryOrderBy == CommitsAreReplicated /\ EpochsGrow
 PrimaryIntegrityBy ==
-    PrimariesAreEstablished /\ CommitsAreReplicated /\ CommitsStay /\ LossesStay /\ OnlyLeadersHaveHistories /\ EpochsGrow
+    /\ PrimariesAreEstablished /\ CommitsAreReplicated /\ CommitsStay /\ LossesStay
+    /\ OnlyLeadersHaveHistories /\ EpochsGrow
 =============================================================================

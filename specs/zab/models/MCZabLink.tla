@@ -22,7 +22,8 @@ ServerStep ==
     \/ \E n, p \in Node : Elect(n, p) /\ Named([type |-> "Elect", node |-> n, leader |-> p])
     \/ \E n \in Node : Timeout(n) /\ Named([type |-> "Timeout", node |-> n])
     \/ \E n \in Node : Restart(n) /\ Named([type |-> "Restart", node |-> n])
-    \/ \E n \in Node, c \in Command : ClientRequest(n, c) /\ Named([type |-> "ClientRequest", node |-> n, command |-> c])
+    \/ \E n \in Node, c \in Command :
+          ClientRequest(n, c) /\ Named([type |-> "ClientRequest", node |-> n, command |-> c])
     \/ \E m \in Heads(network) : Receive(m) /\ Named([type |-> "Receive", node |-> m.to, message |-> m])
 
 LinkNext ==
