@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** For each spec with a proof: the translated steps and claims are those of TLC's evaluator. */
 class StepsTest {
     private static final Catalog CATALOG = Catalog.read(Path.of("../../specs"));
+    private static final int MOST_STEPS = 10_000;
     private static final Value TRUE = Value.of(true);
 
     static List<Model> proofs() {
@@ -65,15 +66,15 @@ class StepsTest {
         assertTrue(2 * search.taken.size() > search.proof.actions().size(), search.taken.toString());
     }
 
-    /** The sets of the model keep two of their elements. Then some models have fewer states than this limit. */
+    /** The sets of the model keep two of their elements. Then some models end before the limit on steps. */
     @Tag("full")
     @ParameterizedTest
     @MethodSource("proofs")
-    void everyStepFromUpTo1000StatesAgrees(Model model, @TempDir Path folder) throws IOException {
+    void everyStepUpToALimitAgrees(Model model, @TempDir Path folder) throws IOException {
         String smaller = model.text().replaceAll("(\\{[a-z]\\w*, \\w+), [^}]*}", "$1}");
         Path file = Files.writeString(folder.resolve("smaller.cfg"), smaller);
         Model small = ModelFile.readPlain(file, model.spec(), model.module(), model.expectation());
-        Search search = search(small, Translator::new, 1000, true);
+        Search search = search(small, Translator::new, Integer.MAX_VALUE, true);
         assertEquals(search.proof.actions().keySet(), search.taken);
     }
 
@@ -117,6 +118,7 @@ class StepsTest {
         private final List<Map<String, Value>> done = new ArrayList<>();
         private final Set<String> taken = new HashSet<>();
         private final Set<String> refuted = new HashSet<>();
+        private int steps;
 
         /** The states that wait, by the action that led to them. */
         private final Map<String, List<Map<String, Value>>> open = new TreeMap<>();
@@ -153,7 +155,7 @@ class StepsTest {
             List<Map<String, Value>> initial = spec.initialStates().orElseThrow();
             assertEquals(Set.copyOf(initial), successors(true, initial.get(0)), "the initial states");
             Map<String, Integer> turns = new HashMap<>();
-            while (!open.isEmpty() && done.size() < most) {
+            while (!open.isEmpty() && done.size() < most && steps < MOST_STEPS) {
                 String action =
                         Collections.min(open.keySet(), Comparator.comparing(each -> turns.getOrDefault(each, 0)));
                 Map<String, Value> state =
@@ -185,6 +187,7 @@ class StepsTest {
                     Map<String, Value> next = new TreeMap<>();
                     move.step().next().forEach((name, value) -> next.put(name, value.in(structure, choice)));
                     taken.add(action);
+                    steps++;
                     boolean isNew = seen.add(next);
                     if (all.add(next) && (isThorough || (isFirst && isNew))) {
                         compare(move.claims(), structure, choice, next);
