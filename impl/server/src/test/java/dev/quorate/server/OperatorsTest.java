@@ -3,10 +3,13 @@ package dev.quorate.server;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.Empty;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.AdminClient;
@@ -33,12 +36,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -120,6 +125,44 @@ class OperatorsTest {
             String why =
                     assertThrows(IllegalArgumentException.class, change::run).getMessage();
             assertEquals(!isOperator, why.startsWith("only "), why);
+        }
+    }
+
+    @Test
+    void aClientWithoutACertificateIsRefused() throws Exception {
+        TestAuthority authority = new TestAuthority(folder);
+        authority.issue("1", Purpose.NODE);
+        authority.issue("shop", Purpose.CLIENT);
+        Optional<Tls> files = Optional.of(tls("1"));
+        SslContextBuilder client = SslContextBuilder.forClient()
+                .sslProvider(SslProvider.JDK)
+                .trustManager(tls("shop").authority().toFile());
+        JdkSslContext anonymous = (JdkSslContext) client.build();
+        JdkSslContext known = (JdkSslContext) client.keyManager(
+                        tls("shop").certificate().toFile(), tls("shop").key().toFile())
+                .build();
+        try (Server server = Server.start(Configs.withEtcd(config(), new EtcdPort.Config(ANY_PORT, files)))) {
+            InetSocketAddress etcd = server.etcdAddress().orElseThrow();
+            String request = "GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n";
+            assertTrue(answers(known, etcd, request));
+            assertFalse(answers(anonymous, etcd, request));
+        }
+        MoreFiles.deleteRecursively(config().data(), RecursiveDeleteOption.ALLOW_INSECURE);
+        try (Server server =
+                Server.start(config().withZooKeeper(ClientPort.Config.of(ANY_PORT, files, Optional.empty())))) {
+            InetSocketAddress zookeeper = server.zooKeeperAddress().orElseThrow();
+            assertTrue(answers(known, zookeeper, "ruok"));
+            assertFalse(answers(anonymous, zookeeper, "ruok"));
+        }
+    }
+
+    /** With TLS 1.3, a client hears of its refusal only after its own part of the handshake. */
+    private static boolean answers(JdkSslContext client, InetSocketAddress port, String request) throws IOException {
+        try (Socket socket = client.context().getSocketFactory().createSocket(port.getAddress(), port.getPort())) {
+            socket.getOutputStream().write(request.getBytes(UTF_8));
+            return socket.getInputStream().read() >= 0;
+        } catch (SSLException | SocketException refused) {
+            return false;
         }
     }
 
