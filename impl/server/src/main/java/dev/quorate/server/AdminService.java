@@ -7,6 +7,7 @@ import com.google.protobuf.BytesValue;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Connector;
 import dev.quorate.server.admin.Request;
+import dev.quorate.server.admin.Response;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.GrpcServer;
 import dev.quorate.server.grpc.Methods;
@@ -49,15 +50,11 @@ record AdminService(ServerParts parts) {
         }
         parts.operators.take(
                 request.getValue().toByteArray(),
-                asked -> refusal(call, asked),
+                asked -> guard(call, asked),
                 answer -> call.reply(BytesValue.of(ByteString.copyFrom(answer))));
     }
 
-    /** Why the caller is not an operator. Without TLS and without a superuser, nobody has an identity, and all are. */
-    private Optional<String> refusal(Call call, Request request) {
-        Map<NodeId, Member> members = parts.membership.roster().present();
-        Optional<String> folder = call.header(Connector.FOLDER);
-        Optional<String> superuser = parts.config.superuser();
+    private Optional<Response> guard(Call call, Request request) {
         if (request instanceof Request.ChangeMember change
                 && change.step() == Request.MemberStep.FORGET
                 && parts.membership
@@ -65,9 +62,19 @@ record AdminService(ServerParts parts) {
                         .member(change.member())
                         .filter(Member::isRemoved)
                         .isPresent()) {
-            // This step is done. A server that removes itself may repeat it, when it is no member any more.
-            return Optional.empty();
-        } else if (folder.isPresent()
+            // A server that removes itself repeats this step when it is no member any more. It is only answered:
+            // if it were taken again, it could undo an admission that is under way.
+            return Optional.of(new Response.Begun());
+        }
+        return refusal(call).map(why -> new Response.Refused(Response.Cause.INVALID, why));
+    }
+
+    /** Why the caller is not an operator. Without TLS and without a superuser, nobody has an identity, and all are. */
+    private Optional<String> refusal(Call call) {
+        Map<NodeId, Member> members = parts.membership.roster().present();
+        Optional<String> folder = call.header(Connector.FOLDER);
+        Optional<String> superuser = parts.config.superuser();
+        if (folder.isPresent()
                 && members.values().stream().noneMatch(one -> isEqual(Long.toString(one.folder()), folder.get()))) {
             // Not a refusal for good: the caller may be new, or another cluster may have taken over this address.
             throw new StatusException(Code.FAILED_PRECONDITION, "the server that asks is not a member of this cluster");

@@ -12,14 +12,14 @@ import java.util.function.Supplier;
 
 /** Answers the requests of operators. */
 record OperatorRequests(MemberRequests members, BackupRequests backups, Supplier<Response.ServerStatus> standing) {
-    /** @param refusal tells why the caller may only look, if it is not an operator */
-    void take(byte[] payload, Function<Request, Optional<String>> refusal, Consumer<byte[]> answer) {
+    /** @param guard gives the answer to a request that must not be carried out, such as that of a stranger */
+    void take(byte[] payload, Function<Request, Optional<Response>> guard, Consumer<byte[]> answer) {
         try {
             Request request = Wire.request(payload);
             boolean onlyLooks = request instanceof Request.Status || request instanceof Request.Members;
-            Optional<String> why = onlyLooks ? Optional.empty() : refusal.apply(request);
-            if (why.isPresent()) {
-                answer.accept(Wire.write(new Response.Refused(Cause.INVALID, why.get())));
+            Optional<Response> instead = onlyLooks ? Optional.empty() : guard.apply(request);
+            if (instead.isPresent()) {
+                answer.accept(Wire.write(instead.get()));
             } else {
                 take(request, response -> answer.accept(Wire.write(response)));
             }

@@ -4,11 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.admin.Connector;
+import dev.quorate.server.admin.Request;
+import dev.quorate.server.admin.Response;
+import dev.quorate.server.admin.Wire;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,11 +47,24 @@ class MembersTest {
                     "it hears that it was removed",
                     () -> cluster.server(ONE).trouble().startsWith("server 1 was removed from the cluster"));
             cluster.stop(ONE);
+            checkThatARepeatedRemovalIsOnlyAnswered(cluster.server(cluster.other(cluster.leader())));
             cluster.stop(cluster.leader());
             assertEquals(
                     Optional.of("v"),
                     EtcdClient.await(client.get("k")),
                     "two of three voters are left, and one is the new server");
+        }
+    }
+
+    /** Anybody may ask for it. If it went on to the leader's queue, it could undo an admission that waits there. */
+    private static void checkThatARepeatedRemovalIsOnlyAnswered(Server follower) throws IOException {
+        byte[] forget = Wire.write(new Request.ChangeMember(ONE, Request.MemberStep.FORGET));
+        try (Connector stranger = new Connector(Map.of(Connector.CLUSTER, "quorate"), Optional.empty())) {
+            Await.until(
+                    "the follower says that it is done",
+                    () -> Wire.response(stranger.ask(follower.address(), forget, Duration.ofSeconds(60))
+                                    .join())
+                            instanceof Response.Begun);
         }
     }
 
