@@ -794,10 +794,10 @@
 - id: raft/rules-are-safe
   claim: >-
     With any number of nodes, terms and entries, the rules of Raft guarantee Election Safety, Log Matching, Leader
-    Completeness and State Machine Safety, if the members are fixed.
-  source: Ongaro and Ousterhout (2014), figure 3; Ongaro (2014), appendix B
+    Completeness and State Machine Safety, also if the members change one at a time.
+  source: Ongaro and Ousterhout (2014), figure 3; Ongaro (2014), chapter 4 and appendix B, with the fix of 2015
   command: prove raft-rules
-  finds: proved ElectionSafety, LogMatching, LeaderCompleteness, Agreement, TermsGrow
+  finds: proved ElectionSafety, LogMatching, LeaderCompleteness, Agreement
   verdict: proved
 
 - id: raft/keeps-the-rules
@@ -808,8 +808,8 @@
   verdict: checked
 
 - id: raft/complete-keeps-the-rules
-  claim: Raft keeps these rules with snapshots, restarts and leadership transfers.
-  source: Ongaro (2014), chapters 3 and 5
+  claim: Raft keeps these rules with snapshots, restarts, membership changes and leadership transfers.
+  source: Ongaro (2014), chapters 3 to 5
   command: check raft-complete/rules
   finds: verified
   verdict: checked

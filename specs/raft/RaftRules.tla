@@ -8,48 +8,56 @@
 (* any number of nodes: RaftRulesProof.tla says why. Each of them is       *)
 (* needed: a model without it violates a property.                         *)
 (*                                                                         *)
-(* The members are fixed, and no node loses its disk. The proof says       *)
-(* nothing about a cluster whose members change.                           *)
+(* On a first reading, assume that the members never change. Then there is *)
+(* one configuration, its quorums are the majorities, and Reconfigure      *)
+(* changes nothing. In any case, no node may lose its disk.                *)
 (*                                                                         *)
 (* After D. Ongaro and J. Ousterhout, "In Search of an Understandable      *)
-(* Consensus Algorithm" (USENIX ATC 2014), whose sections are cited as §.  *)
+(* Consensus Algorithm" (USENIX ATC 2014), whose sections are cited as §,  *)
+(* and chapter 4 of Ongaro's thesis (Stanford 2014).                       *)
 (***************************************************************************)
-EXTENDS Naturals, Sequences, FiniteSets
+EXTENDS Naturals, Sequences
 
-CONSTANTS Node, Command, Term, Index
-ASSUME IsFiniteSet(Node) /\ Term \subseteq Nat \ {0} /\ Index \subseteq Nat
+CONSTANTS
+    Node, Command, Term, Index,
+    Config, InitialConfig,  \* the configurations, such as sets of voters
+    Quorums                 \* Quorums[config]: the sets of nodes that may decide, such as majorities
+
+Overlap(old, new) == \A P \in Quorums[old], Q \in Quorums[new] : P \cap Q # {}
+
+ASSUME Term \subseteq Nat \ {0} /\ Index \subseteq Nat /\ InitialConfig \in Config
+ASSUME Quorums \in [Config -> SUBSET SUBSET Node]
+ASSUME \A config \in Config : Overlap(config, config)
 
 VARIABLES
     votes,      \* every vote ever granted; `last` is the end of the log that the candidate claimed
-    leaders,    \* who has ever led which term
+    leaders,    \* who has ever led which term, by whose votes, and how long its log was at first
     led,        \* led[t]: the log of the leader of term t
     acked,      \* acked[n][t]: n has confirmed that it holds this many entries of led[t]
-    commits     \* every log that a leader has ever declared committed, with the leader's term
+    commits     \* every log ever declared committed, with the leader's term and its log's length
 
 vars == <<votes, leaders, led, acked, commits>>
 
-Log == Seq([term : Term, command : Command])
+\* Each entry names the configuration in force, and the index of the entry that brought it in. A log
+\* uses its latest configuration, committed or not.
+Log == Seq([term : Term, command : Command, config : Config, since : Nat])
 Position == [term : Term \cup {0}, index : Index]
 
 TypeOK ==
     /\ votes \subseteq [by : Node, for : Node, term : Term, last : Position]
-    /\ leaders \subseteq [node : Node, term : Term]
+    /\ leaders \subseteq [node : Node, term : Term, length : Nat, voters : SUBSET Node]
     /\ led \in [Term -> Log]
     /\ acked \in [Node -> [Term -> Nat]]
-    /\ commits \subseteq [term : Term, log : Log]
+    /\ commits \subseteq [term : Term, log : Log, length : Nat]
 
-IsQuorum(S) == 2 * Cardinality(S) > Cardinality(Node)
 IsPrefix(a, b) == Len(a) <= Len(b) /\ \A i \in DOMAIN a : a[i] = b[i]
 End(log) == [term |-> IF Len(log) = 0 THEN 0 ELSE log[Len(log)].term, index |-> Len(log)]
+ConfigAt(log, i) == IF i = 0 THEN InitialConfig ELSE log[i].config
+Latest(log) == ConfigAt(log, Len(log))
+Since(log, i) == IF i = 0 THEN 0 ELSE log[i].since
 
 \* Does the leader of term t have the entry that the leader of term u made at index i?
 Has(t, u, i) == i \in DOMAIN led[t] /\ led[t][i].term = u
-
-\* Node n must still hold an entry that it has acknowledged in term u, unless a later leader, up
-\* to term t, lacks it. Only such a leader can have told n to drop it.
-MustHold(n, u, i, t) ==
-    /\ u < t /\ i <= acked[n][u] /\ Has(u, u, i)
-    /\ \A l \in leaders : u < l.term /\ l.term <= t => Has(l.term, u, i)
 
 Init ==
     /\ votes = {} /\ leaders = {} /\ commits = {}
@@ -57,12 +65,17 @@ Init ==
     /\ acked = [n \in Node |-> [t \in Term |-> 0]]
 
 -----------------------------------------------------------------------------
+\* In term t, node n must still hold an entry that it has acknowledged in an earlier term u, unless
+\* a leader since then lacks it. Only such a leader can have told n to drop it.
+MustHold(n, u, i, t) ==
+    /\ u < t /\ i <= acked[n][u] /\ Has(u, u, i)
+    /\ \A l \in leaders : u < l.term /\ l.term <= t => Has(l.term, u, i)
+
 \* Node n votes for candidate c in term t. It supports only one candidate in a term (§5.2), and
 \* only one whose log is at least as up to date as what n must hold (§5.4.1).
 OneVote(n, c, t) == \A v \in votes : v.by = n /\ v.term = t => v.for = c
-UpToDate(last, n, t) ==
-    \A u \in Term : \A i \in DOMAIN led[u] :
-        MustHold(n, u, i, t) => last.term > u \/ (last.term = u /\ last.index >= i)
+Reaches(last, u, i) == last.term > u \/ (last.term = u /\ last.index >= i)
+UpToDate(last, n, t) == \A u \in Term : \A i \in DOMAIN led[u] : MustHold(n, u, i, t) => Reaches(last, u, i)
 
 Vote(n, c, t, last) ==
     /\ OneVote(n, c, t) /\ UpToDate(last, n, t)
@@ -71,22 +84,23 @@ Vote(n, c, t, last) ==
 
 \* Candidate c begins to lead term t, with a log that it got from an earlier leader. A quorum has
 \* voted for c with this very log (§5.2). After a restart, it cannot lead the same term again.
-LeadsOnce(c, t) == [node |-> c, term |-> t] \notin leaders
+LeadsOnce(c, t) == \A l \in leaders : l.term = t => l.node # c
 OlderEntries(log, t) == End(log).term < t
-Elected(c, t, log) == IsQuorum({v.by : v \in {v \in votes : v.term = t /\ v.for = c /\ v.last = End(log)}})
+Voters(c, t, log) == {n \in Node : [by |-> n, for |-> c, term |-> t, last |-> End(log)] \in votes}
+Elected(c, t, log) == \E Q \in Quorums[Latest(log)] : Q \subseteq Voters(c, t, log)
 
 Lead(c, t, log) ==
     /\ LeadsOnce(c, t) /\ OlderEntries(log, t) /\ Elected(c, t, log)
-    /\ leaders' = leaders \cup {[node |-> c, term |-> t]}
+    /\ leaders' = leaders \cup {[node |-> c, term |-> t, length |-> Len(log), voters |-> Voters(c, t, log)]}
     /\ led' = [led EXCEPT ![t] = log]
     /\ UNCHANGED <<votes, acked, commits>>
 
 \* Only a leader makes entries, and it only appends them (§5.3).
 HasLeader(t) == \E l \in leaders : l.term = t
 
-Extend(t, command) ==
+Extend(t, command, config, since) ==
     /\ HasLeader(t)
-    /\ led' = [led EXCEPT ![t] = Append(@, [term |-> t, command |-> command])]
+    /\ led' = [led EXCEPT ![t] = Append(@, [term |-> t, command |-> command, config |-> config, since |-> since])]
     /\ UNCHANGED <<votes, leaders, acked, commits>>
 
 \* Node n, which may be the leader itself, confirms that it holds the first i entries of the
@@ -101,18 +115,32 @@ Acknowledge(n, t, i) ==
 \* The leader of term t commits its log up to index i. A quorum holds it (§5.3), and its last
 \* entry is the leader's own (§5.4.2, Figure 8).
 OwnTerm(t, i) == Has(t, t, i)
-Replicated(t, i) == IsQuorum({n \in Node : acked[n][t] >= i})
+Replicated(t, i, config) == \E Q \in Quorums[config] : \A n \in Q : acked[n][t] >= i
 
 Commit(t, i) ==
-    /\ OwnTerm(t, i) /\ Replicated(t, i)
-    /\ commits' = commits \cup {[term |-> t, log |-> SubSeq(led[t], 1, i)]}
+    /\ OwnTerm(t, i) /\ Replicated(t, i, Latest(led[t]))
+    /\ commits' = commits \cup {[term |-> t, log |-> SubSeq(led[t], 1, i), length |-> Len(led[t])]}
     /\ UNCHANGED <<votes, leaders, led, acked>>
+
+\* The leader of term t changes the members. Each old quorum meets each new one, as it does if one
+\* server joins or leaves. The previous change is committed (thesis, section 4.1). And the leader
+\* has committed an entry of its own, which the thesis forgot (Ongaro, raft-dev, 10 July 2015).
+SmallChange(t, config) == Overlap(Latest(led[t]), config)
+OneAtATime(t) ==
+    LET since == Since(led[t], Len(led[t]))
+    IN  since = 0 \/ \E c \in commits : IsPrefix(c.log, led[t]) /\ since <= Len(c.log)
+Established(t) == \E c \in commits : c.term = t
+
+Reconfigure(t, command, config) ==
+    /\ SmallChange(t, config) /\ OneAtATime(t) /\ Established(t)
+    /\ Extend(t, command, config, Len(led[t]) + 1)
 
 Next == \E t \in Term :
     \/ \E n, c \in Node, last \in Position : Vote(n, c, t, last)
     \/ \E c \in Node, u \in Term : \E i \in 0..Len(led[u]) : Lead(c, t, SubSeq(led[u], 1, i))
-    \/ \E command \in Command : Extend(t, command)
+    \/ \E command \in Command : Extend(t, command, Latest(led[t]), Since(led[t], Len(led[t])))
     \/ \E i \in DOMAIN led[t] : Commit(t, i) \/ \E n \in Node : Acknowledge(n, t, i)
+    \/ \E command \in Command, config \in Config : Reconfigure(t, command, config)
 
 Spec == Init /\ [][Next]_vars
 
@@ -127,8 +155,4 @@ LogMatching ==
 LeaderCompleteness == \A c \in commits, l \in leaders : c.term < l.term => IsPrefix(c.log, led[l.term])
 
 Agreement == \A a, b \in commits : IsPrefix(a.log, b.log) \/ IsPrefix(b.log, a.log)
-
-\* Not in Figure 3, but the comparison of logs in §5.4.1 relies on it.
-TermsGrow ==
-    \A t \in Term : \A i, j \in DOMAIN led[t] : led[t][i].term <= t /\ (i <= j => led[t][i].term <= led[t][j].term)
 =============================================================================

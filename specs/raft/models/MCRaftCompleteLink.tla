@@ -10,18 +10,24 @@ VARIABLES votes, leaders, led, acked, commits
 history == <<votes, leaders, led, acked, commits>>
 
 \* A log with the committed entries in place of its snapshot. StateMachineSafety checks that the
-\* snapshot has the same contents. To the rules, a no-op is the command None.
+\* snapshot has the same contents. To the rules, no-ops and changes have the command None, and a
+\* configuration is a set of voters.
 Whole(log) ==
-    [i \in 1..LastIndex(log) |->
-        LET entry == EntryAt(IF i <= log.snapshot.lastIndex THEN CommittedLog ELSE log, i)
-        IN  [term |-> entry.term, command |-> IF entry.type = "Client" THEN entry.command ELSE None]]
+    LET covered == [i \in 1..log.snapshot.lastIndex |-> committed[i].entry]
+        whole == [snapshot |-> InitialSnapshot, entries |-> covered \o log.entries]
+    IN  [i \in DOMAIN whole.entries |->
+            LET entry == whole.entries[i]
+            IN  [term    |-> entry.term,
+                 command |-> IF entry.type = "Client" THEN entry.command ELSE None,
+                 config  |-> ConfigurationAt(whole, i).voters,
+                 since   |-> LastChange(whole, i)]]
 
-\* The rules do not cover membership changes.
-WithFixedMembers ==
-    {name \in WithThreeNodes : \A i \in DOMAIN Courses[name] : Courses[name][i].event.type # "ChangeMembership"}
+Voters == SUBSET Node \ {{}}
+Majorities == [voters \in Voters |-> {Q \in SUBSET voters : 2 * Cardinality(Q) > Cardinality(voters)}]
 
 Link == INSTANCE RaftLink WITH
     Term <- 1..MaxTerm, Index <- 0..MaxLog, Command <- Command \cup {None},
+    Config <- Voters, InitialConfig <- InitialVoters, Quorums <- Majorities,
     logs <- [n \in Node |-> Whole(nodes[n].log)]
 
 LinkNext == IF Link!IsRecorded THEN NearNext /\ UNCHANGED history ELSE Link!CatchUp /\ UNCHANGED courseVars

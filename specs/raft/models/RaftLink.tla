@@ -35,7 +35,7 @@ NewVotes ==
                        m \in {m \in network : m.type = "RequestVote" /\ IsGranted(m)}}
     IN  (own \cup granted) \ votes
 
-NewLeaders == {n \in Leading : [node |-> n, term |-> Now(n)] \notin leaders}
+NewLeaders == {n \in Leading : \A l \in leaders : l.term = Now(n) => l.node # n}
 NewEntries == {n \in Leading : led[Now(n)] # logs[n]}
 
 NewAcks ==
@@ -56,7 +56,8 @@ CatchUp ==
         /\ \E v \in NewVotes : votes' = votes \cup {v}
         /\ UNCHANGED <<leaders, led, acked, commits>>
     ELSE IF NewLeaders # {} THEN \E n \in NewLeaders :
-        /\ leaders' = leaders \cup {[node |-> n, term |-> Now(n)]}
+        /\ leaders' = leaders \cup
+              {[node |-> n, term |-> Now(n), length |-> Len(Inherited(n)), voters |-> Voters(n, Now(n), Inherited(n))]}
         /\ led' = [led EXCEPT ![Now(n)] = Inherited(n)]
         /\ UNCHANGED <<votes, acked, commits>>
     ELSE IF NewEntries # {} THEN
@@ -66,7 +67,7 @@ CatchUp ==
         /\ \E a \in NewAcks : acked' = [acked EXCEPT ![a.from][a.term] = a.matchIndex]
         /\ UNCHANGED <<votes, leaders, led, commits>>
     ELSE \E n \in NewCommits :
-        /\ commits' = commits \cup {[term |-> Now(n), log |-> Committed(n)]}
+        /\ commits' = commits \cup {[term |-> Now(n), log |-> Committed(n), length |-> Len(logs[n])]}
         /\ UNCHANGED <<votes, leaders, led, acked>>
 
 \* The same as Spec, but TLC need not search Next for the many steps that record nothing.

@@ -850,23 +850,41 @@ raft-rules/acknowledge-late:
     Without NoLaterVote, a node acknowledges an entry after it has voted in a later term. The new leader lacks the
     entry, which the old one commits.
   like: proof
-  with: Node = {n1}  NoLaterVote <- Dropped2  INVARIANT LeaderCompleteness
+  with: Node = {n1}  Config = {{n1}}  MaxLog = 1  NoLaterVote <- Dropped2  INVARIANT LeaderCompleteness
   violates: LeaderCompleteness
   distinct: 35
+
+raft-rules/any-change:
+  about: >-
+    Without SmallChange, a leader replaces the only voter by another node. One commits an entry, and the other elects a
+    leader that lacks it.
+  like: proof
+  with: SmallChange <- Dropped2  INVARIANT LeaderCompleteness
+  violates: LeaderCompleteness
+  distinct: 426
 
 raft-rules/any-log:
   about: >-
     Without UpToDate, a node votes for a candidate that lacks a committed entry.
   like: proof
-  with: Node = {n1}  UpToDate <- Dropped3  INVARIANT LeaderCompleteness
+  with: Node = {n1}  Config = {{n1}}  MaxLog = 1  UpToDate <- Dropped3  INVARIANT LeaderCompleteness
   violates: LeaderCompleteness
   distinct: 35
+
+raft-rules/change-at-once:
+  about: >-
+    Without Established, two leaders each change the members before they have committed an entry, and the quorums of
+    their configurations do not meet. This is the bug of 2015.
+  like: proof
+  with: InitialConfig = {n1, n2}  MaxTerm = 3  MaxLog = 1  Established <- Dropped1  INVARIANT LeaderCompleteness
+  violates: LeaderCompleteness
+  distinct: 3093
 
 raft-rules/commit-alone:
   about: >-
     Without Replicated, a leader commits an entry that no quorum holds.
   like: proof
-  with: Node = {n1}  Replicated <- Dropped2  INVARIANT LeaderCompleteness
+  with: Node = {n1}  Config = {{n1}}  MaxLog = 1  Replicated <- Dropped3  INVARIANT LeaderCompleteness
   violates: LeaderCompleteness
   distinct: 32
 
@@ -875,7 +893,7 @@ raft-rules/commit-by-counting:
     Without OwnTerm, a leader commits an entry of an earlier term because a quorum holds it. A later leader lacks the
     entry, as in Figure 8.
   like: proof
-  with: Node = {n1}  MaxTerm = 3  MaxLog = 1  OwnTerm <- Dropped2  INVARIANT LeaderCompleteness
+  with: Node = {n1}  Config = {{n1}}  MaxTerm = 3  MaxLog = 1  OwnTerm <- Dropped2  INVARIANT LeaderCompleteness
   violates: LeaderCompleteness
   distinct: 210
 
@@ -883,50 +901,60 @@ raft-rules/entries-without-leader:
   about: >-
     Without HasLeader, an entry is made and committed in a term for which nobody was elected.
   like: proof
-  with: Node = {n1}  HasLeader <- Dropped1  INVARIANT Agreement
+  with: Node = {n1}  Config = {{n1}}  MaxLog = 1  HasLeader <- Dropped1  INVARIANT Agreement
   violates: Agreement
-  distinct: 165
+  distinct: 166
 
 raft-rules/lead-again:
   about: >-
     Without LeadsOnce, a leader begins its term again, and commits another command at the same index.
   like: proof
   with: |
-    Node = {n1}  Command = {a, b}  MaxTerm = 1  MaxLog = 1  LeadsOnce <- Dropped2  INVARIANT Agreement
+    Node = {n1}  Config = {{n1}}  Command = {a, b}  MaxTerm = 1  MaxLog = 1  LeadsOnce <- Dropped2  INVARIANT Agreement
   violates: Agreement
-  distinct: 15
+  distinct: 19
 
-raft-rules/later-entries:
+raft-rules/own-entries:
   about: >-
-    Without OlderEntries, a leader begins its term with an entry of a later one.
+    Without OlderEntries, a candidate has entries of the term that it wants to lead. They name new voters, who have not
+    voted in it yet.
   like: proof
-  with: Node = {n1}  OlderEntries <- Dropped2  INVARIANT TermsGrow
-  violates: TermsGrow
-  distinct: 22
+  with: Candidates = {n1, n2}  MaxTerm = 1  MaxLog = 3  OlderEntries <- Dropped2  INVARIANT ElectionSafety
+  violates: ElectionSafety
+  distinct: 1579
+
+raft-rules/two-changes:
+  about: >-
+    Without OneAtATime, a leader adds a voter and removes the old one, without a commit in between. The old voter elects
+    a leader that lacks what the new one commits.
+  like: proof
+  with: MaxLog = 3  OneAtATime <- Dropped1  INVARIANT LeaderCompleteness
+  violates: LeaderCompleteness
+  distinct: 5218
 
 raft-rules/two-votes:
   about: >-
     Without OneVote, a node votes for two candidates in one term, and both lead.
   like: proof
-  with: MaxTerm = 1  MaxLog = 0  OneVote <- Dropped3  INVARIANT ElectionSafety
+  with: Candidates = {n1, n2}  MaxTerm = 1  MaxLog = 0  OneVote <- Dropped3  INVARIANT ElectionSafety
   violates: ElectionSafety
-  distinct: 31
+  distinct: 8
 
 raft-rules/unelected:
   about: >-
     Without Elected, a candidate leads without the votes of a quorum.
   like: proof
-  with: MaxTerm = 1  MaxLog = 0  Elected <- Dropped3  INVARIANT ElectionSafety
+  with: Candidates = {n1, n2}  MaxTerm = 1  MaxLog = 0  Elected <- Dropped3  INVARIANT ElectionSafety
   violates: ElectionSafety
-  distinct: 5
+  distinct: 6
 
-raft-rules/two-committers:
+raft-rules/new-voters:
   about: >-
-    Witness: the leaders of two terms commit.
+    Witness: a leader commits an entry, and then another one with other voters.
   like: proof
-  with: Node = {n1}  MaxLog = 2  INVARIANT NeverTwoCommitters
-  violates: NeverTwoCommitters
-  distinct: 150
+  with: INVARIANT NeverCommittedByOthers
+  violates: NeverCommittedByOthers
+  distinct: 256
 
 raft/rules-any-log:
   about: >-
@@ -943,7 +971,7 @@ raft/rules-by-counting:
   with: MayCommit <- CommitByCounting
   size: medium
   violates: KeepsRules
-  distinct: 6208
+  distinct: 6754
 
 raft/rules-forget-vote:
   about: >-
@@ -960,7 +988,7 @@ raft/rules-second-leader:
   with: INVARIANT NeverSecondCommitter
   size: medium
   violates: NeverSecondCommitter
-  distinct: 8007
+  distinct: 9362
 
 raft-complete/rules-any-entry:
   about: >-
@@ -970,10 +998,26 @@ raft-complete/rules-any-entry:
   violates: KeepsRules
   distinct: 137
 
+raft-complete/rules-change-at-once:
+  about: >-
+    The planted fault of `two-majorities` breaks the rules with the first change.
+  like: rules
+  with: Chosen = {}  Surprised = {"Start"}  IsEstablished <- AtOnce  PROPERTY KeepsRules
+  violates: KeepsRules
+  distinct: 53
+
+raft-complete/rules-learners-count:
+  about: >-
+    The planted fault of `learners-count` breaks the rules with the commit.
+  like: rules
+  with: Chosen = {"ReadsMembership"}  IsQuorum <- LearnersCount  PROPERTY KeepsRules
+  violates: KeepsRules
+  distinct: 58
+
 raft-complete/rules-second-leader:
   about: >-
     Witness: in the model `rules`, two leaders commit one after the other.
   like: rules
   with: INVARIANT NeverSecondCommitter
   violates: NeverSecondCommitter
-  distinct: 403
+  distinct: 583
