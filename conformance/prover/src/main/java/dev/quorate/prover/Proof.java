@@ -74,6 +74,37 @@ final class Proof {
         spec.definition("Lemmas").ifPresent(lemmas -> claims("Lemmas", lemmas).forEach(this::derive));
         addSteps("Next", state, Kind.KEPT);
         safety.forEach(this::derive);
+        spec.definition("Spec").ifPresent(this::checkSpec);
+    }
+
+    /** A reader takes "proved" for a statement about Spec. So Spec may allow no more than Init and Next do. */
+    private void checkSpec(Expr whole) {
+        List<Expr> parts = whole.conjuncts();
+        if (parts.stream().noneMatch(part -> is(part, "Init")) || parts.stream().noneMatch(this::isAlwaysNext)) {
+            throw new Refusal("the proof is about Init and Next, so Spec must have the conjuncts Init and"
+                            + " [][Next]_vars, with all variables")
+                    .at(whole.place());
+        }
+    }
+
+    private boolean isAlwaysNext(Expr part) {
+        if (!part.is(Operator.ALWAYS) || !part.operand(0).is(Operator.STUTTERING)) {
+            return false;
+        }
+        Expr step = part.operand(0);
+        return is(step.operand(0), "Next")
+                && variablesOf(step.operand(1)).toList().containsAll(spec.variables());
+    }
+
+    private static Stream<String> variablesOf(Expr subscript) {
+        Expr body = subscript.body();
+        return body.is(Operator.TUPLE)
+                ? body.operands().stream().flatMap(Proof::variablesOf)
+                : Stream.of(body).filter(each -> each.is(Operator.VARIABLE)).map(Expr::name);
+    }
+
+    private boolean is(Expr formula, String name) {
+        return isNamed(formula) && formula.name().equals(name);
     }
 
     private Expr required(String name) {

@@ -54,8 +54,21 @@ public record Prover(Catalog catalog, int seed) {
      * @throws BadInputException if the model has no proof module, or that is outside the part of TLA+ that is known
      */
     public Result prove(Model model, Consumer<String> progress) {
-        long start = System.nanoTime();
         Map<String, String> faults = faults(model);
+        if (faults.isEmpty() && !model.name().equals(MODEL)) {
+            throw new BadInputException(model + " has no fault of the form Name <- Other, and the prover sees no other"
+                    + " kind. For the proof itself, name only " + model.spec());
+        }
+        try {
+            return prove(model, faults, progress);
+        } catch (StackOverflowError e) {
+            throw new BadInputException(
+                    model + ": a formula is nested too deeply, or a replacement uses the definition that it replaces");
+        }
+    }
+
+    private Result prove(Model model, Map<String, String> faults, Consumer<String> progress) {
+        long start = System.nanoTime();
         return Spec.with(model, catalog.library(), faults, spec -> {
             if (!spec.assumptionsHold()) {
                 throw new BadInputException(model + ": an ASSUME of " + spec.name() + " does not hold in this model");

@@ -200,6 +200,45 @@ class ProverTest {
         assertEquals("the proof fails with Yes <- Dropped", result.fact("found"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Limit = 3, has no fault of the form",
+        "Once <- [TinyProof] Again, has no fault of the form",
+        "Once <- Again, uses the definition that it replaces"
+    })
+    void aFaultThatCannotBeAppliedIsRejected(String change, String reason) {
+        write();
+        Path root = modules.write("MCTiny", "EXTENDS TinyProof Again(n) == count > 0 \\/ Once(n)");
+        Model fault = modules.model("fault", root, CONSTANTS + change);
+        Prover prover = new Prover(modules.catalog(modules.model("proof", root, CONSTANTS), fault), 0);
+        String message = assertThrows(BadInputException.class, () -> prover.prove(fault, any -> {}))
+                .getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+
+    @Test
+    void aSpecThatAllowsMoreThanInitAndNextIsRejected() {
+        assertRejected("Spec must have", "Spec == Init /\\ [][Next \\/ count' = -1]_<<vote, count>>");
+        assertRejected("Spec must have", "Spec == Init /\\ [][Next]_vote");
+        assertRejected("Spec must have", "Spec == TypeOK /\\ [][Next]_<<vote, count>>");
+        assertEquals(
+                Status.OK,
+                prove("Spec == Init /\\ [][Next]_<<vote, <<count>>>> /\\ WF_vote(Next)")
+                        .status());
+    }
+
+    @Test
+    void aModuleThatHidesAStandardOneIsRejected() {
+        modules.write("FiniteSets", "IsFiniteSet(S) == TRUE  Cardinality(S) == 7");
+        assertRejected("hides a standard module");
+    }
+
+    @Test
+    void largeNumbersNeitherOverflowNorStallTheSearchForStates() {
+        assertRejected("too large", "D(i) == i + i", "Claim == count < " + "D(".repeat(64) + 1 + ")".repeat(64));
+        assertEquals(Status.OK, prove("Counted == count > -100000000").status());
+    }
+
     /** TLC's module Naturals says {@code Nat == {}}, and leaves the rest to Java. */
     @Test
     void theStandInsOfAStandardModuleAreNotBelieved() {

@@ -147,7 +147,9 @@ public final class ResultCache {
         return new Stored(
                 model.spec(),
                 model.name() + ".smt",
-                hash.add(solver).add(model.file()).addModules(model.module()),
+                hash.add(solver + " " + model.configuration().derived().orElse(""))
+                        .add(model.file())
+                        .addModules(model.module()),
                 prover);
     }
 

@@ -70,7 +70,8 @@ public final class SpecEvaluator {
                     .flatMap(String::lines)
                     .filter(line -> !line.isBlank())
                     .toList());
-            throw new BadInputException(errors.isEmpty() ? e.getMessage() : String.join("\n", errors), e);
+            String message = e instanceof StackOverflowError ? "the spec is nested too deeply for TLC" : e.getMessage();
+            throw new BadInputException(errors.isEmpty() ? message : String.join("\n", errors), e);
         }
     }
 

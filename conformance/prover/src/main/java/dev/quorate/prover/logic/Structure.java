@@ -20,6 +20,9 @@ import java.util.stream.LongStream;
  * structure.
  */
 public final class Structure {
+    /** Beyond this distance from 0, the window has only the integers that were added, and none between them. */
+    private static final int DENSE = 32;
+
     private final Map<Symbol, Map<List<Value>, Value>> tables = new HashMap<>();
     private final Map<Symbol, Function<List<Value>, Value>> computed = new HashMap<>();
     private final Map<Object, Set<Value>> carriers = new HashMap<>();
@@ -84,7 +87,12 @@ public final class Structure {
                     .mapToLong(each -> ((Value.Int) each).value())
                     .toArray();
             long least = Math.min(0, LongStream.of(numbers).min().orElse(0));
-            return LongStream.rangeClosed(least, LongStream.of(numbers).max().orElse(0) + 1)
+            long greatest = LongStream.of(numbers).max().orElse(0) + 1;
+            return LongStream.concat(
+                            LongStream.rangeClosed(Math.max(least, -DENSE), Math.min(greatest, DENSE)),
+                            LongStream.concat(LongStream.of(numbers), LongStream.of(greatest)))
+                    .distinct()
+                    .sorted()
                     .mapToObj(Value::of)
                     .toList();
         } else if (sort.element().isPresent()) {

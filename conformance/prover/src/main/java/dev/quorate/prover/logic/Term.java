@@ -163,16 +163,24 @@ public final class Term {
 
     public Term plus(Term other) {
         if (areNumbers(other)) {
-            return of(Math.addExact(number(), other.number()));
+            return folded(number() + other.number());
         }
         return equals(of(0)) ? other : other.equals(of(0)) ? this : sum(Kind.PLUS, other);
     }
 
     public Term minus(Term other) {
         if (areNumbers(other)) {
-            return of(Math.subtractExact(number(), other.number()));
+            return folded(number() - other.number());
         }
         return other.equals(of(0)) ? this : sum(Kind.MINUS, other);
+    }
+
+    /** Two numbers within this limit have a sum that does not overflow. */
+    private static Term folded(long number) {
+        if (Math.abs(number) > Long.MAX_VALUE / 2) {
+            throw new Refusal("this number is too large for the prover");
+        }
+        return of(number);
     }
 
     private boolean areNumbers(Term other) {

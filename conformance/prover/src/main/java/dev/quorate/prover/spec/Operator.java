@@ -8,6 +8,9 @@ import java.util.Optional;
 public enum Operator {
     /** Anything else. It is refused when its value is needed. */
     UNKNOWN,
+    /** This and the next, which is {@code [A]_v}, serve only to recognize the form of Spec. */
+    ALWAYS("[]"),
+    STUTTERING("$SquareAct"),
     LITERAL,
     VARIABLE,
     /** A constant of the spec, or a hidden definition. The operands are its arguments. */

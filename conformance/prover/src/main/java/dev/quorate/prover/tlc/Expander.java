@@ -35,7 +35,7 @@ import tla2sany.st.Location;
  * @param replacements the definitions that take the place of others
  */
 record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements) {
-    private static final Set<String> STANDARD = Set.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets");
+    static final Set<String> STANDARD = Set.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets");
     private static final Object AT = new Object();
 
     /** What a name stands for: an expression, or an operator that makes one of its arguments. */

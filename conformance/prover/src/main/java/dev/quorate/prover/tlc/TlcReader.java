@@ -10,6 +10,7 @@ import dev.quorate.conformance.value.Value;
 import dev.quorate.prover.spec.Expr;
 import dev.quorate.prover.spec.Operator;
 import dev.quorate.prover.spec.Spec;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -41,6 +42,8 @@ final class TlcReader implements Spec.Reader, Spec {
 
     @Override
     public Spec read(Model model, List<Path> library, Map<String, String> replacements) {
+        library.forEach(TlcReader::refuseStandardNames);
+        refuseStandardNames(model.module().getParent());
         evaluator = SpecEvaluator.read(model, library);
         ModuleNode root = evaluator.root();
         List<ModuleNode> proofs = Stream.concat(Stream.of(root), root.getExtendedModuleSet().stream())
@@ -58,6 +61,16 @@ final class TlcReader implements Spec.Reader, Spec {
         expander = new Expander(hidden(replaced.keySet()), replaced);
         definitions.clear();
         return this;
+    }
+
+    /** The prover would give the operators of such a module their usual meaning, whatever its text says. */
+    private static void refuseStandardNames(Path folder) {
+        for (String name : Expander.STANDARD) {
+            Path file = folder.resolve(name + ".tla");
+            if (Files.exists(file)) {
+                throw new BadInputException(file + " hides a standard module; give it another name");
+            }
+        }
     }
 
     private static OpDefNode defined(ModuleNode module, String name) {

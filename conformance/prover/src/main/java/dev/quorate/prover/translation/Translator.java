@@ -132,7 +132,8 @@ public class Translator {
                 throw new Refusal("the prover can neither multiply nor count. It knows only"
                         + " 2 * Cardinality(S) > Cardinality(C) and Cardinality(S) <= 1");
             case PRIME -> throw new Refusal("the prover knows a prime only where an action gives a variable its value");
-            case UNKNOWN -> throw new Refusal("the prover does not know " + expr.name());
+            case UNKNOWN, ALWAYS -> throw new Refusal("the prover does not know " + expr.name());
+            case STUTTERING -> throw new Refusal("the prover knows [A]_v only in Spec");
         };
     }
 

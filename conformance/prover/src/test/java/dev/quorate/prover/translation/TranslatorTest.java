@@ -44,7 +44,15 @@ class TranslatorTest {
                 }
             });
         }
-        assertEquals(Set.of(Operator.UNKNOWN, Operator.PRIME, Operator.TIMES, Operator.CARDINALITY), missing);
+        assertEquals(
+                Set.of(
+                        Operator.UNKNOWN,
+                        Operator.ALWAYS,
+                        Operator.STUTTERING,
+                        Operator.PRIME,
+                        Operator.TIMES,
+                        Operator.CARDINALITY),
+                missing);
         int all = SEEDS * EXPRESSIONS * Sample.STATES;
         assertTrue(agreed.size() > all * 2 / 3, agreed.size() + " of " + all + " are defined");
         assertTrue(Collections.frequency(agreed, Value.of(true)) > all / 10, "too few are true");
