@@ -70,12 +70,8 @@ record Examples(Proof proof, Solver solver) {
 
     private Optional<Structure> find(List<Term> formulas, Size size) {
         Structure structure = proof.signature().structure();
-        long t0 = System.nanoTime();
-        boolean sat = solver.satisfy(formulas, structure, size.elements(), size.largest());
-        if (System.getProperty("smt") != null)
-            System.err.println("example " + size + " " + sat + " " + (System.nanoTime() - t0) / 1000000 + " ms "
-                    + (sat ? values(proof.state(), structure) : ""));
-        return sat ? Optional.of(structure) : Optional.empty();
+        boolean isFound = solver.satisfy(formulas, structure, size.elements(), size.largest());
+        return isFound ? Optional.of(structure) : Optional.empty();
     }
 
     private boolean holds(List<String> names, Structure found) {

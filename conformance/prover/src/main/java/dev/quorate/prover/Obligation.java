@@ -36,7 +36,6 @@ record Obligation(Kind kind, String claim, List<String> given, Optional<Step> st
      * @param limit on the work for each attempt
      */
     Optional<Obligation> attempt(Solver solver, long limit) {
-        dev.quorate.prover.logic.Debug.CURRENT.set(toString());
         List<Term> open = Solver.open(allFacts(), goal).stream()
                 .filter(part -> facts.stream().noneMatch(some -> solver.proves(some, part, limit)))
                 .toList();

@@ -74,8 +74,6 @@ public record Prover(Catalog catalog, int seed) {
                 throw new BadInputException(model + ": an ASSUME of " + spec.name() + " does not hold in this model");
             }
             Proof proof = new Proof(spec, new Translator(spec));
-            if (System.getProperty("smt") != null)
-                System.err.println("translated " + (System.nanoTime() - start) / 1000000);
             Verdict verdict = decide(proof, progress);
             return new Result(
                     Result.Kind.PROOF,
@@ -135,12 +133,7 @@ public record Prover(Catalog catalog, int seed) {
     /** A small counterexample is much cheaper than the last attempt, so the search for one comes before it. */
     private Verdict decide(Proof proof, Consumer<String> progress) {
         Examples examples = new Examples(proof, new Solver(seed));
-        List<Obligation> open = attempt(
-                proof.obligations().stream()
-                        .filter(o -> o.toString().matches(System.getProperty("only", ".*")))
-                        .toList(),
-                FIRST_LIMIT,
-                progress);
+        List<Obligation> open = attempt(proof.obligations(), FIRST_LIMIT, progress);
         open = attempt(open, 10 * FIRST_LIMIT, progress);
         Optional<String> counterexample = examples.refute(open);
         if (counterexample.isPresent()) {

@@ -54,8 +54,10 @@ class PagesTest {
         List<String> found = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Repository.ROOT.resolve("conformance"))) {
             for (Path file : files.filter(each -> each.toString().matches(".*/src/main/.*\\.(java|js|html)"))
-                    .filter(each -> !each.toString()
-                            .matches(".*/(prover/.*|(Prove|Verify|Claims)Command.java|Claims.java|ReportIndex.java)"))
+                    .filter(
+                            each -> !each.toString()
+                                    .matches(
+                                            ".*/(prover/.*|(Prove|Verify|Claims)Command.java|Claims.java|Quorate.java|ReportIndex.java)"))
                     .toList()) {
                 text.matcher(Files.readString(file))
                         .results()

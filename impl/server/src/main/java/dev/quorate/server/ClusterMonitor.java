@@ -40,7 +40,7 @@ final class ClusterMonitor implements AutoCloseable {
     private final Deque<Election> elections = new ConcurrentLinkedDeque<>();
     private final ScheduledExecutorService timer =
             new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("monitor", true));
-    private final Supplier<String> latest = Suppliers.memoizeWithExpiration(this::describe, FRESH)::get;
+    private final Supplier<String> latest = Suppliers.memoizeWithExpiration(this::describe, FRESH);
 
     /** A new leader, and when this server heard of it. */
     private record Election(long time, long term, String leader) {}

@@ -17,7 +17,10 @@ import java.util.Map;
  */
 final class InstanceSearch {
     /** More instances of one formula at a time mostly say the same, and slow down all later rounds. */
-    private static final int AT_A_TIME = Integer.getInteger("cap", 3);
+    private static final int AT_A_TIME = 3;
+
+    /** What an instance costs more if the candidate has a witness for it already. */
+    private static final int WITNESSED = 3;
 
     /** Values for the variables of a formula. */
     record Instance(Universal universal, Map<Term, Term> values, int cost) {}
@@ -95,14 +98,14 @@ final class InstanceSearch {
         boolean isWitnessed = false;
         for (Term part : quantified) {
             if (candidate.value(part) == Candidate.TRUE) {
-                if (!part.uses(Kind.EXISTS) || !part.uses(Kind.FORALL) && !Boolean.getBoolean("allex")) {
+                if (!part.uses(Kind.EXISTS) || !part.uses(Kind.FORALL)) {
                     return false;
                 }
                 isWitnessed = true;
             }
         }
         hasDearer |= isWitnessed;
-        return !isWitnessed || cost + Integer.getInteger("wit", 3) <= mostCost;
+        return !isWitnessed || cost + WITNESSED <= mostCost;
     }
 
     private void branch(Universal universal, Term formula, List<Term> others, int cost, int surcharge) {

@@ -59,44 +59,26 @@ final class Refutation {
         z3.add(fact);
     }
 
-    int rounds, count;
-    long work;
-
     /** Whether a contradiction is found within a limit on the work of looking for instances. */
     boolean succeeds(long limit) {
-        for (work = 0; work < limit; rounds++) {
-            long t0 = System.nanoTime();
+        long work = 0;
+        while (work < limit) {
             Z3.Answer answer = z3.check();
-            long t1 = System.nanoTime();
-            Debug.Z.addAndGet(t1 - t0);
             if (answer != Z3.Answer.SATISFIABLE) {
                 return answer == Z3.Answer.UNSATISFIABLE;
             }
             Candidate candidate = new Candidate(z3, this);
-            long t2 = System.nanoTime();
-            Debug.M.addAndGet(t2 - t1);
             List<Instance> broken = new InstanceSearch(candidate, limit - work).next();
-            long t3 = System.nanoTime();
-            Debug.S.addAndGet(t3 - t2);
             if (broken.isEmpty()) {
                 return false;
             }
             broken.forEach(this::add);
-            Debug.A.addAndGet(System.nanoTime() - t3);
             work += candidate.work();
         }
         return false;
     }
 
     private void add(Instance instance) {
-        count++;
-        if (Boolean.getBoolean("v"))
-            System.err.println("@" + rounds + " cost " + instance.cost() + " "
-                    + Debug.show(instance.universal().name()) + " "
-                    + instance.values().values().stream().map(Debug::show).toList()
-                    + (instance.universal().instances().isEmpty()
-                            ? "  " + Debug.show(instance.universal().formula())
-                            : ""));
         Universal universal = instance.universal();
         Term ground = ground(instantiated(universal.formula(), instance.values()), instance.cost() + 1);
         universal.instances().add(ground);

@@ -43,19 +43,11 @@ public record Solver(int seed) {
     public boolean proves(List<Term> facts, Term goal, long work) {
         List<Term> shuffled = new ArrayList<>(facts);
         Collections.shuffle(shuffled, new Random(seed));
-        long t0 = System.nanoTime();
         try (Z3 z3 = new Z3(false, seed)) {
             Refutation refutation = new Refutation(z3);
             refutation.assume(goal.not());
-            shuffled.forEach(fact -> refutation.assume(fact));
-            Debug.I.addAndGet(System.nanoTime() - t0);
-            boolean result = refutation.succeeds(work);
-            if (System.getProperty("smt") != null)
-                Debug.log(
-                        facts.size() + " facts, rounds " + refutation.rounds + " instances " + refutation.count
-                                + " work " + refutation.work + " " + (result ? "PROVED" : "OPEN"),
-                        t0);
-            return result;
+            shuffled.forEach(refutation::assume);
+            return refutation.succeeds(work);
         }
     }
 

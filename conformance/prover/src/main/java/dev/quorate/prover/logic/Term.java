@@ -31,7 +31,9 @@ public final class Term {
         PLUS,
         MINUS,
         IF,
-        MEMBER
+        MEMBER;
+
+        private final int bit = 1 << ordinal();
     }
 
     private final Kind kind;
@@ -51,8 +53,8 @@ public final class Term {
         this.sort = sort;
         this.head = head;
         this.operands = List.copyOf(operands);
-        hash = Objects.hash(kind.ordinal(), head, this.operands);
-        int all = 1 << kind.ordinal();
+        hash = Objects.hash(kind.bit, head, this.operands);
+        int all = kind.bit;
         for (Term operand : operands) {
             all |= operand.kinds;
         }
@@ -263,7 +265,7 @@ public final class Term {
 
     /** Whether an operator occurs in this term. */
     boolean uses(Kind operator) {
-        return (kinds & 1 << operator.ordinal()) != 0;
+        return (kinds & operator.bit) != 0;
     }
 
     /** Whether a variable occurs in this term, or is bound in it. */

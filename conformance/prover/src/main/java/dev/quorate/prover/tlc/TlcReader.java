@@ -211,7 +211,6 @@ final class TlcReader implements Spec.Reader, Spec {
         try {
             return Optional.of(evaluation.get());
         } catch (RuntimeException e) {
-            if (System.getProperty("smt") != null) System.err.println("TLC: " + e);
             return Optional.empty();
         }
     }

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 
 /** Evaluates the expressions of one spec on symbolic values. Its methods throw a {@link Refusal} for what it does not know. */
 public class Translator {
@@ -69,7 +70,7 @@ public class Translator {
         IntFunction<Term> number = i -> term(expr.operand(i), scope, Sort.INT);
         IntFunction<SymbolicSet> set = i -> set(expr.operand(i), scope);
         IntFunction<SymbolicFunction> function = i -> function(expr.operand(i), scope);
-        Function<Symbolic, Symbolic> body = element -> value(expr.operand(2), scope.with(expr.operand(0), element));
+        UnaryOperator<Symbolic> body = element -> value(expr.operand(2), scope.with(expr.operand(0), element));
         Function<Symbolic, Term> condition = element -> condition(expr, scope, element);
         return switch (expr.operator()) {
             case LITERAL -> literal(expr.value());
@@ -105,7 +106,7 @@ public class Translator {
             case INTERSECTION -> set.apply(0).filter(set.apply(1)::has);
             case DIFFERENCE -> set.apply(0).without(set.apply(1));
             case FILTER -> set.apply(1).filter(condition);
-            case MAP -> set.apply(1).map(body::apply);
+            case MAP -> set.apply(1).map(body);
             case FLATTEN -> set.apply(0).flatMap(Symbolic::asSet);
             case SUBSETS -> set.apply(0).subsets();
             case RECORDS -> records(fields(expr, set::apply));
@@ -114,7 +115,7 @@ public class Translator {
 
             case RECORD -> new Symbolic.Fields(fields(expr, value));
             case TUPLE -> SymbolicFunction.tuple(values(expr, scope));
-            case FUNCTION -> new SymbolicFunction(set.apply(1), body::apply);
+            case FUNCTION -> new SymbolicFunction(set.apply(1), body);
             case APPLY -> apply(value.apply(0), value.apply(1));
             case DOMAIN -> domain(value.apply(0));
             case EXCEPT -> except(expr, scope);
