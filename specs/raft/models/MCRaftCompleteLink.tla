@@ -30,7 +30,9 @@ Link == INSTANCE RaftLink WITH
     Config <- Voters, InitialConfig <- InitialVoters, Quorums <- Majorities,
     logs <- [n \in Node |-> Whole(nodes[n].log)]
 
-LinkNext == IF Link!IsRecorded THEN NearNext /\ UNCHANGED history ELSE Link!CatchUp /\ UNCHANGED courseVars
+LinkNext ==
+    IF Link!IsRecorded THEN NearNext /\ UNCHANGED history
+    ELSE Link!CatchUp /\ event' = [type |-> "Record"] /\ UNCHANGED CourseView
 LinkSpec == CourseInit /\ Link!Init /\ [][LinkNext]_<<courseVars, history>>
 LinkView == <<CourseView, history>>
 

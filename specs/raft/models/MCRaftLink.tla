@@ -15,7 +15,9 @@ Link == INSTANCE RaftLink WITH
     Quorums <- [All |-> {Q \in SUBSET Node : 2 * Cardinality(Q) > Cardinality(Node)}],
     logs <- [n \in Node |-> [i \in DOMAIN nodes[n].log |-> nodes[n].log[i] @@ [config |-> "All", since |-> 0]]]
 
-LinkNext == IF Link!IsRecorded THEN MCNext /\ UNCHANGED history ELSE Link!CatchUp /\ UNCHANGED mcVars
+LinkNext ==
+    IF Link!IsRecorded THEN MCNext /\ UNCHANGED history
+    ELSE Link!CatchUp /\ event' = [type |-> "Record"] /\ UNCHANGED vars
 LinkSpec == MCInit /\ Link!Init /\ [][LinkNext]_<<mcVars, history>>
 LinkView == <<View, history>>
 

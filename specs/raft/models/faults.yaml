@@ -468,7 +468,7 @@ raft-complete/ill-typed:
   like: snapshots-restart
   module: MCRaftCompleteFaults
   with: |
-    Node = {n1}  MaxEntries = 1  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer",
+    Node = {n1}  MaxLog = 1  MaxEntries = 1  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer",
     "ReadIndex", "LeaseExpires", "CheckQuorum", "ClientRequest", "Removed", "Learner"}  Durable <- ForgetSnapshot
     INVARIANT TypeOK
   violates: TypeOK
@@ -962,7 +962,7 @@ raft/rules-any-log:
   like: rules
   with: UpToDate <- AnyLog
   violates: KeepsRules
-  distinct: 985
+  distinct: 980
 
 raft/rules-by-counting:
   about: >-
@@ -971,7 +971,7 @@ raft/rules-by-counting:
   with: MayCommit <- CommitByCounting
   size: medium
   violates: KeepsRules
-  distinct: 6754
+  distinct: 6749
 
 raft/rules-forget-vote:
   about: >-
@@ -979,7 +979,7 @@ raft/rules-forget-vote:
   like: rules
   with: Durable <- ForgetVote
   violates: KeepsRules
-  distinct: 124
+  distinct: 125
 
 raft/rules-second-leader:
   about: >-
@@ -988,7 +988,7 @@ raft/rules-second-leader:
   with: INVARIANT NeverSecondCommitter
   size: medium
   violates: NeverSecondCommitter
-  distinct: 9362
+  distinct: 9357
 
 raft-complete/rules-any-entry:
   about: >-
