@@ -32,7 +32,7 @@ Types ==
             \cup [type : {"Accepted"}, from : Node, to : SUBSET Node, ballot : Nat, value : MaybeValue]
             \cup [type : {"Refusal"}, from : Node, to : SUBSET Node, ballot : Nat]
     /\ asked \subseteq MaybeValue
-    /\ allVotes \in Votes
+    /\ allVotes \subseteq [acceptor : Acceptor, ballot : Nat, value : Value]
 
 \* What proposers have proposed, as far as votes and messages still show it: <<ballot, value>>.
 Proposals ==
@@ -83,13 +83,13 @@ PromisesAreTrue ==
 LearnersAreRight ==
     /\ \A m \in {m \in network : m.type = "Accepted"} : CastVote(m.from, m.ballot, m.value) \in allVotes
     /\ \A n \in Node : nodes[n].learner.votes \subseteq allVotes
-    /\ Learned \subseteq Chosen
+LearnedIsChosen == Learned \subseteq Chosen
 
 RequestsAreAsked == \A p \in Proposer : nodes[p].proposer.request \in asked \cup {None}
 
 Inductive ==
     /\ Types /\ TypeOK /\ OneProposalPerBallot /\ ProposalsAreSafe /\ ProposalsAreAsked /\ BallotsAreUsedOnce
-    /\ AcceptorsRemember /\ PromisesAreTrue /\ LearnersAreRight /\ RequestsAreAsked
+    /\ AcceptorsRemember /\ PromisesAreTrue /\ LearnersAreRight /\ LearnedIsChosen /\ RequestsAreAsked
 
 \* No vote contradicts a value that was chosen before.
 ChoicesStand ==
@@ -110,10 +110,11 @@ ProposalsAreAskedBy == TypeOK /\ PromisesAreTrue /\ RequestsAreAsked
 BallotsAreUsedOnceBy == TypeOK
 AcceptorsRememberBy == TypeOK
 PromisesAreTrueBy == TypeOK /\ AcceptorsRemember
-LearnersAreRightBy == Types
+LearnersAreRightBy == TypeOK
+LearnedIsChosenBy == LearnersAreRight
 RequestsAreAskedBy == Types
 OneValuePerBallotBy == OneProposalPerBallot
 ChoicesStandBy == TypeOK /\ ProposalsAreSafe
 ProposalsAreSafeBy == TypeOK /\ AcceptorsRemember /\ PromisesAreTrue /\ OneValuePerBallot
-AgreementBy == TypeOK /\ ChoicesStand /\ OneValuePerBallot /\ LearnersAreRight
+AgreementBy == TypeOK /\ ChoicesStand /\ OneValuePerBallot /\ LearnedIsChosen
 =============================================================================

@@ -28,8 +28,8 @@ public record Prover(Catalog catalog, int seed) {
     /** What every proof trusts, besides the solver. */
     public static final String TRUSTED = "TLC's parser, and Quorate's translation of TLA+ into first-order logic";
 
-    /** The limit on the solver's work in its first attempt at a formula. It is worth about a tenth of a second. */
-    private static final long FIRST_LIMIT = 400_000;
+    /** The limit on the solver's work in its first attempt at a formula. It is worth about half a second. */
+    private static final long FIRST_LIMIT = 4_000_000;
 
     private static final Pattern COMMENT = Pattern.compile("\\\\\\*.*|(?s:\\(\\*.*?\\*\\))");
     private static final Pattern REPLACEMENT = Pattern.compile("(\\w+)\\s*<-\\s*(\\w+)");
@@ -134,12 +134,11 @@ public record Prover(Catalog catalog, int seed) {
     private Verdict decide(Proof proof, Consumer<String> progress) {
         Examples examples = new Examples(proof, new Solver(seed));
         List<Obligation> open = attempt(proof.obligations(), FIRST_LIMIT, progress);
-        open = attempt(open, 10 * FIRST_LIMIT, progress);
         Optional<String> counterexample = examples.refute(open);
         if (counterexample.isPresent()) {
             return new Verdict(Status.FAILED, List.of(counterexample.get()));
         }
-        List<String> problems = attempt(open, 100 * FIRST_LIMIT, progress).stream()
+        List<String> problems = attempt(open, 10 * FIRST_LIMIT, progress).stream()
                 .map(each -> "The solver has neither shown nor refuted that " + each + ". A lemma or a hint may help.")
                 .distinct()
                 .toList();

@@ -33,6 +33,7 @@ public final class Term {
         IF,
         MEMBER;
 
+        @SuppressWarnings("EnumOrdinal") // Any distinct bits would do.
         private final int bit = 1 << ordinal();
     }
 

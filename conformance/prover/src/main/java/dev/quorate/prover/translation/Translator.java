@@ -109,7 +109,7 @@ public class Translator {
             case MAP -> set.apply(1).map(body);
             case FLATTEN -> set.apply(0).flatMap(Symbolic::asSet);
             case SUBSETS -> set.apply(0).subsets();
-            case RECORDS -> records(fields(expr, set::apply));
+            case RECORDS -> records(fields(expr, set));
             case FUNCTIONS -> functions(any -> set.apply(0), set.apply(1));
             case SEQUENCES -> functions(sequence -> SymbolicSet.upTo(sequence.length()), set.apply(0));
 

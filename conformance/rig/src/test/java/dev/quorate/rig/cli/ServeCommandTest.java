@@ -130,7 +130,10 @@ class ServeCommandTest {
             LocalServer server = cluster.server(0);
             for (int port : List.of(server.peerPort(), server.clientPort(), server.httpPort())) {
                 new Socket("127.0.0.1", port).close();
-                assertThrows(ConnectException.class, () -> new Socket("127.0.0.2", port).close(), "port " + port);
+                assertThrows(
+                        ConnectException.class,
+                        () -> new Socket(InetAddress.getAllByName("127.0.0.2")[0], port).close(),
+                        "port " + port);
             }
         }
     }
