@@ -129,7 +129,7 @@ class ServeCommandTest {
                 folder)) {
             LocalServer server = cluster.server(0);
             for (int port : List.of(server.peerPort(), server.clientPort(), server.httpPort())) {
-                new Socket("127.0.0.1", port).close();
+                new Socket(InetAddress.getLoopbackAddress(), port).close();
                 assertThrows(
                         ConnectException.class,
                         () -> new Socket(InetAddress.getAllByName("127.0.0.2")[0], port).close(),
