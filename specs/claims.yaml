@@ -794,7 +794,7 @@
 - id: raft/rules-are-safe
   claim: >-
     With any number of nodes, terms and entries, the rules of Raft guarantee Election Safety, Log Matching, Leader
-    Completeness and State Machine Safety, also if the members change one at a time.
+    Completeness and State Machine Safety, also through changes of members whose old and new quorums overlap.
   source: Ongaro and Ousterhout (2014), figure 3; Ongaro (2014), chapter 4 and appendix B, with the fix of 2015
   command: prove raft-rules
   finds: proved ElectionSafety, LogMatching, LeaderCompleteness, Agreement
