@@ -116,7 +116,7 @@ class ProofsTest {
 
     /** A guard is a conjunct of an action that has no prime. */
     private static void addGuards(Expr action, Set<String> guards) {
-        if (!action.uses(Operator.PRIME)) {
+        if (!action.uses(Operator.PRIME) && !action.is(Operator.AND)) {
             assertTrue(action.is(Operator.DEFINITION), action.place() + ": this guard has no name");
             guards.add(action.name());
         } else if (action.is(Operator.EXISTS)) {
