@@ -2,6 +2,9 @@ package dev.quorate;
 
 import dev.quorate.conformance.check.ProtocolModel;
 import dev.quorate.conformance.driver.Spec;
+import dev.quorate.conformance.judge.Judge;
+import dev.quorate.conformance.judge.adapter.Adapter;
+import dev.quorate.conformance.judge.rules.Rules;
 import java.nio.file.Path;
 
 /**
@@ -41,5 +44,16 @@ public final class Quorate {
      */
     public static ProtocolModel model(String configuration) {
         return ProtocolModel.of(Path.of(configuration));
+    }
+
+    /**
+     * A Raft to judge by the rules that every Raft must keep. It needs no spec of its own:
+     *
+     * <pre>{@code
+     * Quorate.raft(MyAdapter::new).keepsTheRules();
+     * }</pre>
+     */
+    public static Judge raft(Adapter.Factory nodes) {
+        return new Judge(Rules.RAFT, nodes);
     }
 }

@@ -284,7 +284,7 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
         }
         SearchLimits standard = SearchLimits.standard();
         return new SearchLimits(
-                timeout == null ? standard.time() : TlcInputs.duration(timeout),
+                timeout == null ? standard.time() : TlcInputs.duration("--timeout", timeout),
                 configurations == null ? standard.configurations() : configurations);
     }
 

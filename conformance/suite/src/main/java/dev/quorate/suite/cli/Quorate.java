@@ -31,6 +31,7 @@ import picocli.CommandLine.Model.OptionSpec;
             ConformCommand.class,
             SimulateCommand.class,
             HistoryCommand.class,
+            JudgeCommand.class,
             InitCommand.class,
             SpreadCommand.class
         },
@@ -45,7 +46,7 @@ public final class Quorate {
     /** The commands, grouped by what a person wants to do. */
     private static final List<Map.Entry<String, List<String>>> GROUPS = List.of(
             Map.entry("Learn", List.of("demo", "show", "claims", "bugs", "exercise", "spread")),
-            Map.entry("Check", List.of("verify", "check", "prove", "conform", "simulate", "history", "init")),
+            Map.entry("Check", List.of("verify", "check", "prove", "conform", "simulate", "history", "judge", "init")),
             Map.entry("Run", List.of("serve", "client", "admin")));
 
     /** Earlier commands, and what has taken their place. */
@@ -56,8 +57,7 @@ public final class Quorate {
             "play", "show SCENARIO",
             "watches", "history --model etcd|zookeeper FILE",
             "member", "admin",
-            "snapshot", "admin snapshot",
-            "judge", "exercise");
+            "snapshot", "admin snapshot");
 
     private static final IExecutionExceptionHandler EXPLAIN = Quorate::explain;
 

@@ -233,7 +233,7 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider {
                                 + ": expected log, quorum, lease, behind-write, sync, local or any")));
     }
 
-    private static long number(String option, String text) {
+    static long number(String option, String text) {
         try {
             long number = Long.parseLong(text.replace("_", ""));
             if (number > 0) {

@@ -65,16 +65,16 @@ public final class TlcInputs {
                         : Stream.of(tla2tools.split(Pattern.quote(File.pathSeparator)))
                                 .map(Path::of)
                                 .toList(),
-                Optional.ofNullable(timeout).map(TlcInputs::duration),
+                Optional.ofNullable(timeout).map(text -> duration("--timeout", text)),
                 Optional.ofNullable(memory),
                 workers);
     }
 
-    /** Parses the time of an option {@code --timeout}. */
-    static Duration duration(String text) {
+    /** Parses the time of an option. */
+    static Duration duration(String option, String text) {
         // The format of ISO 8601, such as PT90S. Java also accepts it in lower case.
         if (!text.matches("[1-9]\\d{0,8}[smh]")) {
-            throw new BadInputException("--timeout " + text + ": expected a time such as 90s, 10m or 2h");
+            throw new BadInputException(option + " " + text + ": expected a time such as 90s, 10m or 2h");
         }
         return Duration.parse("PT" + text);
     }

@@ -1,5 +1,6 @@
 package dev.quorate.conformance.driver;
 
+import dev.quorate.conformance.check.Watchdog;
 import dev.quorate.conformance.driver.Divergence.Done;
 import dev.quorate.conformance.engine.SpecGraph.State;
 import dev.quorate.conformance.model.BadInputException;
@@ -7,7 +8,6 @@ import dev.quorate.conformance.value.Differences;
 import dev.quorate.conformance.value.Value;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +27,7 @@ final class Run {
      *
      * @param start creates instances of the code
      */
-    record Setting(Implementation code, Moves moves, Start start, Watchdog watch) {}
+    record Setting(Implementation code, Moves moves, Start start, Watchdog<Run> watch) {}
 
     /**
      * Creates an instance of the code.
@@ -43,7 +43,8 @@ final class Run {
         } catch (BadInputException e) {
             throw e;
         } catch (RuntimeException | Error e) {
-            throw new Divergence("the constructor throws " + e + placeOf(e.getStackTrace()), this, List.of(), e);
+            throw new Divergence(
+                    "the constructor throws " + e + Watchdog.placeOf(e.getStackTrace()), this, List.of(), e);
         } finally {
             setting.watch.end();
         }
@@ -78,7 +79,8 @@ final class Run {
         Throwable thrown = invoke(event, isEnabled);
         if (thrown != null && (isEnabled || !isRefusal(thrown))) {
             throw new Divergence(
-                    "%s throws %s%s".formatted(event.method().getName(), thrown, placeOf(thrown.getStackTrace())),
+                    "%s throws %s%s"
+                            .formatted(event.method().getName(), thrown, Watchdog.placeOf(thrown.getStackTrace())),
                     this,
                     List.of(),
                     thrown);
@@ -127,15 +129,6 @@ final class Run {
         return thrown instanceof Exception && !(thrown instanceof NullPointerException);
     }
 
-    /** The place in the user's code, for messages. */
-    static String placeOf(StackTraceElement[] trace) {
-        return Arrays.stream(trace)
-                .filter(frame -> !frame.getClassName().matches("(java|jdk|sun)\\..*"))
-                .findFirst()
-                .map(frame -> " at %s:%d".formatted(frame.getFileName(), frame.getLineNumber()))
-                .orElse("");
-    }
-
     /** Those of the allowed states that fit what the code shows. */
     private Set<State> found(Set<State> allowed, Supplier<String> otherwise) {
         Object state;
@@ -144,7 +137,7 @@ final class Run {
             state = setting.code.state(instance);
         } catch (InvocationTargetException e) {
             Throwable thrown = e.getCause();
-            String what = "state() throws " + thrown + placeOf(thrown.getStackTrace());
+            String what = "state() throws " + thrown + Watchdog.placeOf(thrown.getStackTrace());
             throw new Divergence(what, this, List.of(), thrown);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);

@@ -1,8 +1,8 @@
 package dev.quorate.conformance.driver;
 
+import dev.quorate.conformance.check.DeltaDebugging;
 import dev.quorate.conformance.engine.SpecGraph.State;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,20 +42,8 @@ final class Shrinker {
         if (again.isEmpty()) {
             return found.notRepeated();
         }
-        Divergence shortest = again.get();
-        for (int size = Math.max(1, events(shortest).size() / 2); size >= 1; size /= 2) {
-            for (int from = 0; from < shortest.events().size() && !isOverTime(); ) {
-                List<Event> fewer = new ArrayList<>(events(shortest));
-                fewer.subList(from, Math.min(from + size, fewer.size())).clear();
-                Optional<Divergence> shorter = of(found.initial(), fewer);
-                if (shorter.isPresent()) {
-                    shortest = shorter.get();
-                } else {
-                    from += size;
-                }
-            }
-        }
-        return shortest;
+        return DeltaDebugging.shrink(
+                again.get(), Shrinker::events, fewer -> of(found.initial(), fewer), this::isOverTime);
     }
 
     private static List<Event> events(Divergence divergence) {

@@ -1,5 +1,6 @@
 package dev.quorate.conformance.driver;
 
+import dev.quorate.conformance.check.Watchdog;
 import dev.quorate.conformance.driver.Divergence.Done;
 import dev.quorate.conformance.engine.SpecGraph;
 import dev.quorate.conformance.engine.SpecGraph.State;
@@ -172,7 +173,7 @@ public final class Spec {
             Implementation implementation =
                     new Implementation(file.getFileName().toString(), type, initial.get(0));
             Moves moves = new Moves(graph, implementation);
-            Run.Setting setting = new Run.Setting(implementation, moves, start, new Watchdog(timeLimit));
+            Run.Setting setting = new Run.Setting(implementation, moves, start, new Watchdog<>(timeLimit));
             Report report = isRandom ? random(setting, began) : everyStep(setting, began);
             System.out.println(report);
             if (usesThreads) {
@@ -191,7 +192,7 @@ public final class Spec {
         setting.code().refuseMissing();
         EveryStep check = new EveryStep(setting);
         try {
-            setting.watch().over(check::check);
+            setting.watch().over(check::check, Divergence::hanging);
         } catch (Divergence e) {
             throw error(setting, shortest(setting, e, () -> check.nearest(e, new Shrinker(setting))), "");
         }
@@ -203,7 +204,7 @@ public final class Spec {
         setting.code().refuseMissing();
         RandomSteps check = new RandomSteps(setting, seed.orElseGet(() -> new Random().nextInt(1_000_000)));
         try {
-            setting.watch().over(check::check);
+            setting.watch().over(check::check, Divergence::hanging);
         } catch (Divergence e) {
             Divergence shortest = shortest(setting, e, () -> new Shrinker(setting).shortened(e));
             throw error(setting, shortest, ".underRandomSteps(" + check.seed() + "L)");
@@ -215,7 +216,7 @@ public final class Spec {
     private static Divergence shortest(Run.Setting setting, Divergence found, Supplier<Divergence> search) {
         AtomicReference<Divergence> shortest = new AtomicReference<>(found);
         try {
-            setting.watch().over(() -> shortest.set(search.get()));
+            setting.watch().over(() -> shortest.set(search.get()), Divergence::hanging);
         } catch (Divergence hanging) {
             return found;
         }

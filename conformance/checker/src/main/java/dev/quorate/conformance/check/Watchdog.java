@@ -1,15 +1,21 @@
-package dev.quorate.conformance.driver;
+package dev.quorate.conformance.check;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 
-/** Notices when a call of the user's code does not return. */
-final class Watchdog {
+/**
+ * Notices when a call of the user's code does not return.
+ *
+ * @param <R> the run that makes the calls
+ */
+public final class Watchdog<R> {
     private final Duration limit;
-    private Run run;
+    private R run;
 
     /** When the current call began, or 0. It is written after {@link #run}, so that both are seen together. */
     private volatile long since;
@@ -21,18 +27,18 @@ final class Watchdog {
         private static final long serialVersionUID = 1L;
     }
 
-    Watchdog(Duration limit) {
+    public Watchdog(Duration limit) {
         this.limit = limit;
     }
 
     /** A call begins. */
-    void begin(Run caller) {
+    public void begin(R caller) {
         run = caller;
         since = System.nanoTime() | 1;
     }
 
     /** The call has returned. */
-    void end() {
+    public void end() {
         since = 0;
         if (isAbandoned) {
             throw new Abandoned();
@@ -42,9 +48,9 @@ final class Watchdog {
     /**
      * Does some work in another thread.
      *
-     * @throws Divergence if the work throws it, or if a call takes too long
+     * @param hanging makes the exception for a call that takes too long, from a description and its run
      */
-    void over(Runnable work) {
+    public void over(Runnable work, BiFunction<String, R, RuntimeException> hanging) {
         FutureTask<Void> task = new FutureTask<>(work, null);
         Thread thread = new Thread(task, "code under test");
         thread.setDaemon(true);
@@ -57,10 +63,10 @@ final class Watchdog {
             } catch (TimeoutException e) {
                 long began = since;
                 if (began != 0 && System.nanoTime() - began > limit.toNanos()) {
-                    String place = Run.placeOf(thread.getStackTrace());
+                    String place = placeOf(thread.getStackTrace());
                     isAbandoned = true;
                     thread.interrupt();
-                    throw Divergence.hanging(
+                    throw hanging.apply(
                             "the last call has not returned after %.1f s%s".formatted(limit.toMillis() / 1000.0, place),
                             run);
                 }
@@ -78,5 +84,14 @@ final class Watchdog {
                 throw new IllegalStateException(e.getCause());
             }
         }
+    }
+
+    /** The first line of a stack that is not in the JDK, as " at File.java:7"; empty if there is no such line. */
+    public static String placeOf(StackTraceElement[] trace) {
+        return Arrays.stream(trace)
+                .filter(frame -> !frame.getClassName().matches("(java|jdk|sun)\\..*"))
+                .findFirst()
+                .map(frame -> " at %s:%d".formatted(frame.getFileName(), frame.getLineNumber()))
+                .orElse("");
     }
 }

@@ -1,0 +1,168 @@
+package dev.quorate.conformance.judge;
+
+import dev.quorate.conformance.check.DeltaDebugging;
+import dev.quorate.conformance.judge.Referee.Noted;
+import dev.quorate.conformance.judge.Scenario.Line;
+import dev.quorate.conformance.judge.adapter.Traits.Feature;
+import dev.quorate.conformance.judge.rules.CommonRule;
+import dev.quorate.conformance.judge.rules.Rule;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Shrinks a failure, and searches on for the harm that it does to clients. */
+final class Examination {
+    /** A scenario, and the breach at its end. */
+    record Shown(Scenario scenario, Noted noted) {}
+
+    private final Subject subject;
+    private final Judge settings;
+
+    Examination(Subject subject, Judge settings) {
+        this.subject = subject;
+        this.settings = settings;
+    }
+
+    /** The breaches of a run that are reported. Harm is one of them only if no other breach explains it. */
+    List<Noted> causes(JudgedRun run) {
+        List<Noted> all = run.referee().noted().stream()
+                .filter(noted -> !settings.ignored.contains(noted.rule()))
+                .toList();
+        boolean isExplained =
+                all.stream().anyMatch(noted -> harmOf(noted.rule(), run).isPresent());
+        return all.stream()
+                .filter(noted -> noted.rule().kind() != Rule.Kind.HARM || !isExplained)
+                .toList();
+    }
+
+    /** The harm in a run, if a breach of this rule may be the reason. */
+    static Optional<Noted> harmOf(Rule rule, JudgedRun run) {
+        return harm(run).filter(harm -> switch (rule.kind()) {
+            case GUARD -> true;
+            case DISK -> run.events().stream().anyMatch(event -> event.verb() == Verb.RESTART);
+            case READ -> harm.rule() == CommonRule.FRESH_READS;
+            case HARM, PROGRESS -> false;
+        });
+    }
+
+    private static Optional<Noted> harm(JudgedRun run) {
+        return run.referee().noted().stream()
+                .filter(noted -> noted.rule().kind() == Rule.Kind.HARM)
+                .findFirst();
+    }
+
+    private BooleanSupplier deadline(int parts) {
+        long end = System.nanoTime() + settings.effort.toNanos() / parts;
+        return () -> System.nanoTime() - end >= 0;
+    }
+
+    // Shrinking.
+
+    /** The shortest scenario that breaks a rule in the same way as these do. */
+    Shown shrink(Noted noted, List<Scenario> scenarios) {
+        Function<JudgedRun, Optional<Noted>> same = run -> causes(run).stream()
+                .filter(other -> other.way().equals(noted.way()))
+                .findFirst();
+        return scenarios.stream()
+                .map(scenario -> shrink(scenario, same, deadline(scenarios.size())))
+                .min(Comparator.comparing(shown -> shown.scenario().lines().size()))
+                .orElseThrow();
+    }
+
+    private Shown shrink(Scenario scenario, Function<JudgedRun, Optional<Noted>> failure, BooleanSupplier isOverTime) {
+        Function<List<Line>, Optional<Shown>> attempt = lines -> {
+            JudgedRun run = scenario.with(lines).play(subject);
+            return failure.apply(run).map(noted -> new Shown(run.scenario(noted), noted));
+        };
+        Shown shown = attempt.apply(scenario.lines())
+                .orElseThrow(() ->
+                        new AdapterException("The adapter is not deterministic: a failure does not repeat", scenario));
+        return DeltaDebugging.shrink(shown, each -> each.scenario().lines(), attempt, isOverTime);
+    }
+
+    Scenario shrinkCrash(String cause, Scenario scenario) {
+        Function<List<Line>, Optional<Scenario>> attempt = lines -> {
+            JudgedRun run = scenario.with(lines).play(subject);
+            return run.crash().filter(crash -> crash.cause().equals(cause)).map(crash -> run.scenario());
+        };
+        return DeltaDebugging.shrink(scenario, Scenario::lines, attempt, deadline(1));
+    }
+
+    // Harm.
+
+    /**
+     * A scenario in which a breach does harm.
+     *
+     * @param known a run in which harm has followed such a breach, perhaps for another reason
+     */
+    Optional<Shown> harm(Noted noted, Scenario scenario, Optional<Scenario> known) {
+        Rule rule = noted.rule();
+        if (rule.kind() == Rule.Kind.HARM || rule.kind() == Rule.Kind.PROGRESS) {
+            return Optional.empty();
+        }
+        Optional<Shown> found = known.flatMap(harmful -> blame(noted, harmful));
+        SplittableRandom random = new SplittableRandom(settings.seed);
+        for (BooleanSupplier isOverTime = deadline(1); found.isEmpty() && !isOverTime.getAsBoolean(); ) {
+            JudgedRun run =
+                    new JudgedRun(subject, scenario.setup()).play(begun -> provoke(rule, scenario, begun, random));
+            if (harmOf(rule, run).isPresent() && breaks(run, noted)) {
+                Search.checkDeterministic(run);
+                found = blame(noted, run.scenario());
+            }
+        }
+        return found;
+    }
+
+    /** Shrinks for the harm alone. If the breach then disappears, another bug was the reason. */
+    private Optional<Shown> blame(Noted noted, Scenario harmful) {
+        Shown shown = shrink(harmful, Examination::harm, deadline(1));
+        JudgedRun run = shown.scenario().play(subject);
+        return breaks(run, noted) && harmOf(noted.rule(), run).isPresent() ? Optional.of(shown) : Optional.empty();
+    }
+
+    private static boolean breaks(JudgedRun run, Noted noted) {
+        return run.referee().noted().stream().anyMatch(other -> other.way().equals(noted.way()));
+    }
+
+    /**
+     * Plays a scenario with random episodes in it and after it. A read becomes stale if other nodes commit just before
+     * it. A write is lost if other nodes commit after it.
+     */
+    private static void provoke(Rule rule, Scenario scenario, JudgedRun run, SplittableRandom random) {
+        Driver driver = new Driver(run, random, scenario.has(Verb.LEASE_READ));
+        Episodes episodes = new Episodes(driver);
+        List<Line> lines = scenario.lines();
+        List<Integer> reads = IntStream.range(0, lines.size())
+                .filter(i -> lines.get(i).verb() == Verb.READ)
+                .boxed()
+                .toList();
+        int cut = rule.kind() == Rule.Kind.READ && driver.chance(0.7)
+                ? driver.oneOf(reads)
+                : driver.chance(0.5) ? lines.size() : driver.below(lines.size() + 1);
+        run.reserve(scenario.lastNumber());
+        Scenario.play(lines.subList(0, cut), run);
+        if (cut < lines.size()) {
+            interfere(driver, episodes);
+            Scenario.play(lines.subList(cut, lines.size()), run);
+        }
+        if (rule.kind() == Rule.Kind.DISK && run.traits().has(Feature.RESTARTS) && !lines.isEmpty()) {
+            run.execute(Verb.RESTART, Math.max(1, lines.get(lines.size() - 1).node()), 0);
+        }
+        for (int count = driver.below(5); count > 0; count--) {
+            interfere(driver, episodes);
+        }
+        Recovery.allow(run);
+    }
+
+    private static void interfere(Driver driver, Episodes episodes) {
+        if (driver.chance(0.6)) {
+            episodes.commitAmong(episodes.quorumWith(driver.anyNode()));
+        } else {
+            episodes.next();
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package dev.quorate.conformance.judge;
+
+import dev.quorate.conformance.judge.adapter.Entry;
+import dev.quorate.conformance.judge.adapter.Traits.Delivery;
+import dev.quorate.conformance.judge.adapter.Traits.Feature;
+import dev.quorate.conformance.judge.rules.Breach;
+import dev.quorate.conformance.judge.rules.CommonRule;
+import dev.quorate.conformance.judge.rules.Config;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The end of a run: no more faults, all nodes tick in turn, and all messages arrive in order. */
+final class Recovery {
+    /** Time for 40 of the longest election timeouts that an adapter should have. */
+    private static final int ROUNDS = 400;
+
+    /** Some nodes answer every message at once, for ever. They must not keep the others from ticking. */
+    private static final int MAX_DELIVERIES = 100;
+
+    private final JudgedRun run;
+    private final Referee referee;
+
+    /** Commands and reads with higher numbers are new. */
+    private final int old;
+
+    private int running;
+
+    private Recovery(JudgedRun run) {
+        this.run = run;
+        referee = run.referee();
+        old = run.lastNumber();
+        running = NodeSet.all(run.setup().nodes());
+    }
+
+    /** Ends the faults, and notes a breach if the cluster does not recover. */
+    static void demand(JudgedRun run) {
+        new Recovery(run)
+                .play(ROUNDS)
+                .filter(stall -> run.referee().isMonitoring())
+                .ifPresent(stall -> {
+                    run.referee()
+                            .begin(
+                                    new Event(Verb.HEAL, Event.ALL, 0),
+                                    run.events().size());
+                    run.referee().note(stall);
+                });
+    }
+
+    /** Ends the faults for a short while, so that differences between the nodes show. */
+    static void allow(JudgedRun run) {
+        new Recovery(run).play(ROUNDS / 16);
+    }
+
+    private Optional<Breach> play(int rounds) {
+        run.heals();
+        if (run.delivery() == Delivery.VIEWS) {
+            run.execute(Verb.PARTITION, Event.ALL, 0);
+        } else {
+            run.lose(letter -> true);
+        }
+        // A scenario must say "tick *" if it has leases, or shrinking could pull the clocks apart.
+        boolean together = run.events().stream().anyMatch(event -> event.verb() == Verb.LEASE_READ);
+        for (int round = 0; round < rounds && stall().isPresent(); round++) {
+            if (round == ROUNDS / 2) {
+                stopRemovedNodes();
+            }
+            for (int node : together ? List.of(Event.ALL) : NodeSet.list(running)) {
+                run.execute(Verb.TICK, node, 0);
+                deliverAll();
+            }
+            // A leader may stay silent until it gets a command, so the others are asked now and then.
+            for (int node : round % 8 == 7 ? NodeSet.list(running) : List.of(referee.leader())) {
+                ask(node, round);
+            }
+        }
+        return stall();
+    }
+
+    /** Removed nodes may disturb the others for ever, so an operator shuts them down (thesis, section 4.2.3). */
+    private void stopRemovedNodes() {
+        List<Config> all = referee.monitor().configs();
+        running = NodeSet.of(referee.monitor().config().members())
+                | NodeSet.of(all.get(all.size() - 1).members());
+    }
+
+    private void ask(int node, int round) {
+        if (round % 2 == 1 && NodeSet.has(running, node)) {
+            run.request(newCommand().isPresent() && lacksRead() ? Verb.READ : Verb.PROPOSE, node);
+            deliverAll();
+        }
+    }
+
+    private void deliverAll() {
+        for (int count = 0; count < MAX_DELIVERIES; count++) {
+            Optional<Letter> next = run.inTransit().stream()
+                    .filter(letter -> NodeSet.has(running, letter.receiver) && NodeSet.has(running, letter.sender))
+                    .findFirst();
+            if (next.isEmpty()) {
+                return;
+            }
+            run.deliver(next.get());
+        }
+    }
+
+    /** The index of the first command that was proposed after the faults, and is applied. */
+    private Optional<Long> newCommand() {
+        return referee.applied().entrySet().stream()
+                .filter(applied -> Integer.parseInt(applied.getValue().substring(1)) > old)
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    private boolean lacksRead() {
+        return run.traits().has(Feature.READS) && referee.lastAnswered() <= old;
+    }
+
+    /** What is still missing. */
+    private Optional<Breach> stall() {
+        Optional<Long> index = newCommand();
+        if (index.isEmpty()) {
+            return Optional.of(CommonRule.PROGRESS.broken(
+                    "after %d ticks without faults, no node has applied a new command", ROUNDS));
+        }
+        List<Integer> behind = referee.monitor().config().voters().stream()
+                .filter(node -> referee.position(node) < index.get())
+                .toList();
+        if (!behind.isEmpty()) {
+            return Optional.of(CommonRule.PROGRESS.broken(
+                    "after %d ticks without faults, %s have not caught up", ROUNDS, Entry.names(behind)));
+        }
+        return lacksRead()
+                ? Optional.of(CommonRule.PROGRESS.broken("after %d ticks without faults, no read was answered", ROUNDS))
+                : Optional.empty();
+    }
+}

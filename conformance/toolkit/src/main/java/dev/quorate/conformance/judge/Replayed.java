@@ -1,0 +1,37 @@
+package dev.quorate.conformance.judge;
+
+import dev.quorate.conformance.judge.rules.Rule;
+import dev.quorate.conformance.value.Status;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * The result of playing one scenario.
+ *
+ * @param story the events that took place, each with what the nodes reported
+ * @param problems the broken rules in their order, each as "Rule: what happened"; and a crash, if there was one
+ * @param missing the number of lines whose message was not sent, for example because the code has changed
+ */
+public record Replayed(Status status, String story, List<String> problems, int missing) {
+    static Replayed of(Scenario scenario, Subject subject, Collection<Rule> ignored) {
+        int[] missing = {0};
+        JudgedRun run = new JudgedRun(subject, scenario.setup())
+                .play(begun -> missing[0] = Scenario.play(scenario.lines(), begun));
+        Search.checkDeterministic(run);
+        List<String> problems = problems(run, ignored);
+        boolean isBroken = problems.size() > (run.crash().isPresent() ? 1 : 0);
+        Status status = isBroken ? Status.FAILED : run.crash().isPresent() ? Status.BAD_INPUT : Status.OK;
+        return new Replayed(status, ScenarioText.write(List.of(), run.scenario(), run.history()), problems, missing[0]);
+    }
+
+    static List<String> problems(JudgedRun run, Collection<Rule> ignored) {
+        List<String> problems = new ArrayList<>();
+        run.referee().noted().stream()
+                .filter(noted -> !ignored.contains(noted.rule()))
+                .forEach(noted -> problems.add(
+                        noted.rule().title() + ": " + noted.breach().getMessage()));
+        run.crash().ifPresent(crash -> problems.add("Crash: " + crash));
+        return problems;
+    }
+}

@@ -1,0 +1,211 @@
+package dev.quorate.conformance.judge;
+
+import dev.quorate.conformance.judge.Referee.Noted;
+import dev.quorate.conformance.judge.adapter.Traits.Feature;
+import dev.quorate.conformance.judge.rules.Rule;
+import dev.quorate.conformance.model.Progress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+
+/** Plays random runs, and groups their failures by cause. It goes on after a failure, to find the rare causes too. */
+final class Search {
+    /** The first runs are all played twice, and later ones at this interval. */
+    private static final int REPEAT_INTERVAL = 100;
+
+    private static final int ALWAYS_REPEATED = 5;
+
+    /** If the first runs all crash, more of them tell nothing new. */
+    private static final int HOPELESS_RUNS = 30;
+
+    /** What shows that a feature has worked. */
+    private static final Map<Feature, String> EVIDENCE = new EnumMap<>(Map.of(
+            Feature.READS, "reads answered",
+            Feature.LEASES, "lease reads answered",
+            Feature.SNAPSHOTS, "snapshots restored",
+            Feature.MEMBERSHIP, "membership changes"));
+
+    /** The runs that have failed in the same way. */
+    private final class Group {
+        private static final int KEPT = 3;
+
+        final long firstStep = counts.get("steps");
+        final double firstSecond = seconds();
+        final List<Scenario> shortest = new ArrayList<>();
+        long runs;
+        Noted noted;
+
+        /** A run in which harm has followed. */
+        Optional<Scenario> harmful = Optional.empty();
+
+        void add(JudgedRun run, int events, Supplier<Scenario> scenario) {
+            runs++;
+            if (shortest.size() < KEPT
+                    || events < shortest.get(KEPT - 1).lines().size()) {
+                checkDeterministic(run);
+                shortest.add(scenario.get());
+                shortest.sort(Comparator.comparing(each -> each.lines().size()));
+                shortest.subList(Math.min(KEPT, shortest.size()), shortest.size())
+                        .clear();
+            }
+        }
+    }
+
+    private final Judge settings;
+    private final Subject subject;
+    private final Examination examination;
+    private final long began = System.nanoTime();
+    private final Map<String, Long> counts = new LinkedHashMap<>();
+    private final Map<String, Group> breaches = new LinkedHashMap<>();
+    private final Map<String, Group> crashes = new LinkedHashMap<>();
+    private final Map<String, Integer> names = new HashMap<>();
+
+    Search(Judge settings, Subject subject) {
+        this.settings = settings;
+        this.subject = subject;
+        examination = new Examination(subject, settings);
+    }
+
+    Judgement run() {
+        SplittableRandom seeds = new SplittableRandom(settings.seed);
+        Progress progress = new Progress(settings.progress);
+        do {
+            take(Driver.play(subject, seeds.nextLong()));
+            progress.report(
+                    () -> String.format(Locale.ROOT, "%,d steps, %d causes", counts.get("steps"), breaches.size()));
+        } while (!isOver());
+        double seconds = seconds();
+        List<String> untested = new ArrayList<>();
+        EVIDENCE.forEach((feature, evidence) -> {
+            if (counts.getOrDefault(evidence, 1L) == 0) {
+                untested.add("the adapter declares %s, but there were no %s".formatted(feature, evidence));
+            }
+        });
+        if (counts.get("commands applied") == 0) {
+            untested.add("no command was applied");
+        }
+        List<String> ignored =
+                settings.ignored.stream().map(Rule::title).sorted().toList();
+        return new Judgement(subject.rules(), causes(), crashes(), untested, ignored, counts, seconds);
+    }
+
+    private double seconds() {
+        return (System.nanoTime() - began) / 1e9;
+    }
+
+    private boolean isOver() {
+        long crashed = crashes.values().stream().mapToLong(group -> group.runs).sum();
+        return counts.get("steps") >= settings.steps
+                || seconds() * 1000 >= settings.time.toMillis()
+                || (crashed == HOPELESS_RUNS && crashed == counts.get("runs"))
+                || (settings.stopsAtFirst && breaches.size() + crashes.size() > 0);
+    }
+
+    private void take(JudgedRun run) {
+        count(run);
+        if (counts.get("runs") <= ALWAYS_REPEATED || counts.get("runs") % REPEAT_INTERVAL == 0) {
+            checkDeterministic(run);
+        }
+        for (Noted noted : examination.causes(run)) {
+            Group group = breaches.computeIfAbsent(noted.cause(), cause -> new Group());
+            group.noted = noted;
+            group.add(run, noted.events(), () -> run.scenario(noted));
+            if (group.harmful.isEmpty() && Examination.harmOf(noted.rule(), run).isPresent()) {
+                checkDeterministic(run);
+                group.harmful = Optional.of(run.scenario());
+            }
+        }
+        run.crash()
+                .ifPresent(crash -> crashes.computeIfAbsent(crash.cause(), cause -> new Group())
+                        .add(run, run.events().size(), run::scenario));
+    }
+
+    private void count(JudgedRun run) {
+        Referee referee = run.referee();
+        counts.merge("runs", 1L, Long::sum);
+        counts.merge("steps", (long) run.steps(), Long::sum);
+        counts.merge("leaders", (long) referee.leaders(), Long::sum);
+        counts.merge("commands applied", (long) referee.applied().size(), Long::sum);
+        EVIDENCE.forEach((feature, evidence) -> {
+            if (subject.traits().has(feature)) {
+                counts.merge(evidence, (long) referee.uses(feature), Long::sum);
+            }
+        });
+    }
+
+    /** Plays a run again. A failure that does not repeat says nothing about the rules. */
+    static void checkDeterministic(JudgedRun run) {
+        Scenario scenario = run.scenario();
+        run.difference(scenario.play(run.subject())).ifPresent(difference -> {
+            throw new AdapterException(
+                    "The adapter is not deterministic: %s%nLook for clocks, threads, unseeded random numbers, the order of hash sets, and state from an earlier run."
+                            .formatted(difference),
+                    scenario);
+        });
+    }
+
+    /** Shrinks each group. Groups that shrink to the same cause are one. */
+    private List<Judgement.Cause> causes() {
+        Map<String, Group> merged = new LinkedHashMap<>();
+        for (Group group : breaches.values()) {
+            settings.progress.accept(
+                    "shrinking a breach of " + group.noted.rule().title());
+            Examination.Shown shown = examination.shrink(group.noted, group.shortest);
+            group.noted = shown.noted();
+            group.shortest.add(0, shown.scenario());
+            merged.merge(shown.noted().cause(), group, Search::join);
+        }
+        List<Judgement.Cause> causes = new ArrayList<>();
+        for (Group group : merged.values()) {
+            Rule rule = group.noted.rule();
+            settings.progress.accept("looking for the harm of breaking " + rule.title());
+            String name = name(rule.name());
+            Optional<Example> harm = examination
+                    .harm(group.noted, group.shortest.get(0), group.harmful)
+                    .map(shown -> example(shown.noted().breach().getMessage(), shown.scenario(), name + "-harm"));
+            Example example = example(group.noted.breach().getMessage(), group.shortest.get(0), name);
+            causes.add(new Judgement.Cause(
+                    rule, group.noted.trigger(), group.runs, group.firstStep, group.firstSecond, example, harm));
+        }
+        return causes;
+    }
+
+    private static Group join(Group first, Group later) {
+        first.runs += later.runs;
+        first.harmful = first.harmful.or(() -> later.harmful);
+        if (later.shortest.get(0).lines().size() < first.shortest.get(0).lines().size()) {
+            first.shortest.set(0, later.shortest.get(0));
+            first.noted = later.noted;
+        }
+        return first;
+    }
+
+    private List<Judgement.Crash> crashes() {
+        List<Judgement.Crash> found = new ArrayList<>();
+        crashes.forEach((cause, group) -> {
+            settings.progress.accept("shrinking a crash");
+            Scenario scenario = examination.shrinkCrash(cause, group.shortest.get(0));
+            String what = scenario.play(subject).crash().map(Object::toString).orElse(cause);
+            found.add(new Judgement.Crash(group.runs, example(what, scenario, name("crash"))));
+        });
+        return found;
+    }
+
+    private Example example(String what, Scenario scenario, String name) {
+        return Example.of(what, scenario, subject, settings.folder, name);
+    }
+
+    /** A name for a file that this search has not used yet. */
+    private String name(String kind) {
+        int count = names.merge(kind, 1, Integer::sum);
+        return kind.toLowerCase(Locale.ROOT).replace('_', '-') + (count == 1 ? "" : "-" + count);
+    }
+}

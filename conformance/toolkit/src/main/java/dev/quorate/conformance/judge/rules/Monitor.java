@@ -1,0 +1,43 @@
+package dev.quorate.conformance.judge.rules;
+
+import dev.quorate.conformance.judge.adapter.Entry;
+import dev.quorate.conformance.judge.adapter.Summary;
+import dev.quorate.conformance.judge.adapter.Write;
+import java.util.List;
+
+/**
+ * Follows one run, and takes the steps of a protocol's rules that explain it.
+ *
+ * <p>Each method throws a {@link Breach} if a guard forbids such a step, and an {@link IllegalArgumentException} if the
+ * adapter's report makes no sense.
+ */
+public interface Monitor {
+    /**
+     * What a node has stored, for pictures.
+     *
+     * @param term its term, ballot or epoch
+     * @param votedFor whom it supports in that term; 0 for nobody
+     * @param log its log from index 1 on, with the entries that a snapshot has replaced
+     */
+    record Stored(long term, int votedFor, List<Entry> log) {}
+
+    void sent(int from, int to, Summary message);
+
+    void stored(int node, Write write);
+
+    /** A node has lost what was not on its disk. */
+    void restarted(int node);
+
+    /** The command at an index that a node treats as committed; empty for another kind of entry. */
+    String committed(int node, long index);
+
+    /** The configuration that is committed. */
+    Config config();
+
+    /** All configurations that have been in force at any leader, oldest first. */
+    default List<Config> configs() {
+        return List.of(config());
+    }
+
+    Stored storedAt(int node);
+}

@@ -1,0 +1,5 @@
+/**
+ * The rules of each protocol as Java code. A class such as {@code RaftRules} has the actions and guards of the spec
+ * with that name. Its {@link dev.quorate.conformance.judge.rules.Monitor} turns what nodes report into these actions.
+ */
+package dev.quorate.conformance.judge.rules;
