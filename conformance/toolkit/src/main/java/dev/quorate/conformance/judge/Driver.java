@@ -12,9 +12,6 @@ import java.util.SplittableRandom;
  * in one run is common or absent in another (Groce et al., "Swarm Testing", ISSTA 2012).
  */
 final class Driver {
-    /** More ticks than any election timeout should take. */
-    private static final int MAX_TICKS = 24;
-
     final JudgedRun run;
     private final SplittableRandom random;
 
@@ -117,7 +114,7 @@ final class Driver {
     /** Ticks until a node sends something. */
     void timeout(int node) {
         int before = run.letters().size();
-        for (int ticks = 0; ticks < MAX_TICKS && run.letters().size() == before; ticks++) {
+        for (int ticks = 0; ticks < JudgedRun.MAX_TICKS && run.letters().size() == before; ticks++) {
             tick(node);
         }
     }

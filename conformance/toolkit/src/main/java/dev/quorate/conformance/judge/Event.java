@@ -21,6 +21,6 @@ record Event(Verb verb, int node, int argument, Letter letter) {
 
     /** The event without its values: its verb, or the type of its message. */
     String kind() {
-        return letter == null ? verb.word() : Letter.kindOf(letter.text());
+        return letter != null ? Letter.kindOf(letter.text()) : (verb == Verb.TIMEOUT ? Verb.TICK : verb).word();
     }
 }

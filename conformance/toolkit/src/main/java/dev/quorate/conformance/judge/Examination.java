@@ -1,12 +1,10 @@
 package dev.quorate.conformance.judge;
 
-import dev.quorate.conformance.check.DeltaDebugging;
 import dev.quorate.conformance.judge.Referee.Noted;
 import dev.quorate.conformance.judge.Scenario.Line;
 import dev.quorate.conformance.judge.adapter.Traits.Feature;
 import dev.quorate.conformance.judge.rules.CommonRule;
 import dev.quorate.conformance.judge.rules.Rule;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -55,8 +53,8 @@ final class Examination {
                 .findFirst();
     }
 
-    private BooleanSupplier deadline(int parts) {
-        long end = System.nanoTime() + settings.effort.toNanos() / parts;
+    private BooleanSupplier deadline() {
+        long end = System.nanoTime() + settings.effort.toNanos();
         return () -> System.nanoTime() - end >= 0;
     }
 
@@ -64,32 +62,23 @@ final class Examination {
 
     /** The shortest scenario that breaks a rule in the same way as these do. */
     Shown shrink(Noted noted, List<Scenario> scenarios) {
-        Function<JudgedRun, Optional<Noted>> same = run -> causes(run).stream()
-                .filter(other -> other.way().equals(noted.way()))
-                .findFirst();
-        return scenarios.stream()
-                .map(scenario -> shrink(scenario, same, deadline(scenarios.size())))
-                .min(Comparator.comparing(shown -> shown.scenario().lines().size()))
-                .orElseThrow();
+        return shrink(
+                scenarios,
+                run -> causes(run).stream()
+                        .filter(other -> other.way().equals(noted.way()))
+                        .findFirst());
     }
 
-    private Shown shrink(Scenario scenario, Function<JudgedRun, Optional<Noted>> failure, BooleanSupplier isOverTime) {
-        Function<List<Line>, Optional<Shown>> attempt = lines -> {
-            JudgedRun run = scenario.with(lines).play(subject);
-            return failure.apply(run).map(noted -> new Shown(run.scenario(noted), noted));
-        };
-        Shown shown = attempt.apply(scenario.lines())
-                .orElseThrow(() ->
-                        new AdapterException("The adapter is not deterministic: a failure does not repeat", scenario));
-        return DeltaDebugging.shrink(shown, each -> each.scenario().lines(), attempt, isOverTime);
+    private Shown shrink(List<Scenario> scenarios, Function<JudgedRun, Optional<Noted>> breach) {
+        Shrinking.Failing shortest =
+                new Shrinking(subject, run -> breach.apply(run).map(run::scenario), deadline()).shortest(scenarios);
+        return new Shown(shortest.scenario(), breach.apply(shortest.run()).orElseThrow());
     }
 
-    Scenario shrinkCrash(String cause, Scenario scenario) {
-        Function<List<Line>, Optional<Scenario>> attempt = lines -> {
-            JudgedRun run = scenario.with(lines).play(subject);
-            return run.crash().filter(crash -> crash.cause().equals(cause)).map(crash -> run.scenario());
-        };
-        return DeltaDebugging.shrink(scenario, Scenario::lines, attempt, deadline(1));
+    Scenario shrinkCrash(String cause, List<Scenario> scenarios) {
+        Function<JudgedRun, Optional<Scenario>> same =
+                run -> run.crash().filter(crash -> crash.cause().equals(cause)).map(crash -> run.scenario());
+        return new Shrinking(subject, same, deadline()).shortest(scenarios).scenario();
     }
 
     // Harm.
@@ -106,7 +95,7 @@ final class Examination {
         }
         Optional<Shown> found = known.flatMap(harmful -> blame(noted, harmful));
         SplittableRandom random = new SplittableRandom(settings.seed);
-        for (BooleanSupplier isOverTime = deadline(1); found.isEmpty() && !isOverTime.getAsBoolean(); ) {
+        for (BooleanSupplier isOverTime = deadline(); found.isEmpty() && !isOverTime.getAsBoolean(); ) {
             JudgedRun run =
                     new JudgedRun(subject, scenario.setup()).play(begun -> provoke(rule, scenario, begun, random));
             if (harmOf(rule, run).isPresent() && breaks(run, noted)) {
@@ -119,7 +108,7 @@ final class Examination {
 
     /** Shrinks for the harm alone. If the breach then disappears, another bug was the reason. */
     private Optional<Shown> blame(Noted noted, Scenario harmful) {
-        Shown shown = shrink(harmful, Examination::harm, deadline(1));
+        Shown shown = shrink(List.of(harmful), Examination::harm);
         JudgedRun run = shown.scenario().play(subject);
         return breaks(run, noted) && harmOf(noted.rule(), run).isPresent() ? Optional.of(shown) : Optional.empty();
     }
@@ -143,11 +132,16 @@ final class Examination {
         int cut = rule.kind() == Rule.Kind.READ && driver.chance(0.7)
                 ? driver.oneOf(reads)
                 : driver.chance(0.5) ? lines.size() : driver.below(lines.size() + 1);
+        Player player = new Player(run);
         run.reserve(scenario.lastNumber());
-        Scenario.play(lines.subList(0, cut), run);
+        player.play(lines.subList(0, cut));
         if (cut < lines.size()) {
             interfere(driver, episodes);
-            Scenario.play(lines.subList(cut, lines.size()), run);
+            for (Line line : lines.subList(cut, lines.size())) {
+                // After an election in the episode, a candidate needs a higher term than it did before.
+                boolean isRepeated = line.verb() == Verb.TIMEOUT && driver.chance(0.4);
+                player.play(isRepeated ? List.of(line, line) : List.of(line));
+            }
         }
         if (rule.kind() == Rule.Kind.DISK && run.traits().has(Feature.RESTARTS) && !lines.isEmpty()) {
             run.execute(Verb.RESTART, Math.max(1, lines.get(lines.size() - 1).node()), 0);
@@ -159,10 +153,21 @@ final class Examination {
     }
 
     private static void interfere(Driver driver, Episodes episodes) {
-        if (driver.chance(0.6)) {
-            episodes.commitAmong(episodes.quorumWith(driver.anyNode()));
-        } else {
-            episodes.next();
+        int quorum = episodes.quorumWith(driver.anyNode());
+        switch (driver.below(4)) {
+            case 0 -> episodes.next();
+            case 1 -> resume(driver, quorum);
+            default -> episodes.commitAmong(quorum);
+        }
+    }
+
+    /** Some nodes finish what they have begun, without a new election. If one of them leads, it gets a command. */
+    private static void resume(Driver driver, int group) {
+        Recovery.deliverAmong(driver.run, group);
+        for (int node : NodeSet.list(group)) {
+            driver.run.request(Verb.PROPOSE, node);
+            driver.tick(node);
+            Recovery.deliverAmong(driver.run, group);
         }
     }
 }

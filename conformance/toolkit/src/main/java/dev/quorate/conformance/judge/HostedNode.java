@@ -67,7 +67,7 @@ final class HostedNode implements Host {
                 case ADD -> adapter.add(event.argument());
                 case REMOVE -> adapter.remove(event.argument());
                 case VIEW -> adapter.view(view(event.argument()));
-                case PARTITION, HEAL -> throw new IllegalStateException("not an event at a node: " + event);
+                case TIMEOUT, PARTITION, HEAL -> throw new IllegalStateException("not an event at a node: " + event);
             }
         } finally {
             listen(null, now);

@@ -39,6 +39,9 @@ import java.util.function.Predicate;
  * the record from which scenarios and pictures are made.
  */
 final class JudgedRun implements Protocol<Seen, Event, Letter> {
+    /** More ticks than any election timeout should take. */
+    static final int MAX_TICKS = 24;
+
     private static final Binding<Seen, Event, Letter> BINDING =
             Binding.of("judged", Seen.class, Event.class, Letter.class, constants -> {
                 throw new IllegalStateException("each run is its own protocol");
@@ -161,6 +164,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
             case PARTITION -> partition(event.argument());
             case RESTART -> restart(event);
             case TICK -> tick(event);
+            case TIMEOUT -> timeout(event.node());
             default -> {
                 boolean isNumbered =
                         event.verb().argument == Verb.Argument.COMMAND || event.verb().argument == Verb.Argument.READ;
@@ -218,6 +222,13 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
             if (event.node() == node || event.node() == Event.ALL) {
                 at(new Event(Verb.TICK, node, 0));
             }
+        }
+    }
+
+    private void timeout(int node) {
+        int before = letters.size();
+        for (int ticks = 0; ticks < MAX_TICKS && letters.size() == before; ticks++) {
+            at(new Event(Verb.TICK, node, 0));
         }
     }
 

@@ -67,7 +67,7 @@ final class Recovery {
             }
             for (int node : together ? List.of(Event.ALL) : NodeSet.list(running)) {
                 run.execute(Verb.TICK, node, 0);
-                deliverAll();
+                deliverAmong(run, running);
             }
             // A leader may stay silent until it gets a command, so the others are asked now and then.
             for (int node : round % 8 == 7 ? NodeSet.list(running) : List.of(referee.leader())) {
@@ -87,14 +87,15 @@ final class Recovery {
     private void ask(int node, int round) {
         if (round % 2 == 1 && NodeSet.has(running, node)) {
             run.request(newCommand().isPresent() && lacksRead() ? Verb.READ : Verb.PROPOSE, node);
-            deliverAll();
+            deliverAmong(run, running);
         }
     }
 
-    private void deliverAll() {
+    /** Delivers the messages between some nodes, oldest first, and those that follow from them. */
+    static void deliverAmong(JudgedRun run, int nodes) {
         for (int count = 0; count < MAX_DELIVERIES; count++) {
             Optional<Letter> next = run.inTransit().stream()
-                    .filter(letter -> NodeSet.has(running, letter.receiver) && NodeSet.has(running, letter.sender))
+                    .filter(letter -> NodeSet.has(nodes, letter.receiver) && NodeSet.has(nodes, letter.sender))
                     .findFirst();
             if (next.isEmpty()) {
                 return;

@@ -15,14 +15,15 @@ import java.util.List;
  */
 public record Replayed(Status status, String story, List<String> problems, int missing) {
     static Replayed of(Scenario scenario, Subject subject, Collection<Rule> ignored) {
-        int[] missing = {0};
-        JudgedRun run = new JudgedRun(subject, scenario.setup())
-                .play(begun -> missing[0] = Scenario.play(scenario.lines(), begun));
+        JudgedRun run = new JudgedRun(subject, scenario.setup());
+        Player player = new Player(run);
+        run.play(begun -> player.play(scenario.lines()));
         Search.checkDeterministic(run);
         List<String> problems = problems(run, ignored);
         boolean isBroken = problems.size() > (run.crash().isPresent() ? 1 : 0);
         Status status = isBroken ? Status.FAILED : run.crash().isPresent() ? Status.BAD_INPUT : Status.OK;
-        return new Replayed(status, ScenarioText.write(List.of(), run.scenario(), run.history()), problems, missing[0]);
+        return new Replayed(
+                status, ScenarioText.write(List.of(), run.scenario(), run.history()), problems, player.missing());
     }
 
     static List<String> problems(JudgedRun run, Collection<Rule> ignored) {

@@ -7,61 +7,60 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/**
- * The events of a run, in a form that can be played again.
- *
- * <p>A scenario still plays after lines were removed or the code was changed: if a message does not exist, a similar
- * one is delivered, or the line is skipped.
- */
+/** The events of a run, in a form that a {@link Player} can play again. */
 record Scenario(Rules rules, Setup setup, List<Line> lines) {
+    /** In place of a number of a line: the scenario was read from a file, which does not say this. */
+    static final int UNKNOWN = -1;
+
     /**
      * One event.
      *
-     * @param message the text of the message that arrives; otherwise empty
-     * @param ordinal which of the messages with this text on this link it is, from 1
+     * @param place its number in the run that it was taken from, counted from 1; 0 if it was read from a file
      */
-    record Line(Verb verb, int node, int argument, String message, int ordinal) {
+    record Line(int place, Verb verb, int node, int argument, Message message) {
         Line(Verb verb, int node, int argument) {
-            this(verb, node, argument, "", 1);
+            this(0, verb, node, argument, Message.NONE);
+        }
+
+        /** Its verb, or the type of its message. */
+        String kind() {
+            return verb == Verb.DELIVER ? Letter.kindOf(message.text()) : verb.word();
         }
     }
 
-    /** The letters of a run, by their links and their texts. */
-    private static final class Index {
-        private record Name(int from, int to, String text) {}
-
-        private final JudgedRun run;
-        private final Map<Name, List<Letter>> byName = new HashMap<>();
-        private int known;
-
-        Index(JudgedRun run) {
-            this.run = run;
-        }
-
-        List<Letter> named(int from, int to, String text) {
-            for (; known < run.letters().size(); known++) {
-                Letter letter = run.letters().get(known);
-                byName.computeIfAbsent(
-                                new Name(letter.sender, letter.receiver, letter.text()), name -> new ArrayList<>())
-                        .add(letter);
-            }
-            return byName.getOrDefault(new Name(from, to, text), List.of());
-        }
+    /**
+     * Names the message that a line delivers.
+     *
+     * @param ordinal which of the messages with this text on its link it is, from 1
+     * @param sentIn the place of the line in which it was sent
+     */
+    record Message(String text, int ordinal, int sentIn) {
+        static final Message NONE = new Message("", 1, UNKNOWN);
     }
 
     /** The first events of a run, and then perhaps the end of the faults. */
     static Scenario of(JudgedRun run, int count, boolean heals) {
-        Index index = new Index(run);
+        Map<Letter, Integer> sentIn = new HashMap<>();
+        for (JudgedRun.Taken step : run.history()) {
+            for (Fact fact : step.seen().facts()) {
+                if (fact instanceof Letter letter && step.event() > 0) {
+                    sentIn.put(letter, step.event());
+                }
+            }
+        }
+        Player names = new Player(run);
         List<Line> lines = new ArrayList<>();
         for (Event event : run.events().subList(0, count)) {
             Letter letter = event.letter();
-            String text = letter == null ? "" : letter.text();
-            int ordinal = letter == null
-                    ? 1
-                    : index.named(letter.sender, letter.receiver, text).indexOf(letter) + 1;
-            lines.add(new Line(event.verb(), event.node(), event.argument(), text, ordinal));
+            Message message = Message.NONE;
+            if (letter != null) {
+                int ordinal = names.named(letter.sender, letter.receiver, letter.text())
+                                .indexOf(letter)
+                        + 1;
+                message = new Message(letter.text(), ordinal, sentIn.getOrDefault(letter, UNKNOWN));
+            }
+            lines.add(new Line(lines.size() + 1, event.verb(), event.node(), event.argument(), message));
         }
         if (heals) {
             lines.add(new Line(Verb.HEAL, Event.ALL, 0));
@@ -95,46 +94,6 @@ record Scenario(Rules rules, Setup setup, List<Line> lines) {
 
     /** Plays the scenario on new nodes. */
     JudgedRun play(Subject subject) {
-        return new JudgedRun(subject, setup).play(run -> play(lines, run));
-    }
-
-    /** Continues a run with some lines, and returns how many of them name a message that does not exist. */
-    static int play(List<Line> lines, JudgedRun run) {
-        Index index = new Index(run);
-        int missing = 0;
-        for (Line line : lines) {
-            if (line.verb == Verb.HEAL) {
-                Recovery.demand(run);
-            } else if (line.verb != Verb.DELIVER) {
-                run.execute(line.verb, line.node, line.argument);
-            } else {
-                Optional<Letter> letter = find(line, index, run);
-                missing += letter.filter(found -> found.text().equals(line.message))
-                                .isEmpty()
-                        ? 1
-                        : 0;
-                letter.ifPresent(run::deliver);
-            }
-        }
-        return missing;
-    }
-
-    private static Optional<Letter> find(Line line, Index index, JudgedRun run) {
-        List<Letter> waiting = run.inTransit();
-        waiting.removeIf(letter -> !letter.isOnLink(line.argument, line.node));
-        List<Letter> named = index.named(line.argument, line.node, line.message);
-        if (!named.isEmpty()) {
-            Letter meant = named.get(Math.min(line.ordinal, named.size()) - 1);
-            if (run.delivery() == Delivery.DATAGRAMS || waiting.contains(meant)) {
-                return Optional.of(meant);
-            }
-        }
-        String kind = Letter.kindOf(line.message);
-        return waiting.stream()
-                .filter(named::contains)
-                .findFirst()
-                .or(() -> waiting.stream()
-                        .filter(letter -> Letter.kindOf(letter.text()).equals(kind))
-                        .findFirst());
+        return new JudgedRun(subject, setup).play(run -> new Player(run).play(lines));
     }
 }

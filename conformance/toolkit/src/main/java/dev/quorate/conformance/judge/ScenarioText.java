@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * <pre>
  * judge raft with 3 nodes, 3 voters, seed 7
- * tick n1 4
+ * timeout n1
  * deliver n1-&gt;n2 RequestVote term 1, lastLogIndex 0, lastLogTerm 0
  * propose n1 c1
  * </pre>
@@ -53,7 +53,8 @@ final class ScenarioText {
             Line line = lines.get(i);
             boolean isRepeated = line.verb() == Verb.TICK
                     && i + 1 < lines.size()
-                    && lines.get(i + 1).equals(line);
+                    && lines.get(i + 1).verb() == Verb.TICK
+                    && lines.get(i + 1).node() == line.node();
             if (isRepeated && outputs.get(i + 1).isEmpty() && ticks < MAX_TICKS) {
                 ticks++;
             } else {
@@ -90,8 +91,9 @@ final class ScenarioText {
                     case HEAL -> "";
                     case PARTITION -> names(line.argument() & NodeSet.all(setup.nodes()));
                     case DELIVER ->
-                        (line.ordinal() > 1 ? " no. " + line.ordinal() : "") + " n" + line.argument() + "->" + node
-                                + " " + line.message();
+                        (line.message().ordinal() > 1 ? " no. " + line.message().ordinal() : "") + " n"
+                                + line.argument() + "->" + node + " "
+                                + line.message().text();
                     default ->
                         " " + node
                                 + (verb.argument == Verb.Argument.NONE
@@ -137,7 +139,9 @@ final class ScenarioText {
         }
         Scenario scenario = new Scenario(rules, setup, lines);
         if (scenario.has(Verb.LEASE_READ)
-                && lines.stream().anyMatch(line -> line.verb() == Verb.TICK && line.node() != Event.ALL)) {
+                && lines.stream()
+                        .anyMatch(line -> EnumSet.of(Verb.TICK, Verb.TIMEOUT).contains(line.verb())
+                                && line.node() != Event.ALL)) {
             throw new BadInputException(file + ": a lease needs clocks that agree, so write \"tick *\"");
         }
         return scenario;
@@ -171,8 +175,8 @@ final class ScenarioText {
         int arguments = verb.argument == Verb.Argument.NONE ? 1 : 2;
         if (verb == Verb.DELIVER && delivery.matches()) {
             int ordinal = delivery.group(1) == null ? 1 : Integer.parseInt(delivery.group(1));
-            return List.of(new Line(
-                    verb, node(delivery.group(3), setup), node(delivery.group(2), setup), delivery.group(4), ordinal));
+            Scenario.Message message = new Scenario.Message(delivery.group(4), ordinal, Scenario.UNKNOWN);
+            return List.of(new Line(0, verb, node(delivery.group(3), setup), node(delivery.group(2), setup), message));
         } else if (verb == Verb.DELIVER) {
             throw new BadInputException("expected a link and a message, such as \"deliver n1->n2 Vote term 1\"");
         } else if (verb == Verb.PARTITION) {

@@ -192,7 +192,7 @@ final class Search {
         List<Judgement.Crash> found = new ArrayList<>();
         crashes.forEach((cause, group) -> {
             settings.progress.accept("shrinking a crash");
-            Scenario scenario = examination.shrinkCrash(cause, group.shortest.get(0));
+            Scenario scenario = examination.shrinkCrash(cause, group.shortest);
             String what = scenario.play(subject).crash().map(Object::toString).orElse(cause);
             found.add(new Judgement.Crash(group.runs, example(what, scenario, name("crash"))));
         });

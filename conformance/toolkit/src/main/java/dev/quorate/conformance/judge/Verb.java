@@ -7,6 +7,10 @@ import java.util.Optional;
 /** What can happen in a run. Scenarios and the line protocol use the same words. */
 enum Verb {
     TICK(Argument.NONE, null),
+
+    /** Ticks until the node sends something, or for longer than any election timeout should take. */
+    TIMEOUT(Argument.NONE, null),
+
     DELIVER(Argument.NODE, null),
     PROPOSE(Argument.COMMAND, null),
     READ(Argument.READ, Feature.READS),
