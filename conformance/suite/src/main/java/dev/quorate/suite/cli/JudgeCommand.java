@@ -9,6 +9,7 @@ import dev.quorate.conformance.judge.adapter.Traits.Feature;
 import dev.quorate.conformance.judge.rules.Rules;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.value.Status;
+import dev.quorate.suite.adapters.OwnCore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +32,8 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         customSynopsis = {
             "quorate judge [OPTION...] -- PROGRAM [ARGUMENT...]",
-            "       quorate judge [OPTION...] --class NAME"
+            "       quorate judge [OPTION...] --class NAME",
+            "       quorate judge [OPTION...] --core NAME"
         },
         description = "Test anybody's Raft, in any language, by the rules that every Raft must keep.",
         footer = {"", "Example: quorate judge -- python3 conformance/toolkit/judge/raft.py"})
@@ -47,6 +49,9 @@ final class JudgeCommand implements Callable<Integer> {
             paramLabel = "PATH",
             description = "The jars and folders of that adapter and its library.")
     private String classPath;
+
+    @Option(names = "--core", paramLabel = "NAME", description = "One of our own cores, such as raft-complete.")
+    private String core;
 
     @Option(
             names = "--protocol",
@@ -124,9 +129,9 @@ final class JudgeCommand implements Callable<Integer> {
                 protocol,
                 Arrays.stream(Rules.values()).map(Rules::word).toList());
         Rules rules = Rules.named(protocol).orElseThrow();
-        if (program.isEmpty() == (adapter == null)) {
+        if ((program.isEmpty() ? 0 : 1) + (adapter == null ? 0 : 1) + (core == null ? 0 : 1) != 1) {
             throw new BadInputException(
-                    "name either a program, as in `quorate judge -- python3 my_raft.py`, or a --class");
+                    "name one program, as in `quorate judge -- python3 my_raft.py`, or a --class, or a --core");
         } else if (Files.exists(folder) && !Files.isDirectory(folder)) {
             throw new BadInputException("--out " + folder + ": this is not a folder");
         } else if (adapter != null) {
@@ -134,6 +139,14 @@ final class JudgeCommand implements Callable<Integer> {
                     .exitStatus();
         }
         UnusedOptions.refuse(command, "without --class", "--class-path");
+        if (core != null) {
+            UnusedOptions.refuse(command, "with --core", "--protocol");
+            BadInputException.checkOneOf(
+                    "--core",
+                    core,
+                    Arrays.stream(OwnCore.values()).map(OwnCore::word).toList());
+            return run(OwnCore.named(core).orElseThrow().judge()).exitStatus();
+        }
         try (Program nodes = new Program(rules, program, scenario != null)) {
             return run(new Judge(rules, nodes)).exitStatus();
         }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Raft's timers, with the times of the paper's §9.3. */
-record RaftTiming(List<NodeId> nodes) implements Timing<Node, Event> {
+public record RaftTiming(List<NodeId> nodes) implements Timing<Node, Event> {
     private static final int ELECTION = 0;
     private static final int HEARTBEAT = 1;
     private static final long HEARTBEAT_INTERVAL = 50_000;
