@@ -91,11 +91,25 @@ public final class TracePage {
                 .put("isUnexplained", other.isUnexplained()));
         String title = Stream.concat(traces.keySet().stream(), others.keySet().stream())
                 .collect(Collectors.joining(", "));
+        return page(title, data, cores());
+    }
+
+    /** Creates a page for a trace that no spec and no protocol of ours has made. */
+    public static String withoutCode(String name, Trace trace) {
+        ObjectNode data = Mappers.JSON.createObjectNode();
+        ObjectNode itf = itf(trace);
+        ((ObjectNode) itf.get("#meta")).put("name", name);
+        data.putArray("traces").add(itf);
+        data.putObject("sources");
+        return page(name, data, "");
+    }
+
+    private static String page(String title, ObjectNode data, String cores) {
         // Replaced in one pass, so that a trace may contain the name of a part.
         Map<String, String> parts = Map.of(
                 "title", escaped(title),
                 "style", resource("page.css"),
-                "cores", cores(),
+                "cores", cores,
                 "script", SCRIPTS.stream().map(TracePage::resource).collect(Collectors.joining("\n")),
                 // "<" would let a text in a trace end the script element that contains it.
                 "data", data.toString().replace("<", "\\u003c"));

@@ -144,6 +144,20 @@ function drawDnsCache(s, name, constants) {
     };
 }
 
+/** What a node has reported to the judge. An entry is a text such as "2:c7", and is solid once the node has applied it. */
+const drawJudged = term => s => ({
+    role: s.leads ? "Leader" : "",
+    leads: s.leads,
+    facts: [[term, text(s.term)], ...unless(isNone(s.votedFor), "vote", s.votedFor),
+        ...unless(isEmpty(s.applied), "applied", (s.applied.length > 3 ? ["…", ...s.applied.slice(-3)] : s.applied).join(" ")),
+        ...unless(isNone(s.answered), "read", s.answered)],
+    log: s.log.map((entry, i) => {
+        const [, at, content] = /^(-?\d+):(.*)/s.exec(entry);
+        const isCommand = /^c\d+$/.test(content);
+        return {at: at < 0 ? "" : at, text: content, committed: i < s.lastApplied && (!isCommand || s.applied.includes(content))};
+    }),
+});
+
 /** Any other node: a field that looks like a role, a field that looks like a log, and the first short fields. */
 function drawAny(s) {
     if (!isRecord(s)) {
@@ -176,6 +190,9 @@ const DRAWINGS = {
     "gossip": drawGossip,
     "gossip-vector": drawGossip,
     "dns-cache": drawDnsCache,
+    "judged-raft": drawJudged("term"),
+    "judged-multi-paxos": drawJudged("ballot"),
+    "judged-zab": drawJudged("epoch"),
 };
 
 /** Draws a node. A trace that only claims to be of a protocol may have other fields. */

@@ -56,7 +56,8 @@ class Lanes {
                 parts.push(svg("line", {class: `flight lost${later}`, x1: x(step), y1: one, x2: x(step), y2: other}),
                     svg("path", {class: `cross${later}`, d: `M${x(step) - 4} ${(one + other) / 2 - 4}l8 8m0 -8l-8 8`}));
             }
-            const isMarked = step === trace.meta.wrongAt || step === trace.meta.refusedAt || step === differsAt(trace.meta);
+            const isMarked = step === trace.meta.wrongAt || step === trace.meta.refusedAt || step === differsAt(trace.meta)
+                || trace.problems(step).length > 0;
             parts.push(svg("text", {class: isMarked ? "tick wrong" : "tick", x: x(step), y: 15},
                 isMarked ? `${step}!` : step % 5 === 0 || step === i ? step : "·"));
             parts.push(svg("rect", {class: "hit", x: x(step) - column / 2, y: 0, width: column, height, onclick: () => player.goTo(step)},

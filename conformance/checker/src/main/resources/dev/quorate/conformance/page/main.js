@@ -42,9 +42,11 @@ const titleOf = ({description, violates, name}) => (description && description !
 const differsAt = meta => meta.differsAt ?? meta.code?.at;
 
 /** Names the violated property, with a way to the steps that matter. */
-function showVerdict({meta, last, loop}) {
+function showVerdict(trace) {
+    const {meta, last, loop} = trace;
     const step = (i, words) => element("button", {type: "button", class: "link", onclick: () => player.goTo(i)}, words);
-    const parts = [];
+    const parts = trace.states.flatMap((_, i) => trace.problems(i)
+        .map(({title}) => element("span", {}, element("strong", {}, title), " in ", step(i, `step ${i}`), ".")));
     if (/^Never/.test(meta.violates)) {
         // The model claims that something never happens, so that TLC finds out how it does.
         parts.push(element("span", {}, "It happens in ", step(last, `step ${last}`), "."));
@@ -72,6 +74,9 @@ player.addEventListener("step", ({detail}) => {
     const {trace, step} = player;
     byId("position").textContent = `Step ${step} of ${trace.last}`;
     byId("sentence").textContent = sentence(trace, step);
+    byId("problems").replaceChildren(...trace.problems(step).map(({title, what, rule}) =>
+        element("p", {}, element("strong", {}, `${title}: `), what, element("small", {}, rule))));
+    byId("problems").hidden = trace.problems(step).length === 0;
     byId("slider").value = step;
     byId("slider").setAttribute("aria-valuetext", `${step}: ${sentence(trace, step)}`);
     // Browsers refuse to change the address very often.

@@ -73,7 +73,9 @@ class Stage {
             const line = wireOf(letters[0].from, letters[0].to);
             if (line) {
                 layers.wires.append(drawWire(line, kind, rest));
-                layers.messages.append(drawMessage(line, letters, kind, rest, mark, moves));
+                // On a phone, the names of lost messages would cover the nodes.
+                layers.messages.append(kind === "lost" && this.width < 560 ? drawCross(line(rest))
+                    : drawMessage(line, letters, kind, rest, mark, moves));
             }
         }
     }
@@ -218,11 +220,12 @@ function drawLog({log, compacted = 0}, left, top, width) {
 /** A connection between two nodes. The cards cover its ends. */
 const drawConnection = (from, to) => svg("line", {class: "connection", x1: from.x, y1: from.y, x2: to.x, y2: to.y});
 
+const drawCross = ({x, y}) => svg("path", {class: "cross", d: `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`});
+
 function drawBreak(one, other) {
     const x = (one.x + other.x) / 2;
     const y = (one.y + other.y) / 2;
-    return svg("g", {}, svg("line", {class: "wire lost", x1: one.x, y1: one.y, x2: other.x, y2: other.y}),
-        svg("path", {class: "cross", d: `M${x - 6} ${y - 6}l12 12m0 -12l-12 12`}));
+    return svg("g", {}, svg("line", {class: "wire lost", x1: one.x, y1: one.y, x2: other.x, y2: other.y}), drawCross({x, y}));
 }
 
 function drawWire(line, kind, rest) {

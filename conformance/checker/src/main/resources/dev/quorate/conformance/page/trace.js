@@ -27,6 +27,12 @@ class Trace {
         return isRecord(event) ? event : {};
     }
 
+    /** What the judge has found wrong in step i: each with a `title`, `what` has happened, and the `rule`. */
+    problems(i) {
+        const {problems} = this.event(i);
+        return Array.isArray(problems) ? problems : [];
+    }
+
     /** The state of a node after step i. */
     node(i, name) {
         const state = this.states[i];

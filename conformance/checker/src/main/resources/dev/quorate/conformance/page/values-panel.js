@@ -22,7 +22,9 @@ class ValuesPanel {
 
 /** What differs between a state and the one before. In the network, that is the messages that are sent or lost. */
 function changes(trace, i, filter) {
-    const {sent, lost} = trace.steps[i];
+    const {received, sent, lost} = trace.steps[i];
+    const arrival = !received?.message.summary ? []
+        : [{place: [text(received.to), "receives"], content: `${nameOf(received.message)}: ${received.message.summary}`}];
     const messages = [["sends", sent], ["loses", lost.filter(letter => letter.arrivedAt > i)]]
         .flatMap(([verb, letters]) => letters.map(letter => ({verb, letter})))
         .filter(({letter}) => filter.allowsVariable("network") && filter.allowsNode(letter.from))
@@ -30,7 +32,7 @@ function changes(trace, i, filter) {
             place: [text(from), verb],
             content: [`${nameOf(message)} to ${text(to)}`, detailsOf(message, "type", "from", "to")].filter(Boolean).join(": "),
         }));
-    return [...rowsOf(trace.states[i - 1], trace.states[i], trace.variables.filter(name => !hasMessages(trace, i, name)), filter), ...messages];
+    return [...arrival, ...rowsOf(trace.states[i - 1], trace.states[i], trace.variables.filter(name => !hasMessages(trace, i, name)), filter), ...messages];
 }
 
 const hasMessages = (trace, i, variable) =>

@@ -3,8 +3,8 @@
 /** The name of a message: its type, or else the whole message. */
 const nameOf = message => text(message?.type ?? message);
 
-/** The rest of a record, as "term 2, granted TRUE". */
-const detailsOf = (record, ...without) => Object.entries(record)
+/** The rest of a record, as "term 2, granted TRUE". A message of a judged run has this text as its `summary`. */
+const detailsOf = (record, ...without) => typeof record.summary === "string" ? record.summary : Object.entries(record)
     .filter(([name]) => !without.includes(name))
     .map(([name, value]) => `${name} ${text(value)}`).join(", ");
 

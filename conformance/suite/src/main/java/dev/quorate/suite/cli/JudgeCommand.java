@@ -109,7 +109,7 @@ final class JudgeCommand implements Callable<Integer> {
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "target/judge",
-            description = "Folder for scenarios. Default: target/judge.")
+            description = "Folder for scenarios and their pages. Default: target/judge.")
     private Path folder;
 
     @Option(names = "--replay", paramLabel = "FILE", description = "Play a saved scenario, and show what the nodes do.")
@@ -190,6 +190,7 @@ final class JudgeCommand implements Callable<Integer> {
             console.line("%d of the scenario's messages were not sent as it names them", replayed.missing());
         }
         replayed.problems().forEach(console::text);
+        console.line("in a browser: %s", replayed.page());
         console.line(
                 "replay: %s",
                 replayed.status() == Status.BAD_INPUT

@@ -9,8 +9,9 @@ import java.util.List;
  *
  * @param what what goes wrong at its end
  * @param events its length, without ticks
+ * @param page shows it in a browser
  */
-public record Example(String what, int events, Path file) {
+public record Example(String what, int events, Path file, Path page) {
     /** Saves a scenario, with what the nodes report in it. Its first lines say what goes wrong. */
     static Example of(String what, Scenario scenario, Subject subject, Path folder, String name) {
         JudgedRun run = scenario.play(subject);
@@ -18,7 +19,7 @@ public record Example(String what, int events, Path file) {
         long events = scenario.lines().stream()
                 .filter(line -> line.verb() != Verb.TICK)
                 .count();
-        return new Example(what, (int) events, save(folder, name, text));
+        return new Example(what, (int) events, save(folder, name, text), Picture.save(run, List.of(), folder, name));
     }
 
     static Path save(Path folder, String name, String text) {

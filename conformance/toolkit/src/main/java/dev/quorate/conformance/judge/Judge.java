@@ -117,7 +117,7 @@ public final class Judge {
         return this;
     }
 
-    /** The folder for the scenarios of failures. Default: {@code target/judge}. */
+    /** The folder for the scenarios and pages of failures. Default: {@code target/judge}. */
     public Judge savingIn(Path where) {
         folder = where;
         return this;
@@ -160,8 +160,8 @@ public final class Judge {
      */
     public Replayed replay(Path file) {
         String text = ModelFile.readText(file);
-        return watched(subject ->
-                Replayed.of(ScenarioText.read(file.toString(), text, rules, subject.traits()), subject, ignored));
+        return watched(subject -> Replayed.of(
+                ScenarioText.read(file.toString(), text, rules, subject.traits()), subject, ignored, folder));
     }
 
     private <T> T watched(Function<Subject, T> work) {

@@ -93,7 +93,6 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
     private final List<Letter> letters = new ArrayList<>();
     private Cluster<Seen, Event, Letter, ?> cluster;
     private Optional<Crash> crash = Optional.empty();
-    private Consumer<JudgedRun> observer = run -> {};
 
     /** With views: for each node, the nodes that it can reach. */
     private final int[] views;
@@ -111,12 +110,6 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
         for (int id = 1; id <= setup.nodes(); id++) {
             hosts.add(new HostedNode(id, setup, shared, () -> lettersMade++));
         }
-    }
-
-    /** Calls an observer after each step of a node. */
-    JudgedRun observedBy(Consumer<JudgedRun> each) {
-        observer = each;
-        return this;
     }
 
     /**
@@ -217,6 +210,11 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
         healedAt = events.size();
     }
 
+    /** The number of events before the faults ended; negative if they have not. */
+    int healedAt() {
+        return healedAt;
+    }
+
     private void tick(Event event) {
         for (int node = 1; node <= setup.nodes(); node++) {
             if (event.node() == node || event.node() == Event.ALL) {
@@ -292,7 +290,6 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
                 throw nonsense("n%d reported \"%s\": %s".formatted(event.node(), fact, e.getMessage()));
             }
         }
-        observer.accept(this);
     }
 
     // The nodes as a protocol.

@@ -108,7 +108,7 @@ public record Judgement(
     }
 
     private static String where(Example example) {
-        return format("%d events: %s", example.events(), example.file());
+        return format("%d events: %s\nin a browser: %s", example.events(), example.file(), example.page());
     }
 
     private static String line(String label, String text) {

@@ -2,6 +2,7 @@ package dev.quorate.conformance.judge;
 
 import dev.quorate.conformance.judge.rules.Rule;
 import dev.quorate.conformance.value.Status;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,9 +13,10 @@ import java.util.List;
  * @param story the events that took place, each with what the nodes reported
  * @param problems the broken rules in their order, each as "Rule: what happened"; and a crash, if there was one
  * @param missing the number of lines whose message was not sent, for example because the code has changed
+ * @param page shows the run in a browser
  */
-public record Replayed(Status status, String story, List<String> problems, int missing) {
-    static Replayed of(Scenario scenario, Subject subject, Collection<Rule> ignored) {
+public record Replayed(Status status, String story, List<String> problems, int missing, Path page) {
+    static Replayed of(Scenario scenario, Subject subject, Collection<Rule> ignored, Path folder) {
         JudgedRun run = new JudgedRun(subject, scenario.setup());
         Player player = new Player(run);
         run.play(begun -> player.play(scenario.lines()));
@@ -23,7 +25,11 @@ public record Replayed(Status status, String story, List<String> problems, int m
         boolean isBroken = problems.size() > (run.crash().isPresent() ? 1 : 0);
         Status status = isBroken ? Status.FAILED : run.crash().isPresent() ? Status.BAD_INPUT : Status.OK;
         return new Replayed(
-                status, ScenarioText.write(List.of(), run.scenario(), run.history()), problems, player.missing());
+                status,
+                ScenarioText.write(List.of(), run.scenario(), run.history()),
+                problems,
+                player.missing(),
+                Picture.save(run, ignored, folder, "replay"));
     }
 
     static List<String> problems(JudgedRun run, Collection<Rule> ignored) {

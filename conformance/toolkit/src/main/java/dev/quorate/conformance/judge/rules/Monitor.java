@@ -23,6 +23,7 @@ public interface Monitor {
 
     void sent(int from, int to, Summary message);
 
+    /** A write shows in {@link #storedAt} even if it breaks a rule, and after any breach: the harm needs its picture. */
     void stored(int node, Write write);
 
     /** A node has lost what was not on its disk. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Explains what Raft nodes report by steps of {@link RaftRules}.
@@ -106,7 +107,7 @@ final class RaftMonitor implements Monitor {
             checkCommitted(n, m.leaderCommit());
         } else if (message instanceof InstallSnapshot m) {
             lead(n, m.term());
-            snapshot(n, m.lastIndex(), m.lastTerm());
+            checkSnapshot(n, m.lastIndex(), m.lastTerm());
         } else {
             throw new IllegalArgumentException("Raft has no such message");
         }
@@ -127,17 +128,21 @@ final class RaftMonitor implements Monitor {
             checkVoteOnDisk(n, "n%d has voted in term %d, but then stores term %d and %s");
             return;
         } else if (write instanceof RaftFacts.StoreLog w) {
-            write(n, w.index(), w.entries());
-            n.disk = n.log;
+            try {
+                write(n, w.index(), w.entries());
+            } finally {
+                n.disk = n.log;
+            }
         } else if (write instanceof RaftFacts.BufferLog w) {
             write(n, w.index(), w.entries());
         } else if (write instanceof RaftFacts.Flush w) {
             Log flushed = n.log.prefix(w.index());
             n.disk = n.disk.startsWith(flushed) && n.log.startsWith(n.disk) ? n.disk : flushed;
         } else if (write instanceof RaftFacts.StoreSnapshot w) {
-            Log snapshot = snapshot(n, w.lastIndex(), w.lastTerm());
+            Log snapshot = endingWith(w.lastIndex(), w.lastTerm());
             n.log = n.log.onTopOf(snapshot);
             n.disk = n.disk.onTopOf(snapshot);
+            checkSnapshot(n, w.lastIndex(), w.lastTerm());
         } else {
             throw new IllegalArgumentException("Raft has no such write");
         }
@@ -229,6 +234,15 @@ final class RaftMonitor implements Monitor {
 
     private void write(Node n, long first, List<Entry> entries) {
         Log written = n.log.replacing(first, entries);
+        try {
+            explain(n, written, first, entries);
+        } finally {
+            n.log = written;
+        }
+    }
+
+    /** Each entry that a node writes comes from a leader, or shows that the node leads. */
+    private void explain(Node n, Log written, long first, List<Entry> entries) {
         for (int k = 0; k < entries.size(); k++) {
             Entry entry = entries.get(k);
             long index = first + k;
@@ -245,7 +259,6 @@ final class RaftMonitor implements Monitor {
             n.log = written.prefix(index - 1);
             shows(lead(n, entry.term()), index, List.of(entry));
         }
-        n.log = written;
     }
 
     /** A leader shows that it has these entries, from an index on. Those beyond its known log are new. */
@@ -346,7 +359,16 @@ final class RaftMonitor implements Monitor {
         }
     }
 
-    private Log snapshot(Node n, long index, long term) {
+    /** The entries that a snapshot stands for. Unless a rule is broken, they are committed. */
+    private Log endingWith(long index, long term) {
+        return Stream.concat(Stream.of(committed), nodes.stream().map(n -> n.log))
+                .filter(log -> log.has(index, term))
+                .findFirst()
+                .orElse(rules.empty)
+                .prefix(index);
+    }
+
+    private void checkSnapshot(Node n, long index, long term) {
         checkCommitted(n, index);
         Log snapshot = committed.prefix(index);
         if (snapshot.last().term() != term && index > 0) {
@@ -354,7 +376,6 @@ final class RaftMonitor implements Monitor {
                     "n%d has a snapshot that ends with %s, but %s is committed",
                     n.id, new Position(term, index), snapshot);
         }
-        return snapshot;
     }
 
     @Override
