@@ -56,4 +56,14 @@ public final class Quorate {
     public static Judge raft(Adapter.Factory nodes) {
         return new Judge(Rules.RAFT, nodes);
     }
+
+    /** A Multi-Paxos to judge by the rules that every Multi-Paxos must keep. See {@link #raft}. */
+    public static Judge multiPaxos(Adapter.Factory nodes) {
+        return new Judge(Rules.MULTI_PAXOS, nodes);
+    }
+
+    /** A Zab to judge by the rules that every Zab must keep. See {@link #raft}. */
+    public static Judge zab(Adapter.Factory nodes) {
+        return new Judge(Rules.ZAB, nodes);
+    }
 }

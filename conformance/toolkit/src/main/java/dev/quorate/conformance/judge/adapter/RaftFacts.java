@@ -23,7 +23,7 @@ public interface RaftFacts {
     record AppendEntries(long term, long prevLogIndex, long prevLogTerm, List<Entry> entries, long leaderCommit)
             implements Summary.FromLeader {
         public AppendEntries {
-            entries = required(entries);
+            entries = Required.list(entries, "entries");
         }
     }
 
@@ -45,14 +45,14 @@ public interface RaftFacts {
     /** From {@code index} on, the log consists of these entries, and all of it is on disk. No entries truncate it. */
     record StoreLog(long index, List<Entry> entries) implements Write {
         public StoreLog {
-            entries = required(entries);
+            entries = Required.list(entries, "entries");
         }
     }
 
     /** Like {@link StoreLog}, but a crash undoes the change until it is flushed. */
     record BufferLog(long index, List<Entry> entries) implements Write {
         public BufferLog {
-            entries = required(entries);
+            entries = Required.list(entries, "entries");
         }
     }
 
@@ -61,11 +61,4 @@ public interface RaftFacts {
 
     /** A snapshot on disk replaces the log up to {@code lastIndex}. Later entries stay until they are truncated. */
     record StoreSnapshot(long lastIndex, long lastTerm) implements Write {}
-
-    private static List<Entry> required(List<Entry> entries) {
-        if (entries == null) {
-            throw new IllegalArgumentException("the entries are missing");
-        }
-        return List.copyOf(entries);
-    }
 }

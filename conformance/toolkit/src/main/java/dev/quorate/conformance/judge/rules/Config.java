@@ -45,6 +45,11 @@ public record Config(List<Integer> voters, List<Integer> outgoing) {
         return members;
     }
 
+    /** Names the members with a property. */
+    String those(IntPredicate nodes) {
+        return Entry.names(members().stream().filter(nodes::test).toList());
+    }
+
     @Override
     public String toString() {
         return Entry.names(voters) + (outgoing.isEmpty() ? "" : "+" + Entry.names(outgoing));

@@ -81,12 +81,16 @@ final class Log {
         return mine;
     }
 
-    /** This log with other entries from an index on. */
-    Log replacing(long index, List<Entry> entries) {
+    static long checkIndex(long index) {
         if (index < 1 || index > MAX_LENGTH) {
             throw new IllegalArgumentException("a log has no index " + index + "; the first entry has the index 1");
         }
-        Log log = prefix(index - 1);
+        return index;
+    }
+
+    /** This log with other entries from an index on. */
+    Log replacing(long index, List<Entry> entries) {
+        Log log = prefix(checkIndex(index) - 1);
         while (!entries.isEmpty() && log.length < index - 1) {
             log = log.append(GAP);
         }

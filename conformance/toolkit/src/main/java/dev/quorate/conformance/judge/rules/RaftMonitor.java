@@ -67,15 +67,15 @@ final class RaftMonitor implements Monitor {
     private Log committed;
     private Config config;
 
-    RaftMonitor(Config initial, Consumer<Breach> notes) {
+    RaftMonitor(RaftRules rules, Consumer<Breach> notes) {
+        this.rules = rules;
         this.notes = notes;
-        rules = new RaftRules(initial);
         nodes = IntStream.rangeClosed(1, Traits.MAX_NODES)
                 .mapToObj(id -> new Node(id, rules.empty))
                 .toList();
         committed = rules.empty;
-        config = initial;
-        configs.add(initial);
+        config = rules.latest(committed);
+        configs.add(config);
     }
 
     private Node node(int id) {

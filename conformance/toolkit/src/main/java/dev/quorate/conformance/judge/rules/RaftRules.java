@@ -9,13 +9,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * The state and the actions of {@code specs/raft/RaftRules.tla}; read it beside this class. An action throws a
  * {@link Breach}, and changes nothing, if one of its guards does not hold.
  */
-final class RaftRules {
+class RaftRules {
     /** The end of a log. */
     record Position(long term, long index) {
         static Position end(Log log) {
@@ -239,13 +238,9 @@ final class RaftRules {
     /** Throws unless the leader may commit index i. */
     static void checkCommit(Leader leader, long i) {
         if (!isReplicated(leader, i)) {
-            List<Integer> holders = IntStream.rangeClosed(1, Traits.MAX_NODES)
-                    .filter(n -> leader.acked[n] >= i)
-                    .boxed()
-                    .toList();
             throw RaftRule.REPLICATED.broken(
                     "index %d counts as committed, but of %s only %s have acknowledged it in term %d",
-                    i, leader.config, Entry.names(holders), leader.term);
+                    i, leader.config, leader.config.those(n -> leader.acked[n] >= i), leader.term);
         } else if (!isOwnTerm(leader, i)) {
             throw RaftRule.OWN_TERM.broken(
                     "%s counts as committed, but no quorum has an entry of the leader's term %d",

@@ -1,6 +1,8 @@
 package dev.quorate.conformance.judge.rules;
 
+import dev.quorate.conformance.judge.adapter.MultiPaxosFacts;
 import dev.quorate.conformance.judge.adapter.RaftFacts;
+import dev.quorate.conformance.judge.adapter.ZabFacts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -11,14 +13,19 @@ import java.util.stream.Stream;
 
 /** The protocols that can be judged. */
 public enum Rules {
-    RAFT(RaftFacts.class, RaftRule.values(), RaftMonitor::new);
+    RAFT(RaftFacts.class, RaftRule.values(), (config, notes) -> new RaftMonitor(new RaftRules(config), notes)),
+    MULTI_PAXOS(
+            MultiPaxosFacts.class,
+            MultiPaxosRule.values(),
+            (config, notes) -> new MultiPaxosMonitor(new MultiPaxosRules(config), notes)),
+    ZAB(ZabFacts.class, ZabRule.values(), (config, notes) -> new ZabMonitor(new ZabRules(config), notes));
 
     private final Class<?> facts;
 
     @SuppressWarnings("ImmutableEnumChecker") // Nobody changes it.
     private final List<Rule> own;
 
-    @SuppressWarnings("ImmutableEnumChecker") // A constructor has no state.
+    @SuppressWarnings("ImmutableEnumChecker") // It only calls constructors.
     private final BiFunction<Config, Consumer<Breach>, Monitor> monitor;
 
     Rules(Class<?> facts, Rule[] own, BiFunction<Config, Consumer<Breach>, Monitor> monitor) {
