@@ -84,6 +84,11 @@ abstract class CoreAdapter<S, E, M> implements Adapter {
     /** What a message means. Its sender is in the {@link #state} after the step. */
     abstract Summary summary(M message);
 
+    /** Whether a command in the log is a client's, and not a no-op. */
+    boolean isFromClient(Command command) {
+        return true;
+    }
+
     static NodeId name(int node) {
         return NAMES.get(node - 1);
     }
@@ -194,11 +199,11 @@ abstract class CoreAdapter<S, E, M> implements Adapter {
     private void apply() {
         ReplicatedLog.Status status = log.status(self, state);
         if (lastApplied < status.snapshotIndex()) {
-            restore(log.snapshot(state));
+            restore(log.snapshot(state).stream().filter(this::isFromClient).toList());
             lastApplied = status.snapshotIndex();
         }
         while (lastApplied < status.commitIndex()) {
-            Optional<Command> command = log.command(state, ++lastApplied);
+            Optional<Command> command = log.command(state, ++lastApplied).filter(this::isFromClient);
             if (command.isPresent()) {
                 lastCommand = lastApplied;
                 indexes.of().putIfAbsent(new Applied(++commands, command.get()), lastCommand);

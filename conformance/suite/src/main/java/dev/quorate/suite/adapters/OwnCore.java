@@ -10,7 +10,9 @@ import java.util.Optional;
 /** The cores that have an adapter. Each has the name of its spec. */
 public enum OwnCore {
     RAFT(Rules.RAFT, RaftAdapter::new),
-    RAFT_COMPLETE(Rules.RAFT, RaftCompleteAdapter::new);
+    RAFT_COMPLETE(Rules.RAFT, RaftCompleteAdapter::new),
+    MULTI_PAXOS_COMPLETE(Rules.MULTI_PAXOS, MultiPaxosCompleteAdapter::new),
+    ZOOKEEPER(Rules.ZAB, ZooKeeperAdapter::new);
 
     private final Rules rules;
 
