@@ -65,6 +65,7 @@ public final class Program implements Adapter.Factory, AutoCloseable {
     public Adapter start(Host host) throws IOException {
         if (!pipe.isOpen()) {
             pipe.open();
+            requests = 0;
             JsonNode answer = ask("hello", ",\"version\":%s,\"protocol\":\"%s\"".formatted(VERSION, rules.word()));
             if (answer.path("version").asInt() != VERSION) {
                 throw new BadInputException(

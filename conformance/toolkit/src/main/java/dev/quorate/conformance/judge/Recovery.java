@@ -86,7 +86,11 @@ final class Recovery {
 
     private void ask(int node, int round) {
         if (round % 2 == 1 && NodeSet.has(running, node)) {
-            run.request(newCommand().isPresent() && lacksRead() ? Verb.READ : Verb.PROPOSE, node);
+            // Commands go on, because a leader may need one of its own term before it answers reads.
+            run.request(Verb.PROPOSE, node);
+            if (newCommand().isPresent() && lacksRead()) {
+                run.request(Verb.READ, node);
+            }
             deliverAmong(run, running);
         }
     }

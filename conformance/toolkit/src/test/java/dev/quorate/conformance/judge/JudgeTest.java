@@ -183,8 +183,13 @@ class JudgeTest {
     }
 
     @Test
+    @Tag("long")
     void aScenarioPassesOnceTheBugIsFixed() {
-        Judgement.Cause cause = thorough(ForgetfulVoter::new).search().causes().get(0);
+        Judgement.Cause cause = thorough(ForgetfulVoter::new)
+                .ignoring("VoteOnDisk")
+                .search()
+                .causes()
+                .get(0);
         assertEquals("OneVote", cause.rule().title());
         assertMentions("is lost", cause.harm().orElseThrow().what());
         assertEquals(
@@ -207,6 +212,7 @@ class JudgeTest {
     }
 
     @Test
+    @Tag("long")
     void aCommonFailureDoesNotHideARareOne() {
         Adapter.Factory both = host -> new TrustingLeader(host) {
             @Override
@@ -216,7 +222,7 @@ class JudgeTest {
             }
         };
         assertEquals(
-                Set.of("ReadQuorum", "OneVote"),
+                Set.of("ReadQuorum", "VoteOnDisk", "OneVote"),
                 Set.copyOf(rules(quick(both).sizes(3).steps(150_000).search())));
     }
 
@@ -228,6 +234,7 @@ class JudgeTest {
     }
 
     @Test
+    @Tag("long")
     void harmIsReportedEvenIfItsRuleIsIgnored() {
         Judgement judgement = quick(TrustingLeader::new)
                 .ignoring("ReadQuorum")

@@ -68,7 +68,7 @@ class ProgramTest {
                     {"type":"Vote","to":9,"term":1}           | sent a message to node 9
                     {"type":"Voted","to":2,"term":1}          | the "type" must be one of Ack,
                     {"type":"Other","to":2}                   | needs a text
-                    {"type":"StoreLog","index":1}             | the entries are missing
+                    {"type":"StoreLog","index":1}             | "entries" is missing or wrong
                     {"type":"StoreLog","index":0,"entries":[]} | the first entry has the index 1
                     {"type":"Applied","index":1}              | report only commands
                     {"type":"Answered","read":77777,"index":0} | nobody has asked for this read
