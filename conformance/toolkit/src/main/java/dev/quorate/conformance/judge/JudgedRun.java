@@ -249,9 +249,13 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
         at(event);
     }
 
+    /** The old groups split, and then the parts merge. No view both loses and gains members. */
     private void partition(int side) {
         int[] next = new int[views.length];
         Arrays.setAll(next, node -> NodeSet.all(setup.nodes()) & (NodeSet.has(side, node) ? side : ~side));
+        int[] parts = new int[views.length];
+        Arrays.setAll(parts, node -> views[node] & next[node]);
+        change(parts);
         change(next);
     }
 
