@@ -2,6 +2,7 @@ package dev.quorate.conformance.judge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.conformance.judge.adapter.Entry;
 import dev.quorate.conformance.judge.adapter.RaftFacts.Ack;
@@ -128,6 +129,27 @@ class RefereeTest {
         }
         sends(appointed, 1, new Heartbeat(2, 0));
         assertBroken(broken.isEmpty() ? new String[0] : new String[] {broken});
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 'needs n2, which has acknowledged entry 1 of term 1'", "3, 'only {n3} support that'"})
+    void aWrongLogAndMissingPromisesAreDifferentCauses(int firstPromiser, String ending) {
+        n1LeadsWith(A);
+        acknowledges(2, 1, A);
+        for (int node = firstPromiser; node <= 3; node++) {
+            stores(node, new StoreTerm(2, 0));
+            sends(node, 3, new Promise(2));
+        }
+        sends(3, 1, new Heartbeat(2, 0));
+        String message = referee.noted().get(0).breach().getMessage();
+        assertTrue(message.endsWith(ending), message);
+    }
+
+    @Test
+    void aLeaderThatIsNotElectedHasNotVotedForItself() {
+        stores(1, new StoreTerm(1, 0));
+        sends(1, 2, new Heartbeat(1, 0));
+        assertBroken("Elected");
     }
 
     @Test

@@ -58,6 +58,11 @@ final class RaftMonitor implements Monitor {
             log = empty;
             disk = empty;
         }
+
+        boolean hasPromised(int candidate, long term) {
+            Integer promised = promises.get(term);
+            return promised != null && (promised == ANYBODY || promised == candidate);
+        }
     }
 
     private final RaftRules rules;
@@ -193,19 +198,31 @@ final class RaftMonitor implements Monitor {
             return known;
         }
         Log log = campaignLog(n, term);
-        for (Node voter : nodes) {
-            Integer promised = voter.promises.get(term);
-            if (promised != null && (promised == ANYBODY || promised == n.id)) {
-                voteIfAllowed(voter, n, term, log);
-            }
-        }
-        if (!rules.isElected(n.id, term, log) && voteIfAllowed(n, n, term, log)) {
-            gives(n, n.id, term);
+        List<Integer> promisers = nodes.stream()
+                .filter(voter -> voter.hasPromised(n.id, term))
+                .map(voter -> voter.id)
+                .toList();
+        promisers.forEach(voter -> voteIfAllowed(node(voter), n, term, log));
+        boolean needsOwnVote = !rules.isElected(n.id, term, log) && voteIfAllowed(n, n, term, log);
+        if (!rules.isElected(n.id, term, log) && rules.latest(log).isQuorum(promisers::contains)) {
+            promisers.forEach(voter -> checkCovers(n, term, log, voter));
         }
         Leader leader = rules.lead(n.id, term, log);
+        if (needsOwnVote) {
+            gives(n, n.id, term);
+        }
         n.led = Math.max(n.led, term);
         countOwnCopy(n);
         return leader;
+    }
+
+    /** To choose the wrong log is another mistake than to lack promises, so it has its own message. */
+    private void checkCovers(Node leader, long term, Log log, int voter) {
+        if (!rules.isUpToDate(Position.end(log), voter, term)) {
+            throw RaftRule.ELECTED.broken(
+                    "n%d leads term %d with a log that ends with %s, but needs n%d, which has acknowledged %s",
+                    leader.id, term, log, voter, rules.mustHold(voter, term));
+        }
     }
 
     private boolean voteIfAllowed(Node voter, Node candidate, long term, Log log) {
