@@ -2,11 +2,14 @@ package dev.quorate.conformance.judge;
 
 import dev.quorate.conformance.judge.Referee.Noted;
 import dev.quorate.conformance.judge.Scenario.Line;
+import dev.quorate.conformance.judge.adapter.Traits;
 import dev.quorate.conformance.judge.adapter.Traits.Feature;
 import dev.quorate.conformance.judge.rules.CommonRule;
 import dev.quorate.conformance.judge.rules.Rule;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -60,12 +63,12 @@ final class Examination {
 
     // Shrinking.
 
-    /** The shortest scenario that breaks a rule in the same way as these do. */
+    /** The shortest scenario with the same cause. With less than that, a rare bug would shrink to a simpler one. */
     Shown shrink(Noted noted, List<Scenario> scenarios) {
         return shrink(
                 scenarios,
                 run -> causes(run).stream()
-                        .filter(other -> other.way().equals(noted.way()))
+                        .filter(other -> other.cause().equals(noted.cause()))
                         .findFirst());
     }
 
@@ -93,28 +96,45 @@ final class Examination {
         if (rule.kind() == Rule.Kind.HARM || rule.kind() == Rule.Kind.PROGRESS) {
             return Optional.empty();
         }
-        Optional<Shown> found = known.flatMap(harmful -> blame(noted, harmful));
+        Subject narrow = narrowed(rule, scenario);
+        Optional<Shown> found = known.map(harmful -> harmful.with(harmful.lines().stream()
+                                .filter(line -> Scenario.isPossible(line, narrow.traits()))
+                                .toList())
+                        .play(subject))
+                .flatMap(run -> blame(noted, run));
         SplittableRandom random = new SplittableRandom(settings.seed);
         for (BooleanSupplier isOverTime = deadline(); found.isEmpty() && !isOverTime.getAsBoolean(); ) {
-            JudgedRun run =
-                    new JudgedRun(subject, scenario.setup()).play(begun -> provoke(rule, scenario, begun, random));
-            if (harmOf(rule, run).isPresent() && breaks(run, noted)) {
-                Search.checkDeterministic(run);
-                found = blame(noted, run.scenario());
-            }
+            found = blame(
+                    noted,
+                    new JudgedRun(narrow, scenario.setup()).play(begun -> provoke(rule, scenario, begun, random)));
         }
         return found;
     }
 
-    /** Shrinks for the harm alone. If the breach then disappears, another bug was the reason. */
-    private Optional<Shown> blame(Noted noted, Scenario harmful) {
-        Shown shown = shrink(List.of(harmful), Examination::harm);
-        JudgedRun run = shown.scenario().play(subject);
-        return breaks(run, noted) && harmOf(noted.rule(), run).isPresent() ? Optional.of(shown) : Optional.empty();
+    /** The subject with only the features that a breach needs. Harm that needs others is likely another bug's. */
+    private Subject narrowed(Rule rule, Scenario scenario) {
+        Set<Feature> features = new HashSet<>(rule.kind() == Rule.Kind.DISK ? Set.of(Feature.RESTARTS) : Set.of());
+        scenario.lines().forEach(line -> line.verb().feature().ifPresent(features::add));
+        Traits all = subject.traits();
+        features.retainAll(all.features());
+        Traits traits = new Traits(all.delivery(), features, all.sizes());
+        return new Subject(subject.rules(), subject.factory(), traits, subject.watchdog());
     }
 
-    private static boolean breaks(JudgedRun run, Noted noted) {
-        return run.referee().noted().stream().anyMatch(other -> other.way().equals(noted.way()));
+    /** Shrinks for the harm alone. If the breach then disappears, another bug was the reason. */
+    private Optional<Shown> blame(Noted noted, JudgedRun run) {
+        if (!isHarmful(noted, run)) {
+            return Optional.empty();
+        }
+        Search.checkDeterministic(run);
+        return Optional.of(shrink(List.of(run.scenario()), Examination::harm))
+                .filter(shown -> isHarmful(noted, shown.scenario().play(subject)));
+    }
+
+    private static boolean isHarmful(Noted noted, JudgedRun run) {
+        return harmOf(noted.rule(), run).isPresent()
+                && run.referee().noted().stream()
+                        .anyMatch(other -> other.cause().equals(noted.cause()));
     }
 
     /**

@@ -37,14 +37,9 @@ final class Referee {
             return breach.rule();
         }
 
-        /** The rule and the way in which it is broken. */
-        String way() {
-            return rule().name() + " " + breach.pattern();
-        }
-
-        /** Breaches with the same cause are reported once. */
+        /** The rule, the way in which it is broken, and the trigger. Breaches with one cause are reported once. */
         String cause() {
-            return way() + " " + trigger;
+            return rule().name() + " " + breach.pattern() + " " + trigger;
         }
     }
 

@@ -94,7 +94,9 @@ final class Search {
         }
         List<String> ignored =
                 settings.ignored.stream().map(Rule::title).sorted().toList();
-        return new Judgement(subject.rules(), causes(), crashes(), untested, ignored, counts, seconds);
+        List<Judgement.Cause> causes =
+                breaches.values().stream().map(this::examine).toList();
+        return new Judgement(subject.rules(), causes, crashes(), untested, ignored, counts, seconds);
     }
 
     private double seconds() {
@@ -152,40 +154,18 @@ final class Search {
         });
     }
 
-    /** Shrinks each group. Groups that shrink to the same cause are one. */
-    private List<Judgement.Cause> causes() {
-        Map<String, Group> merged = new LinkedHashMap<>();
-        for (Group group : breaches.values()) {
-            settings.progress.accept(
-                    "shrinking a breach of " + group.noted.rule().title());
-            Examination.Shown shown = examination.shrink(group.noted, group.shortest);
-            group.noted = shown.noted();
-            group.shortest.add(0, shown.scenario());
-            merged.merge(shown.noted().cause(), group, Search::join);
-        }
-        List<Judgement.Cause> causes = new ArrayList<>();
-        for (Group group : merged.values()) {
-            Rule rule = group.noted.rule();
-            settings.progress.accept("looking for the harm of breaking " + rule.title());
-            String name = name(rule.name());
-            Optional<Example> harm = examination
-                    .harm(group.noted, group.shortest.get(0), group.harmful)
-                    .map(shown -> example(shown.noted().breach().getMessage(), shown.scenario(), name + "-harm"));
-            Example example = example(group.noted.breach().getMessage(), group.shortest.get(0), name);
-            causes.add(new Judgement.Cause(
-                    rule, group.noted.trigger(), group.runs, group.firstStep, group.firstSecond, example, harm));
-        }
-        return causes;
-    }
-
-    private static Group join(Group first, Group later) {
-        first.runs += later.runs;
-        first.harmful = first.harmful.or(() -> later.harmful);
-        if (later.shortest.get(0).lines().size() < first.shortest.get(0).lines().size()) {
-            first.shortest.set(0, later.shortest.get(0));
-            first.noted = later.noted;
-        }
-        return first;
+    private Judgement.Cause examine(Group group) {
+        Rule rule = group.noted.rule();
+        settings.progress.accept("shrinking a breach of " + rule.title());
+        Examination.Shown breach = examination.shrink(group.noted, group.shortest);
+        settings.progress.accept("looking for the harm of breaking " + rule.title());
+        String name = name(rule.name());
+        Optional<Example> harm = examination
+                .harm(breach.noted(), breach.scenario(), group.harmful)
+                .map(shown -> example(shown.noted().breach().getMessage(), shown.scenario(), name + "-harm"));
+        Example example = example(breach.noted().breach().getMessage(), breach.scenario(), name);
+        return new Judgement.Cause(
+                rule, group.noted.trigger(), group.runs, group.firstStep, group.firstSecond, example, harm);
     }
 
     private List<Judgement.Crash> crashes() {
