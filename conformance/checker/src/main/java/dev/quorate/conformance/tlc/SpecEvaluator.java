@@ -90,16 +90,25 @@ public final class SpecEvaluator {
          * @throws RuntimeException if TLC cannot evaluate it
          */
         public Object value(GraphState state, List<Object> arguments) {
+            return TlcMaker.whole(tool.eval(definition.getBody(), context(arguments), (TLCState) state.state()), null);
+        }
+
+        private Context context(List<Object> arguments) {
             Context context = Context.Empty;
             for (int i = 0; i < arguments.size(); i++) {
                 context = context.cons(definition.getParams()[i], arguments.get(i));
             }
-            return TlcMaker.whole(tool.eval(definition.getBody(), context, (TLCState) state.state()), null);
+            return context;
         }
 
         /** The states to which it leads, if it is an action without parameters. Some variables may have no value. */
         public List<GraphState> successors(GraphState state) {
-            Action action = new Action(definition.getBody(), Context.Empty, definition);
+            return successors(state, List.of());
+        }
+
+        /** The same for an action with arguments, which are TLC's values. */
+        public List<GraphState> successors(GraphState state, List<Object> arguments) {
+            Action action = new Action(definition.getBody(), context(arguments), definition);
             StateVec next = tool.getNextStates(action, (TLCState) state.state());
             return IntStream.range(0, next.size())
                     .mapToObj(i -> new GraphState(next.elementAt(i)))

@@ -34,6 +34,14 @@ public enum OwnCore {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    public Rules rules() {
+        return rules;
+    }
+
+    public Adapter.Factory factory() {
+        return factory;
+    }
+
     /** A judge of this core, by the rules of its protocol. */
     public Judge judge() {
         return new Judge(rules, factory);

@@ -60,7 +60,7 @@ final class MultiPaxosMonitor implements Monitor {
         if (message instanceof Accept m) {
             checkBallot(m.ballot());
             for (int k = 0; k < m.commands().size(); k++) {
-                propose(m.ballot(), m.firstSlot() + k, m.commands().get(k));
+                propose(proposal(m.ballot(), m.firstSlot() + k, m.commands().get(k)));
             }
         } else if (message instanceof Accepted m) {
             for (long slot = Log.checkIndex(m.firstSlot()); slot <= m.lastSlot(); slot++) {
@@ -94,9 +94,9 @@ final class MultiPaxosMonitor implements Monitor {
             }
             checkPromiseOnDisk(n, "n%d has promised ballot %d, but then stores ballot %d");
         } else if (write instanceof MultiPaxosFacts.StoreSnapshot w) {
-            checkCommitted(w.lastSlot());
-            n.snapshot = Math.max(0, w.lastSlot());
+            n.snapshot = w.lastSlot() == 0 ? 0 : Log.checkIndex(w.lastSlot());
             n.disk.headMap(n.snapshot, true).clear();
+            checkCommitted(n.snapshot);
             for (long slot : n.accepted.tailMap(n.snapshot, false).keySet()) {
                 checkOnDisk(n, slot, "n%d has accepted %s, but then goes back to a snapshot without it");
             }
@@ -117,12 +117,14 @@ final class MultiPaxosMonitor implements Monitor {
 
     // Phase 2
 
-    private Proposal propose(long ballot, long slot, String command) {
-        Proposal p = new Proposal(checkBallot(ballot), Log.checkIndex(slot), command);
+    private static Proposal proposal(long ballot, long slot, String command) {
+        return new Proposal(checkBallot(ballot), Log.checkIndex(slot), command);
+    }
+
+    private void propose(Proposal p) {
         if (!rules.acceptors.containsKey(p)) {
             rules.propose(p);
         }
-        return p;
     }
 
     private void store(Node n, MultiPaxosFacts.StoreProposal write) {
@@ -130,8 +132,9 @@ final class MultiPaxosMonitor implements Monitor {
             n.disk.remove(write.slot());
             return;
         }
-        Proposal p = propose(write.ballot(), write.slot(), write.command());
+        Proposal p = proposal(write.ballot(), write.slot(), write.command());
         n.disk.put(p.slot(), p);
+        propose(p);
         // A write may end after a higher promise. That is harmless as long as nobody counts it.
         if (rules.mayAccept(n.id, p)) {
             accept(n, p);

@@ -1,0 +1,141 @@
+package dev.quorate.conformance.judge.rules;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.conformance.judge.Judge;
+import dev.quorate.conformance.judge.Judgement;
+import dev.quorate.conformance.judge.adapter.Adapter;
+import dev.quorate.conformance.judge.adapter.Host;
+import dev.quorate.conformance.judge.adapter.Summary;
+import dev.quorate.conformance.judge.adapter.Write;
+import dev.quorate.conformance.judge.rules.Mirror.Move;
+import dev.quorate.conformance.judge.rules.Mirror.Size;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The Java rules of each protocol are its spec, and its monitor takes only their steps. */
+class MirrorsTest {
+    @TempDir
+    private Path folder;
+
+    static Stream<Named<Mirror<?>>> mirrors() {
+        return Stream.<Mirror<?>>of(new RaftMirror(), new MultiPaxosMirror(), new ZabMirror())
+                .map(mirror -> Named.of(mirror.folder(), mirror));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("mirrors")
+    <R> void theRulesAgreeWithTheirSpec(Mirror<R> mirror) {
+        new Walks<>(mirror).walk(1);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("mirrors")
+    <R> void theRulesAgreeWithTheirSpecButNotIfItLacksAGuard(Mirror<R> mirror) {
+        Walks<R> walks = new Walks<>(mirror);
+        Mirror.range(1, 12).forEach(walks::walk);
+        assertEquals(new TreeSet<>(mirror.situations()), walks.reached());
+        assertEquals(List.of(), walks.idleGuards());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("mirrors")
+    <R> void aMonitorTakesOnlyStepsOfTheSpec(Mirror<R> mirror) {
+        compareRuns(mirror, 2_000);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("mirrors")
+    <R> void aMonitorTakesEveryActionOfTheSpecAndNothingElse(Mirror<R> mirror) {
+        assertEquals(mirror.actions(), compareRuns(mirror, 30_000));
+    }
+
+    /** A second monitor of a judged run, with the steps that it has taken. */
+    private static final class Witness<R> {
+        final List<Move<R>> steps = new ArrayList<>();
+        final R rules;
+        final Monitor monitor;
+
+        Witness(Mirror<R> mirror) {
+            rules = mirror.watched(steps::add);
+            monitor = mirror.monitor(rules);
+        }
+
+        Adapter start(Adapter.Factory factory, Host host) throws Exception {
+            Adapter adapter = factory.start(tapped(Host.class, host, (method, arguments) -> {
+                if (method.equals("send") && !(arguments[2] instanceof Summary.Other)) {
+                    monitor.sent(host.id(), (Integer) arguments[0], (Summary) arguments[2]);
+                } else if (method.equals("stored")) {
+                    monitor.stored(host.id(), (Write) arguments[0]);
+                }
+            }));
+            return tapped(Adapter.class, adapter, (method, arguments) -> {
+                if (method.equals("restart")) {
+                    monitor.restarted(host.id());
+                }
+            });
+        }
+
+        private static <T> T tapped(Class<T> type, T object, BiConsumer<String, Object[]> tap) {
+            return type.cast(
+                    Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                        tap.accept(method.getName(), arguments);
+                        return method.invoke(object, arguments);
+                    }));
+        }
+    }
+
+    /** Judges our own core, and repeats the steps of its monitor in the spec. Returns the names of their actions. */
+    private <R> Set<String> compareRuns(Mirror<R> mirror, long steps) {
+        List<Witness<R>> runs = new ArrayList<>();
+        Adapter.Factory witnessed = host -> {
+            if (host.id() == 1) {
+                runs.add(new Witness<>(mirror));
+            }
+            return runs.get(runs.size() - 1).start(mirror.core().factory(), host);
+        };
+        Judgement judgement = new Judge(mirror.core().rules(), witnessed)
+                .sizes(3)
+                .steps(steps)
+                .savingIn(folder)
+                .search();
+        assertTrue(judgement.causes().isEmpty() && judgement.crashes().isEmpty(), judgement::toString);
+
+        long terms = runs.stream()
+                .flatMap(run -> run.monitor.configs().stream()
+                        .flatMap(config -> config.members().stream())
+                        .map(run.monitor::storedAt))
+                .mapToLong(Monitor.Stored::term)
+                .max()
+                .orElseThrow();
+        Size size = mirror.runs((int) terms);
+        Comparison<R> comparison = new Comparison<>(mirror, size);
+        Set<String> actions = new TreeSet<>();
+        for (Witness<R> run : runs) {
+            comparison.restart();
+            run.steps.forEach(comparison::take);
+            run.steps.forEach(step -> actions.add(step.action()));
+            assertEquals(
+                    mirror.state(comparison.rules(), size),
+                    mirror.state(run.rules, size),
+                    "the monitor has changed the state without an action");
+        }
+        return actions;
+    }
+}
