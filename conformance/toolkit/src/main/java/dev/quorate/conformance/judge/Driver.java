@@ -45,7 +45,7 @@ final class Driver {
     }
 
     /** Plays a whole run. Equal seeds give equal runs. */
-    static JudgedRun play(Subject subject, long seed) {
+    static JudgedRun play(Subject subject, long seed, boolean demandsProgress) {
         SplittableRandom random = new SplittableRandom(seed);
         Traits traits = subject.traits();
         // Most bugs need at most five nodes, and smaller clusters take fewer steps.
@@ -64,7 +64,7 @@ final class Driver {
                     episodes.next();
                 }
             }
-            if (run.referee().isMonitoring()) {
+            if (demandsProgress && run.referee().isMonitoring()) {
                 Recovery.demand(run);
             } else {
                 Recovery.allow(run);

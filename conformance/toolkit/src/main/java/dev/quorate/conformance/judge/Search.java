@@ -2,6 +2,7 @@ package dev.quorate.conformance.judge;
 
 import dev.quorate.conformance.judge.Referee.Noted;
 import dev.quorate.conformance.judge.adapter.Traits.Feature;
+import dev.quorate.conformance.judge.rules.CommonRule;
 import dev.quorate.conformance.judge.rules.Rule;
 import dev.quorate.conformance.model.Progress;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ final class Search {
         SplittableRandom seeds = new SplittableRandom(settings.seed);
         Progress progress = new Progress(settings.progress);
         do {
-            take(Driver.play(subject, seeds.nextLong()));
+            take(Driver.play(subject, seeds.nextLong(), !settings.ignored.contains(CommonRule.PROGRESS)));
             progress.report(
                     () -> String.format(Locale.ROOT, "%,d steps, %d causes", counts.get("steps"), breaches.size()));
         } while (!isOver());

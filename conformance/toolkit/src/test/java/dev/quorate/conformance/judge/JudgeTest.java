@@ -377,7 +377,7 @@ class JudgeTest {
         Subject subject =
                 new Subject(Rules.RAFT, host -> new Suspicious(host, delivery), traits, new Watchdog<>(Duration.ZERO));
         for (int seed = 0; seed < 4; seed++) {
-            JudgedRun run = Driver.play(subject, seed);
+            JudgedRun run = Driver.play(subject, seed, true);
             String text = ScenarioText.write(List.of("a\ncomment"), run.scenario(), run.history());
             JudgedRun again =
                     ScenarioText.read("text", text, Rules.RAFT, traits).play(subject);
