@@ -4,7 +4,7 @@ raft/any-entry-agrees:
   about: >-
     Planted fault: a follower appends entries after any previous entry, even if the leader has another one there. Two
     logs agree on an entry and differ before it.
-  like: exercise-three-terms
+  like: tiny-three-terms
   with: MaxEntries = 6  Agrees <- AnyEntry  INVARIANT LogMatching
   violates: LogMatching
   distinct: 38565
@@ -32,7 +32,7 @@ raft/commit-by-counting:
   about: >-
     Planted fault: a leader commits an entry of an older term because a quorum holds it. A later leader overwrites the
     entry (Figure 8).
-  like: exercise-three-terms
+  like: tiny-three-terms
   with: MaxTerm = 4  MaxLog = 1  MayCommit <- CommitByCounting  INVARIANT StateMachineSafety
   violates: StateMachineSafety
   distinct: 70900
@@ -42,7 +42,7 @@ raft/commit-by-counting:
 raft/committed-after-timeout:
   about: >-
     Witness: a client times out, and its command is committed later.
-  like: exercise-restarts
+  like: tiny-restarts
   module: MCRaftClients
   with: MaxInFlight = 3  TheCommand = a  SPECIFICATION ClientSpec  VIEW ClientView  PROPERTY NeverCommittedAfterTimeout
   violates: NeverCommittedAfterTimeout
@@ -54,7 +54,7 @@ raft/completeness-by-entry-term:
   about: >-
     Leader Completeness, compared by the term of an entry instead of the term in which it was committed. A leader that
     was deposed lacks an entry of an earlier term that was committed since.
-  like: exercise-three-terms
+  like: tiny-three-terms
   with: MaxEntries = 4  INVARIANT CompletenessByEntryTerm
   violates: CompletenessByEntryTerm
   distinct: 67170
@@ -62,7 +62,7 @@ raft/completeness-by-entry-term:
 raft/count-old-votes:
   about: >-
     Planted fault: a candidate also counts votes of earlier terms. Two nodes lead in the same term.
-  like: exercise-elections
+  like: tiny-elections
   module: MCRaftVotes
   with: HandleRequestVoteReply <- CountOldVotes  ACTION_CONSTRAINT NoRestart  INVARIANT ElectionSafety
   violates: ElectionSafety
@@ -80,7 +80,7 @@ raft/earlier-term-wins:
   about: >-
     Planted fault: a longer log wins a vote even if its last term is earlier. A candidate with many old entries lacks a
     committed one.
-  like: exercise-three-terms
+  like: tiny-three-terms
   module: MCRaftVotes
   with: MaxEntries = 4  UpToDate <- EarlierTermMayWin  INVARIANT LeaderCompleteness
   violates: LeaderCompleteness
@@ -99,7 +99,7 @@ raft/endless-split-vote:
 raft/first-commit:
   about: >-
     Witness: a leader is elected, an entry is committed, and every node learns it.
-  like: exercise-restarts
+  like: tiny-restarts
   with: MaxInFlight = 4  INVARIANT NeverCommittedEverywhere
   violates: NeverCommittedEverywhere
   distinct: 16796
@@ -145,7 +145,7 @@ raft/ill-typed:
   about: >-
     Planted fault: as in `stale-truncation`, a follower drops a committed entry. Here the type invariant finds it: the
     log is shorter than the commit index.
-  like: exercise-restarts
+  like: tiny-restarts
   with: MaxInFlight = 3  Merge <- TruncateAlways  INVARIANT TypeOK
   violates: TypeOK
   distinct: 6545
@@ -155,7 +155,7 @@ raft/last-word:
   about: >-
     Planted fault: a follower believes every commit index that it hears, even an old one. Its own commit index goes
     back.
-  like: exercise-restarts
+  like: tiny-restarts
   with: MaxInFlight = 3  Max <- LastWord  PROPERTY CommitIndexMonotonic
   violates: CommitIndexMonotonic
   distinct: 4380
@@ -233,7 +233,7 @@ raft/primary-integrity:
   about: >-
     Where Raft and Zab differ: a Raft leader may accept a client's command before the entries of older terms are
     committed. A Zab leader delivers its initial history first.
-  like: exercise-three-terms
+  like: tiny-three-terms
   with: MaxTerm = 2  MaxEntries = 4  INVARIANT PrimaryIntegrity
   violates: PrimaryIntegrity
   distinct: 7883
@@ -243,7 +243,7 @@ raft/shorter-log-wins:
   about: >-
     Planted fault: a vote depends only on the last terms of the logs. A candidate with a shorter log lacks a committed
     entry.
-  like: exercise-replication
+  like: tiny-replication
   module: MCRaftVotes
   with: MaxEntries = 5  UpToDate <- ShorterLogMayWin  INVARIANT LeaderCompleteness
   violates: LeaderCompleteness
@@ -253,7 +253,7 @@ raft/shorter-log-wins:
 raft/split-vote:
   about: >-
     Witness: every node is a candidate in the same term and is refused by another, so nobody leads.
-  like: exercise-elections
+  like: tiny-elections
   with: MaxTerm = 1  MaxInFlight = 9  INVARIANT NeverSplitVote
   without: ACTION_CONSTRAINT
   violates: NeverSplitVote
@@ -264,7 +264,7 @@ raft/stale-truncation:
   about: >-
     Planted fault: a follower drops everything that follows the entries of an AppendEntries. An old message removes an
     entry that is already committed.
-  like: exercise-restarts
+  like: tiny-restarts
   with: MaxInFlight = 3  Merge <- TruncateAlways  INVARIANT StateMachineSafety
   violates: StateMachineSafety
   distinct: 6545
@@ -273,7 +273,7 @@ raft/stale-truncation:
 raft/two-leaders:
   about: >-
     Witness: two nodes lead at the same time, in different terms. The older leader does not know yet that it is deposed.
-  like: exercise-elections
+  like: tiny-elections
   with: INVARIANT NeverTwoLeaders
   without: ACTION_CONSTRAINT
   violates: NeverTwoLeaders

@@ -1,7 +1,7 @@
 package dev.quorate.rig.mutants;
 
 import dev.quorate.bugs.PlantedBug;
-import dev.quorate.suite.judge.StepLimit;
+import dev.quorate.suite.exercise.StepLimit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

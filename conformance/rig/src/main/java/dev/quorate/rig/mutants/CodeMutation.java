@@ -12,7 +12,7 @@ import dev.quorate.conformance.model.Renaming;
 import dev.quorate.conformance.model.Size;
 import dev.quorate.conformance.transition.SpecSteps;
 import dev.quorate.conformance.transition.StepChecker;
-import dev.quorate.suite.judge.StepLimit;
+import dev.quorate.suite.exercise.StepLimit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

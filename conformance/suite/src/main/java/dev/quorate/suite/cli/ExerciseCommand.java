@@ -2,26 +2,26 @@ package dev.quorate.suite.cli;
 
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.value.Status;
-import dev.quorate.suite.judge.Exercise;
-import dev.quorate.suite.judge.ExerciseStage;
-import dev.quorate.suite.judge.Judge;
+import dev.quorate.suite.exercise.Exercise;
+import dev.quorate.suite.exercise.ExerciseStage;
+import dev.quorate.suite.exercise.Grader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Judges a person's own Raft. */
+/** Judges a student's own Raft. */
 @Command(
         name = "exercise",
         mixinStandardHelpOptions = true,
-        description = "Write your own Raft, and see the first step that is wrong.",
+        description = "Write your own Raft, and see a run in which it breaks a rule.",
         footer = {
             "",
             "Example: quorate exercise --new my-raft, then quorate exercise my-raft",
@@ -29,6 +29,9 @@ import picocli.CommandLine.Parameters;
         })
 final class ExerciseCommand implements Callable<Integer> {
     private static final long POLL_MILLIS = 300;
+
+    /** The time for shrinking a failure, and again for finding its harm. */
+    private static final Duration EFFORT = Duration.ofSeconds(3);
 
     @Parameters(paramLabel = "DIR", description = "The folder with your Raft.")
     private Path folder;
@@ -39,9 +42,10 @@ final class ExerciseCommand implements Callable<Integer> {
     @Option(names = "--watch", description = "Judge again whenever you save the file. Ctrl-C ends it.")
     private boolean watches;
 
-    private final Console console = new Console();
+    @Option(names = "--seed", defaultValue = "1", description = "Decides all random choices. Default: 1.")
+    private long seed;
 
-    private final Judge judge = new Judge(Inputs.home().resolve("specs"));
+    private final Console console = new Console();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -77,22 +81,20 @@ final class ExerciseCommand implements Callable<Integer> {
     }
 
     private Status judge(Exercise exercise) {
-        Supplier<ClassLoader> classes = exercise.compile();
+        Grader grader = new Grader(exercise, seed, EFFORT);
         int number = 0;
         for (ExerciseStage stage : ExerciseStage.values()) {
             number++;
             String name = "%d %-11s".formatted(number, stage.name().toLowerCase(Locale.ROOT));
             console.progress(name);
-            Judge.Result result = judge.judge(stage, classes);
-            if (!result.mistake().isEmpty()) {
-                console.line("%s  FAILED", name);
-                console.line("");
-                result.mistake().forEach(line -> console.text(line.isEmpty() ? "" : "    " + line));
+            Grader.Result result = grader.grade(stage);
+            console.line(result.passed() ? "%s  ok, %,d steps" : "%s  FAILED", name, result.steps());
+            result.report().forEach(line -> console.text("    " + line));
+            if (!result.passed()) {
                 return Status.FAILED;
             }
-            console.line("%s  ok, %,d steps", name, result.steps());
         }
-        console.line("Your Raft does exactly what the spec does.");
+        console.line("Your Raft has kept every rule in these runs. Another --seed tests other runs.");
         return Status.OK;
     }
 }

@@ -18,12 +18,21 @@ abstract class Node {
         LEADER
     }
 
-    /** A log entry: a client's command, and the term in which the leader received it. */
+    /**
+     * A log entry: a command, and the term in which the leader received it. Clients send c1, c2 and so on. Any other
+     * command is a no-op (§8).
+     */
     record Entry(int term, String command) {}
 
     // The messages. `term` is the sender's current term.
 
-    sealed interface Message {}
+    sealed interface Message {
+        String from();
+
+        String to();
+
+        int term();
+    }
 
     record RequestVote(String from, String to, int term, int lastLogIndex, int lastLogTerm) implements Message {}
 
@@ -31,14 +40,18 @@ abstract class Node {
 
     record AppendEntries(
             String from, String to, int term, int prevLogIndex, int prevLogTerm, List<Entry> entries, int leaderCommit)
-            implements Message {}
+            implements Message {
+        AppendEntries {
+            entries = List.copyOf(entries);
+        }
+    }
 
     /**
      * The answer to AppendEntries. The paper has no matchIndex; it saves the leader from guessing.
      *
      * @param matchIndex if successful: the index of the last entry that the message covered, which is prevLogIndex if
-     *     it had no entries. If the logs do not match: the last index at which they still may, which is before
-     *     prevLogIndex and within the follower's log. If the leader's term is over: 0.
+     *     it had no entries. Otherwise any number that helps your leader, such as the last index at which the logs may
+     *     still match.
      */
     record AppendEntriesReply(String from, String to, int term, boolean success, int matchIndex) implements Message {}
 
@@ -80,6 +93,11 @@ abstract class Node {
 
     /** Sends a message. It may arrive late, twice or never. */
     final void send(Message message) {
+        if (!id.equals(message.from()) || !(id.equals(message.to()) || peers.contains(String.valueOf(message.to())))) {
+            throw new IllegalArgumentException(id + " cannot send " + message);
+        } else if (message.term() < 1) {
+            throw new IllegalArgumentException("the first election has the term 1, so nobody sends " + message);
+        }
         sent.add(message);
     }
 

@@ -1,4 +1,4 @@
-package dev.quorate.suite.judge;
+package dev.quorate.suite.exercise;
 
 import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.binding.ChannelRules;

@@ -1,12 +1,14 @@
-package dev.quorate.suite.judge;
+package dev.quorate.suite.exercise;
 
 import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.core.NodeId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Constructor;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
@@ -29,21 +30,18 @@ import javax.tools.ToolProvider;
 /**
  * The files of the exercise.
  *
- * @param folder the folder in which a person writes a Raft
+ * @param folder the folder in which a student writes a Raft
  */
 public record Exercise(Path folder) {
-    /** The name of the person's class. */
-    static final String TYPE = "MyRaft";
-
-    private static final String SUBMISSION = TYPE + ".java";
+    private static final String SUBMISSION = "MyRaft.java";
 
     /** The file with the state and the messages of a node. */
     private static final String GIVEN = "Node.java";
 
     /** Connects the two with our own types. */
-    private static final String ADAPTER = "Judged.java";
+    private static final String BRIDGE = "Bridge.java";
 
-    /** The file that the person edits. */
+    /** The file that the student edits. */
     public Path submission() {
         return folder.resolve(SUBMISSION);
     }
@@ -76,10 +74,10 @@ public record Exercise(Path folder) {
     /**
      * Compiles the files.
      *
-     * @return creates class loaders that share nothing but the code
+     * @return creates a node from its name and the names of all nodes
      * @throws BadInputException with the messages of the compiler, if there are errors
      */
-    public Supplier<ClassLoader> compile() {
+    Constructor<? extends StudentNode> compile() {
         if (!Files.isRegularFile(submission())) {
             throw new BadInputException(
                     submission() + ": there is no such file; to begin, run `quorate exercise --new " + folder + "`");
@@ -92,7 +90,7 @@ public record Exercise(Path folder) {
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
                 Classes classes = new Classes(files);
                 Stream<Path> own = Files.list(folder)) {
-            List<JavaFileObject> sources = new ArrayList<>(List.of(new Source(ADAPTER), new Source(GIVEN)));
+            List<JavaFileObject> sources = new ArrayList<>(List.of(new Source(BRIDGE), new Source(GIVEN)));
             files.getJavaFileObjects(own.filter(Exercise::isOwn).sorted().toArray(Path[]::new))
                     .forEach(sources::add);
             List<String> options = List.of("-proc:none", "-nowarn", "-g", "-cp", System.getProperty("java.class.path"));
@@ -100,8 +98,12 @@ public record Exercise(Path folder) {
                     .call()) {
                 throw new BadInputException(messages.toString().stripTrailing());
             }
-            Map<String, byte[]> compiled = classes.bytes();
-            return () -> new Loader(compiled);
+            return new Loader(classes.written)
+                    .loadClass("Bridge")
+                    .asSubclass(StudentNode.class)
+                    .getConstructor(NodeId.class, List.class);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot load " + BRIDGE, e);
         } catch (IOException e) {
             throw new UncheckedIOException(folder + ": cannot read the files: " + e.getMessage(), e);
         }
@@ -112,9 +114,9 @@ public record Exercise(Path folder) {
         return name.endsWith(".java") && !isGiven(name);
     }
 
-    /** Whether the person has not written this file. */
+    /** Whether the student has not written this file. */
     static boolean isGiven(String file) {
-        return file.equals(GIVEN) || file.equals(ADAPTER);
+        return file.equals(GIVEN) || file.equals(BRIDGE);
     }
 
     private static String resource(String name) {
@@ -125,7 +127,7 @@ public record Exercise(Path folder) {
         }
     }
 
-    /** A source that is not in the person's folder. */
+    /** A source that is not in the student's folder. */
     private static final class Source extends SimpleJavaFileObject {
         private final String name;
 
@@ -158,18 +160,12 @@ public record Exercise(Path folder) {
                 }
             };
         }
-
-        Map<String, byte[]> bytes() {
-            Map<String, byte[]> bytes = new HashMap<>();
-            written.forEach((name, code) -> bytes.put(name, code.toByteArray()));
-            return bytes;
-        }
     }
 
     private static final class Loader extends ClassLoader {
-        private final Map<String, byte[]> classes;
+        private final Map<String, ByteArrayOutputStream> classes;
 
-        Loader(Map<String, byte[]> classes) {
+        Loader(Map<String, ByteArrayOutputStream> classes) {
             super(Exercise.class.getClassLoader());
             this.classes = classes;
         }
@@ -179,7 +175,8 @@ public record Exercise(Path folder) {
             if (!classes.containsKey(name)) {
                 throw new ClassNotFoundException(name);
             }
-            byte[] code = StepLimit.in(classes.get(name));
+            byte[] compiled = classes.get(name).toByteArray();
+            byte[] code = name.equals("Bridge") ? compiled : StepLimit.in(compiled);
             return defineClass(name, code, 0, code.length);
         }
     }
