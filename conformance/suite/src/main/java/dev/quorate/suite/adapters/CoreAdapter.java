@@ -181,7 +181,8 @@ abstract class CoreAdapter<S, E, M> implements Adapter {
         }
     }
 
-    private void step(E event) {
+    /** Handles an event, and lets no timer expire. */
+    final void step(E event) {
         S before = state;
         Step<S, M> step = core.step(before, event);
         state = step.state();

@@ -32,10 +32,10 @@ final class RaftCompleteAdapter extends CoreAdapter<Node, Event, Message> {
     /**
      * What differs from run to run.
      *
-     * @param hasLeases whether leaders use their leases. Then a restart must take an election timeout
+     * @param renews whether a leader renews its lease with each heartbeat, and not only when a client reads
      * @param hasLearners whether a node is a learner before it becomes a voter, and before it is removed
      */
-    private record Settings(int maxBatch, int window, boolean hasLeases, boolean hasLearners) {
+    private record Settings(int maxBatch, int window, boolean renews, boolean hasLearners) {
         static Settings of(long seed) {
             SplittableRandom random = new SplittableRandom(seed);
             return new Settings(
@@ -46,8 +46,8 @@ final class RaftCompleteAdapter extends CoreAdapter<Node, Event, Message> {
     private final Settings settings;
     private int ticks;
 
-    /** The node hears nothing before this tick. */
-    private int upAt;
+    /** A restart erases whose lease relies on this node. So it votes for nobody before this tick. */
+    private int votesAt;
 
     RaftCompleteAdapter(Host host) {
         this(host, Settings.of(host.seed()));
@@ -71,29 +71,25 @@ final class RaftCompleteAdapter extends CoreAdapter<Node, Event, Message> {
     @Override
     public void tick() {
         if (++ticks % LEASE_TIME == 0) {
-            handle(new Event.LeaseExpires(self));
+            step(new Event.LeaseExpires(self));
+        }
+        if (settings.renews()) {
+            step(new Event.ReadIndex(self));
         }
         super.tick();
     }
 
     @Override
     public void receive(int from, Object message) {
-        if (ticks >= upAt) {
+        if (ticks >= votesAt || !(message instanceof Message.RequestVote)) {
             super.receive(from, message);
         }
     }
 
     @Override
     public void restart() {
-        upAt = settings.hasLeases() ? ticks + ELECTION_TIMEOUT : ticks;
+        votesAt = ticks + ELECTION_TIMEOUT;
         super.restart();
-    }
-
-    @Override
-    public void leaseRead(int id) {
-        if (settings.hasLeases()) {
-            super.leaseRead(id);
-        }
     }
 
     @Override
