@@ -181,8 +181,7 @@ abstract class CoreAdapter<S, E, M> implements Adapter {
         }
     }
 
-    /** Handles an event, and lets no timer expire. */
-    final void step(E event) {
+    private void step(E event) {
         S before = state;
         Step<S, M> step = core.step(before, event);
         state = step.state();

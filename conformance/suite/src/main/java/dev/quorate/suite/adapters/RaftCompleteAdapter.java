@@ -16,6 +16,7 @@ import dev.quorate.raft.complete.Node;
 import dev.quorate.raft.complete.RaftComplete;
 import dev.quorate.raft.complete.RaftReplicatedLog;
 import dev.quorate.raft.complete.RaftTiming;
+import dev.quorate.raft.complete.Role;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -32,14 +33,12 @@ final class RaftCompleteAdapter extends CoreAdapter<Node, Event, Message> {
     /**
      * What differs from run to run.
      *
-     * @param renews whether a leader renews its lease with each heartbeat, and not only when a client reads
      * @param hasLearners whether a node is a learner before it becomes a voter, and before it is removed
      */
-    private record Settings(int maxBatch, int window, boolean renews, boolean hasLearners) {
+    private record Settings(int maxBatch, int window, boolean hasLearners) {
         static Settings of(long seed) {
             SplittableRandom random = new SplittableRandom(seed);
-            return new Settings(
-                    1 << random.nextInt(4), 1 << random.nextInt(6), random.nextBoolean(), random.nextBoolean());
+            return new Settings(1 << random.nextInt(4), 1 << random.nextInt(6), random.nextBoolean());
         }
     }
 
@@ -71,18 +70,26 @@ final class RaftCompleteAdapter extends CoreAdapter<Node, Event, Message> {
     @Override
     public void tick() {
         if (++ticks % LEASE_TIME == 0) {
-            step(new Event.LeaseExpires(self));
-        }
-        if (settings.renews()) {
-            step(new Event.ReadIndex(self));
+            handle(new Event.LeaseExpires(self));
         }
         super.tick();
+        renewLease();
     }
 
     @Override
     public void receive(int from, Object message) {
         if (ticks >= votesAt || !(message instanceof Message.RequestVote)) {
             super.receive(from, message);
+            renewLease();
+        }
+    }
+
+    /** A leader does not wait for a client to start a round, so it nearly always holds a lease. */
+    private void renewLease() {
+        Node s = state();
+        boolean mayRead = s.role() == Role.LEADER && s.log().termAt(s.commitIndex()) == s.currentTerm();
+        if (mayRead && s.leading().expired() == s.leading().round()) {
+            handle(new Event.ReadIndex(self));
         }
     }
 

@@ -21,17 +21,29 @@ final class Driver {
     /** The requests of this run, each as often as it weighs. */
     private final List<Verb> requests = new ArrayList<>();
 
+    /** Whether clients react at once to a new leader. See {@link #deliver}. */
+    private final boolean hasEagerClients;
+
+    /** The nodes that have led, and the number of terms with a leader. */
+    private int formerLeaders;
+
+    private int leaders;
+
+    /** Whether no command was applied since the latest leader has come. */
+    private boolean isLeaderNew;
+
     Driver(JudgedRun run, SplittableRandom random, boolean hasOneClock) {
         this.run = run;
         this.random = random;
         this.hasOneClock = hasOneClock;
+        hasEagerClients = chance(hasOneClock ? 0.9 : 0.25);
         boolean changes = run.setup().nodes() > run.setup().voters() || chance(0.25);
         weigh(Verb.PROPOSE, true, 8);
         weigh(Verb.READ, chance(0.5), 8);
         weigh(Verb.LEASE_READ, hasOneClock, 12);
         weigh(Verb.RESTART, chance(0.5), 3);
         weigh(Verb.SNAPSHOT, chance(0.5), 6);
-        weigh(Verb.TRANSFER, chance(0.4), 2);
+        weigh(Verb.TRANSFER, chance(0.4), 6);
         weigh(Verb.ADD, changes, 6);
         weigh(Verb.REMOVE, changes, 4);
     }
@@ -50,13 +62,16 @@ final class Driver {
         Traits traits = subject.traits();
         // Most bugs need at most five nodes, and smaller clusters take fewer steps.
         int count = traits.sizes().size();
-        int voters = traits.sizes().get(random.nextInt(random.nextInt(4) == 0 ? count : Math.min(count, 3)));
+        int size = random.nextInt(random.nextInt(4) == 0 ? count : Math.min(count, 3));
+        // With one clock, each tick costs a step at every node.
+        boolean hasOneClock = traits.has(Feature.LEASES) && random.nextInt(size == 0 ? 2 : 8) == 0;
+        int voters = traits.sizes().get(size);
         int spare = traits.has(Feature.MEMBERSHIP) && random.nextInt(3) == 0 ? 1 + random.nextInt(2) : 0;
         Setup setup = new Setup(Math.min(voters + spare, Traits.MAX_NODES), voters, random.nextInt(1_000_000));
         return new JudgedRun(subject, setup).play(run -> {
-            Driver driver = new Driver(run, random, traits.has(Feature.LEASES) && random.nextInt(4) == 0);
+            Driver driver = new Driver(run, random, hasOneClock);
             int steps = setup.nodes() * (100 << random.nextInt(3));
-            if (random.nextBoolean()) {
+            if (driver.chance(0.33)) {
                 new Swarm(driver).play(steps);
             } else {
                 Episodes episodes = new Episodes(driver);
@@ -114,9 +129,18 @@ final class Driver {
     /** Ticks until a node sends something. */
     void timeout(int node) {
         int before = run.letters().size();
-        for (int ticks = 0; ticks < JudgedRun.MAX_TICKS && run.letters().size() == before; ticks++) {
+        for (int ticks = 0; ticks < JudgedRun.MAX_TICKS && !hasSent(node, before); ticks++) {
             tick(node);
         }
+    }
+
+    private boolean hasSent(int node, int since) {
+        for (int i = since; i < run.letters().size(); i++) {
+            if (run.letters().get(i).sender == node) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A client or an operator asks for something, mostly at the node that it takes for the leader. */
@@ -136,10 +160,46 @@ final class Driver {
         return outsiders.isEmpty() ? anyNode() : oneOf(outsiders);
     }
 
+    /**
+     * Delivers a message. Eager clients give a new leader a command at once. When it is applied, they read at the former
+     * leaders, which may not know yet that their state is stale.
+     */
+    void deliver(Letter letter) {
+        Referee referee = run.referee();
+        long newest = referee.newest();
+        run.deliver(letter);
+        if (referee.leaders() > leaders) {
+            leaders = referee.leaders();
+            formerLeaders |= NodeSet.of(referee.leader());
+            isLeaderNew = true;
+            if (hasEagerClients) {
+                run.request(Verb.PROPOSE, referee.leader());
+            }
+        } else if (isLeaderNew && referee.newest() > newest) {
+            isLeaderNew = false;
+            Verb read = hasOneClock ? Verb.LEASE_READ : Verb.READ;
+            if (hasEagerClients && requests.contains(read)) {
+                NodeSet.list(formerLeaders & ~NodeSet.of(referee.leader())).forEach(node -> run.request(read, node));
+            }
+        }
+    }
+
+    /** Delivers any of these messages, or the first one on its link. */
+    void deliverOneOf(List<Letter> letters, boolean overtakes) {
+        Letter any = oneOf(letters);
+        deliver(
+                overtakes && reorders()
+                        ? any
+                        : letters.stream()
+                                .filter(letter -> letter.isOnLink(any.sender, any.receiver))
+                                .findFirst()
+                                .orElseThrow());
+    }
+
     /** Delivers any message of the past, if the network may do that. */
     void duplicate() {
         if (run.delivery() == Delivery.DATAGRAMS && !run.letters().isEmpty()) {
-            run.deliver(oneOf(run.letters()));
+            deliver(oneOf(run.letters()));
         }
     }
 }

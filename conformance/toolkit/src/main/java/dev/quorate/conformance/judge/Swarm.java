@@ -17,7 +17,7 @@ final class Swarm {
         LOSES
     }
 
-    /** A message waits until there have been so many leaders, and then up to {@code delay} more steps. */
+    /** A message waits until there have been this many leaders, and then up to {@code delay} more steps. */
     private record Hold(int leaders, int delay) {}
 
     private final Driver driver;
@@ -81,8 +81,7 @@ final class Swarm {
             } else if (ready.isEmpty() || driver.chance(idle)) {
                 passTime();
             } else {
-                Letter any = driver.oneOf(ready);
-                run.deliver(driver.chance(reorder) ? any : firstOnItsLink(any, ready));
+                driver.deliverOneOf(ready, driver.chance(reorder));
             }
         }
     }
@@ -94,13 +93,6 @@ final class Swarm {
         } else {
             driver.tick(node);
         }
-    }
-
-    private static Letter firstOnItsLink(Letter any, List<Letter> ready) {
-        return ready.stream()
-                .filter(letter -> letter.isOnLink(any.sender, any.receiver))
-                .findFirst()
-                .orElseThrow();
     }
 
     private void changeLinks() {
