@@ -16,7 +16,7 @@ final class Driver {
     private final SplittableRandom random;
 
     /** Whether all nodes tick together, as leases need. */
-    private final boolean hasOneClock;
+    final boolean hasOneClock;
 
     /** The requests of this run, each as often as it weighs. */
     private final List<Verb> requests = new ArrayList<>();

@@ -43,9 +43,6 @@ final class Episodes {
     /** The probability that messages from the past arrive. */
     private final double past;
 
-    /** The probability that an election is a race. */
-    private final double racing;
-
     private final List<Reign> reigns = new ArrayList<>();
 
     /** The nodes that talk to each other now. */
@@ -66,24 +63,12 @@ final class Episodes {
         nodes = run.setup().nodes();
         narrowing = driver.between(0.15, 0.9);
         haste = driver.between(0.05, 0.6);
-        past = driver.perhaps(0.2, 0.9);
-        racing = driver.perhaps(0.3, 0.9);
+        past = driver.between(0.2, 0.9);
     }
 
     /** Plays one episode. */
     void next() {
-        int leader = run.referee().leader();
-        if (!reigns.isEmpty() && driver.chance(0.2)) {
-            begin(NodeSet.all(nodes));
-        } else {
-            int others = driver.chance(0.6) ? NodeSet.all(nodes) & ~group : 0;
-            int candidate = candidate(others);
-            begin(quorumWith(candidate, others));
-            candidate = driver.chance(0.8) ? bestBeside(candidate) : candidate;
-            if (candidate != leader || reigns.isEmpty() || driver.chance(0.3)) {
-                leader = elect(candidate, driver.chance(racing));
-            }
-        }
+        int leader = chooseLeader();
         for (int parts = 1 + driver.below(3); parts > 0; parts--) {
             if (driver.chance(narrowing)) {
                 group = (group & driver.below(2 << nodes)) | NodeSet.of(leader);
@@ -103,6 +88,29 @@ final class Episodes {
         if (run.inTransit().size() > MAX_IN_TRANSIT) {
             lose(letter -> driver.chance(0.5));
         }
+    }
+
+    /** Forms a group. It keeps the leader or elects one, which is returned. */
+    private int chooseLeader() {
+        int leader = run.referee().leader();
+        if (!reigns.isEmpty() && driver.chance(0.2)) {
+            begin(NodeSet.all(nodes));
+            return leader;
+        } else if (driver.hasOneClock && driver.chance(0.6)) {
+            // A lease ends within a few ticks, so only a successor that commits at once can show a wrong one.
+            int successor = elect(gather(NodeSet.all(nodes) & ~NodeSet.of(leader)), true);
+            exchange(ALL_MESSAGES, () -> false);
+            return successor;
+        }
+        int candidate = gather(driver.chance(0.6) ? NodeSet.all(nodes) & ~group : 0);
+        return candidate != leader || reigns.isEmpty() || driver.chance(0.3) ? elect(candidate, false) : leader;
+    }
+
+    /** Forms a group that is a quorum, of these nodes as far as possible. Returns its candidate. */
+    private int gather(int preferred) {
+        int candidate = candidate(preferred);
+        begin(quorumWith(candidate, preferred));
+        return driver.chance(0.8) ? bestBeside(candidate) : candidate;
     }
 
     /** Often a former leader, so that it comes back to what it has left. Otherwise one of these nodes, if any. */
@@ -268,20 +276,18 @@ final class Episodes {
         return run.referee().leaders() > before ? run.referee().leader() : leader;
     }
 
-    /** Some messages to or from an earlier leader arrive. Mostly, it is the node that leads again now. */
+    /** Half the messages of an earlier reign reach the group. Mostly, it is a reign of the node that leads again. */
     private void recall(int leader) {
         List<Reign> own =
                 reigns.stream().filter(reign -> reign.leader() == leader).toList();
-        if (reigns.isEmpty() || (own.isEmpty() && driver.chance(0.5))) {
+        List<Reign> all = driver.chance(0.15) ? reigns : own;
+        if (all.isEmpty()) {
             return;
         }
-        Reign reign = driver.oneOf(own.isEmpty() || driver.chance(0.2) ? reigns : own);
-        Predicate<Letter> isRecalled = driver.chance(0.5)
-                ? letter -> letter.receiver == reign.leader()
-                : letter -> letter.sender == reign.leader() && NodeSet.has(group, letter.receiver);
+        Reign reign = driver.oneOf(all);
         List<Letter> old = run.delivery() == Delivery.DATAGRAMS ? List.copyOf(run.letters()) : run.inTransit();
         for (Letter letter : old) {
-            if (reign.includes(letter) && isRecalled.test(letter) && driver.chance(0.5)) {
+            if (reign.includes(letter) && NodeSet.has(group, letter.receiver) && driver.chance(0.5)) {
                 driver.deliver(letter);
             }
         }
