@@ -31,8 +31,12 @@ class ProgramTest {
     private Path folder;
 
     private Judgement judge(int steps, String... command) {
-        try (Program program = new Program(Rules.RAFT, List.of(command), false)) {
-            return new Judge(Rules.RAFT, program)
+        return judge(Rules.RAFT, steps, command);
+    }
+
+    private Judgement judge(Rules rules, int steps, String... command) {
+        try (Program program = new Program(rules, List.of(command), false)) {
+            return new Judge(rules, program)
                     .steps(steps)
                     .untilFirstFailure()
                     .effort(Duration.ZERO)
@@ -76,6 +80,16 @@ class ProgramTest {
                     """)
     void aWrongFactIsNamedAndBreaksNoRule(String fact, String message) {
         assertRefused(message, shell("printf '{\"id\":%s,\"facts\":[%s]}\\n' $id '" + fact + "'"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+                    MULTI_PAXOS | {"type":"Accept","to":2,"ballot":2,"firstSlot":1,"commands":[""]}     | Prepared
+                    ZAB         | {"type":"NewLeader","to":2,"epoch":1,"lastEpoch":0,"lastCounter":0} | LatestOfQuorum
+                    """)
+    void otherProtocolsHaveTheirOwnFacts(Rules rules, String fact, String rule) {
+        Judgement judgement = judge(rules, 1, shell("printf '{\"id\":%s,\"facts\":[%s]}\\n' $id '" + fact + "'"));
+        assertTrue(judgement.toString().contains(rule + ": "), judgement::toString);
     }
 
     @Test

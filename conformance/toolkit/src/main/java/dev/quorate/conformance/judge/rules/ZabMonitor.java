@@ -66,8 +66,7 @@ final class ZabMonitor implements Monitor {
         } else if (message instanceof AckEpoch m) {
             saysAccepted(n, to, m);
         } else if (message instanceof NewLeader m) {
-            lead(n, checkEpoch(m.epoch()), upTo(n, m.lastEpoch(), m.lastCounter()));
-            acknowledgeDisk(n);
+            lead(n, checkEpoch(m.epoch()), upTo(n, m.lastEpoch(), m.lastCounter()), onDisk(n));
         } else {
             throw new IllegalArgumentException("Zab has no such message");
         }
@@ -147,41 +146,40 @@ final class ZabMonitor implements Monitor {
 
     private void store(Node n, StoreEpochs epochs) {
         long current = epochs.currentEpoch();
-        // A leader may store both epochs at once. It accepts its own with the currentEpoch that it had before.
-        n.epochs = new StoreEpochs(epochs.acceptedEpoch(), n.epochs.currentEpoch());
-        checkEpochOnDisk(n, "n%d has accepted epoch %d, but then stores acceptedEpoch %d");
-        if (current != 0 && current != n.epochs.currentEpoch()) {
-            Leader leader = rules.leaders.containsKey(current)
-                    ? rules.leaders.get(current)
-                    : lead(n, checkEpoch(current), n.history);
-            if (!n.history.startsWith(leader.initial)) {
-                notes.accept(ZabRule.HISTORY_FIRST.broken(
-                        "n%d stores currentEpoch %d, but its disk lacks the initial history", n.id, current));
-            }
-        }
+        Position before = onDisk(n);
         n.epochs = epochs;
+        checkEpochOnDisk(n, "n%d has accepted epoch %d, but then stores acceptedEpoch %d");
+        if (current == 0 || current == before.currentEpoch()) {
+            return;
+        }
+        if (!rules.leaders.containsKey(current)) {
+            lead(n, checkEpoch(current), n.history, before);
+        } else if (!n.history.startsWith(rules.leaders.get(current).initial)) {
+            notes.accept(ZabRule.HISTORY_FIRST.broken(
+                    "n%d stores currentEpoch %d, but its disk lacks the initial history", n.id, current));
+        }
     }
 
-    /** Server n acts as the leader of an epoch, with this history. */
-    private Leader lead(Node n, long epoch, Log history) {
+    /** Server n acts as the leader of an epoch, with this history. Until now, it has held {@code own}. */
+    private void lead(Node n, long epoch, Log history, Position own) {
         Leader known = rules.leaders.get(epoch);
         if (known != null && known.node == n.id) {
             if (!history.startsWith(known.initial) || !known.history.startsWith(history)) {
                 throw ZabRule.LEADS_ONCE.broken("n%d leads epoch %d with another history than before", n.id, epoch);
             }
-            return known;
+            return;
         }
         boolean hasQuorum = reported(n, epoch, history)
                 .filter(last -> rules.config.isQuorum(rules.supporters(n.id, epoch, last)))
                 .isPresent();
         if (!hasQuorum && !hasAccepted(n, n.id, epoch)) {
-            accept(n, n.id, epoch, later(onDisk(n), rules.lastAcknowledged(n.id)));
+            accept(n, n.id, epoch, later(own, rules.lastAcknowledged(n.id)));
         }
         Position last = reported(n, epoch, history)
                 .orElseThrow(() -> ZabRule.LATEST_OF_QUORUM.broken(
                         "n%d leads epoch %d with a history of length %d that nobody has reported to it",
                         n.id, epoch, history.length()));
-        return rules.lead(n.id, epoch, last);
+        rules.lead(n.id, epoch, last);
     }
 
     /** The latest position that names this history, and was reported to candidate n. */
