@@ -20,26 +20,48 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
-/** {@link ZooKeeper}, which is Zab with its election, with the timers of a server. Batches differ from run to run. */
+/** {@link ZooKeeper}, which is Zab with its election, with the timers of a server. */
 final class ZooKeeperAdapter extends CoreAdapter<ServerState, ServerEvent, ServerMessage> {
-    private static final long TICK = 100_000;
-
-    ZooKeeperAdapter(Host host) {
-        super(
-                host,
-                new ZooKeeper(names(host.voters()), maxBatch(host.seed()), UnaryOperator.identity()),
-                new ZabReplicatedLog(host.random()::nextLong),
-                new ZabTiming(),
-                TICK);
+    /**
+     * What differs from run to run.
+     *
+     * @param tick in microseconds. A follower gives up its leader after 5 to 10 short ticks, or 2 to 4 long ones
+     * @param isHasty whether an election ends as soon as a quorum agrees, without waiting for better votes
+     */
+    private record Settings(int maxBatch, long tick, boolean isHasty) {
+        static Settings of(long seed) {
+            SplittableRandom random = new SplittableRandom(seed);
+            return new Settings(1 << random.nextInt(4), random.nextBoolean() ? 100_000 : 250_000, random.nextBoolean());
+        }
     }
 
-    private static int maxBatch(long seed) {
-        return 1 << new SplittableRandom(seed).nextInt(4);
+    private final Settings settings;
+
+    ZooKeeperAdapter(Host host) {
+        this(host, Settings.of(host.seed()));
+    }
+
+    private ZooKeeperAdapter(Host host, Settings settings) {
+        super(
+                host,
+                new ZooKeeper(names(host.voters()), settings.maxBatch(), UnaryOperator.identity()),
+                new ZabReplicatedLog(host.random()::nextLong),
+                new ZabTiming(),
+                settings.tick());
+        this.settings = settings;
     }
 
     @Override
     public Traits traits() {
         return Traits.of(Traits.Delivery.CONNECTIONS, Feature.RESTARTS, Feature.READS, Feature.SNAPSHOTS);
+    }
+
+    @Override
+    public void receive(int from, Object message) {
+        super.receive(from, message);
+        if (settings.isHasty()) {
+            handle(new ServerEvent.Decide(self));
+        }
     }
 
     @Override
