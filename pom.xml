@@ -451,10 +451,10 @@
           <version>3.11.0</version>
           <configuration>
             <java>
+              <!-- It also removes unused imports. -->
               <palantirJavaFormat>
                 <version>${palantir.version}</version>
               </palantirJavaFormat>
-              <removeUnusedImports/>
               <importOrder/>
             </java>
           </configuration>
@@ -607,20 +607,27 @@
           <plugins>
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
+              <!-- With -Xplugin:ErrorProne, each compilation would load and warm up its own copy, and take twice as long. -->
               <configuration>
+                <compilerId>javac-with-errorprone</compilerId>
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne</arg>
                 </compilerArgs>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${errorprone.version}</version>
-                  </path>
-                </annotationProcessorPaths>
               </configuration>
+              <dependencies>
+                <dependency>
+                  <!-- The version of plexus-compiler that the plugin uses. -->
+                  <groupId>org.codehaus.plexus</groupId>
+                  <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                  <version>2.15.0</version>
+                </dependency>
+                <dependency>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </dependency>
+              </dependencies>
             </plugin>
           </plugins>
         </pluginManagement>
