@@ -21,7 +21,7 @@ import java.util.function.Function;
  * formulas. A state counts only if TLC's evaluator confirms it on the original ones.
  */
 record Examples(Proof proof, Solver solver) {
-    /** At most so many elements in each set of records, and no number or length above {@code largest}. */
+    /** Bounds for an example: the maximum size of a set of records, and the largest number or length. */
     record Size(int elements, int largest) {}
 
     private static final List<Size> SIZES = List.of(new Size(1, 1), new Size(2, 2), new Size(3, 3), new Size(5, 4));

@@ -39,7 +39,7 @@ final class InstanceSearch {
         this.limit = limit;
     }
 
-    /** Instances that were not returned before; none if there are none, or the limit is reached. */
+    /** Returns new instances. The list is empty if all were returned before, or if the limit is reached. */
     List<Instance> next() {
         List<Universal> open = candidate.universals();
         for (mostCost = 0; found.isEmpty() && !open.isEmpty() && candidate.work() < limit; mostCost++) {

@@ -6,9 +6,9 @@ import java.util.Optional;
 /**
  * The sort of a term.
  *
- * <p>An opaque sort stands for all TLA+ values, of which only equality is known. The elements of each constant get an
- * opaque sort of their own, because the solver tries fewer terms then. Two such sorts become one as soon as a formula
- * compares them. That changes no meaning, since both stand for all values.
+ * <p>An opaque sort stands for all TLA+ values. The solver knows only whether two of them are equal. The elements of
+ * each constant get an opaque sort of their own, because the solver tries fewer terms then. Two such sorts become one as
+ * soon as a formula compares them. That changes no meaning, since both stand for all values.
  */
 public final class Sort {
     public static final Sort BOOL = new Sort(false, null);

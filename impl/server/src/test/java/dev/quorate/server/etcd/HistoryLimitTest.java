@@ -36,9 +36,8 @@ class HistoryLimitTest {
             }
             assertTrue(state.summary().bytes() < QUOTA, "after " + i);
         }
-        // A write adds 1,111 bytes of history at most. A compaction comes at 70 % of the quota, and frees a quarter of
-        // the
-        // history: 16 writes. To free more would need fewer compactions, but would end more watches that lag behind.
+        // A write adds at most 1,111 bytes of history. A compaction starts at 70 % of the quota, and frees a quarter
+        // of the history: 16 writes. Freeing more would save compactions, but would end more watches that lag behind.
         assertTrue(compactions > 1 && compactions <= 1_000 / 16, compactions + " compactions");
     }
 
