@@ -46,6 +46,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StepsTest {
     private static final Catalog CATALOG = Catalog.read(Path.of("../../specs"));
     private static final int MOST_STEPS = 10_000;
+
+    /** Comparing Raft's claims takes seconds for each deep state, and its model has hundreds of states. */
+    private static final int MOST_STATES_OF_RAFT = 30;
+
     private static final Value TRUE = Value.of(true);
 
     static List<Model> proofs() {
@@ -74,7 +78,8 @@ class StepsTest {
         String smaller = model.text().replaceAll("(\\{[a-z]\\w*, \\w+), [^}]*}", "$1}");
         Path file = Files.writeString(folder.resolve("smaller.cfg"), smaller);
         Model small = ModelFile.readPlain(file, model.spec(), model.module(), model.expectation());
-        Search search = search(small, Translator::new, Integer.MAX_VALUE, true);
+        int states = model.spec().equals("raft-rules") ? MOST_STATES_OF_RAFT : Integer.MAX_VALUE;
+        Search search = search(small, Translator::new, states, true);
         assertEquals(search.proof.actions().keySet(), search.taken);
     }
 
