@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  * <p>Source of the format: L. Lamport, "Specifying Systems" (2002), section 14.7.1.
  */
 public final class ModelFile {
-    /** What can begin or end a comment or a string. */
-    private static final Pattern MARK = Pattern.compile("\\\\\\*|\\(\\*|\\*\\)|\"");
+    /** What can begin or end a comment or a string. Here and below, the lookahead only makes the search faster. */
+    private static final Pattern MARK = Pattern.compile("(?=[\\\\(*\"])(?:\\\\\\*|\\(\\*|\\*\\)|\")");
 
     private static final Pattern LINE_END = Pattern.compile("[\r\n]");
     private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
@@ -38,7 +38,7 @@ public final class ModelFile {
                             + " PROPERTIES CONSTRAINT CONSTRAINTS ACTION_CONSTRAINT ACTION_CONSTRAINTS SYMMETRY VIEW CHECK_DEADLOCK ALIAS"
                             + " POSTCONDITION TYPE TYPE_CONSTRAINT _PERIODIC")
                     .split(" "));
-    private static final Pattern SECTION = Pattern.compile("\\b(" + String.join("|", KEYWORDS) + ")\\b");
+    private static final Pattern SECTION = Pattern.compile("(?=[A-Z_])\\b(" + String.join("|", KEYWORDS) + ")\\b");
 
     /** With a name in brackets, a constant gets the value only in that module. */
     private static final Pattern ASSIGNMENT = Pattern.compile("(\\w+)\\s*(=|<-)\\s*(?:\\[\\s*\\w+\\s*])?\\s*");
@@ -256,7 +256,8 @@ public final class ModelFile {
             }
             return;
         }
-        String key = name.equals("PROPERTIES") ? "PROPERTY" : name.replaceFirst("(?<=T)S$", "");
+        String singular = name.endsWith("TS") ? name.substring(0, name.length() - 1) : name;
+        String key = name.equals("PROPERTIES") ? "PROPERTY" : singular;
         sections.merge(key, body, (one, other) -> one + " " + other);
     }
 

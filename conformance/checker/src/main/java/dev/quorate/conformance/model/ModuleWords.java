@@ -36,21 +36,26 @@ final class ModuleWords {
     Optional<String> firstMissing(Set<String> constants, Path module) {
         Set<String> missing = new LinkedHashSet<>(constants);
         Set<Path> read = new HashSet<>();
-        Set<String> seen = new HashSet<>();
         Deque<Path> todo = new ArrayDeque<>(List.of(module));
         while (!todo.isEmpty() && !missing.isEmpty()) {
             Path next = todo.remove();
             if (read.add(next) && Files.isReadable(next)) {
                 Words words = known.computeIfAbsent(next, this::read);
                 missing.removeAll(words.all);
-                seen.addAll(words.all);
                 todo.addAll(words.uses);
             }
         }
         return missing.stream()
                 .findFirst()
                 .map(name -> "unknown constant " + name + ": not declared in " + module.getFileName()
-                        + " or a module that it extends" + Similar.to(name, seen));
+                        + " or a module that it extends" + Similar.to(name, wordsIn(read)));
+    }
+
+    private Set<String> wordsIn(Set<Path> modules) {
+        return modules.stream()
+                .filter(known::containsKey)
+                .flatMap(module -> known.get(module).all.stream())
+                .collect(Collectors.toSet());
     }
 
     private Words read(Path module) {

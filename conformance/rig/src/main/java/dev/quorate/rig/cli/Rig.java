@@ -3,6 +3,7 @@ package dev.quorate.rig.cli;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.server.cli.ByteSize;
 import dev.quorate.suite.cli.Quorate;
+import java.util.List;
 
 /** The command line with the commands that test Quorate itself. A release does not have them. */
 public final class Rig {
@@ -15,7 +16,7 @@ public final class Rig {
 
     /** Runs a command and returns its exit status. */
     public static int run(String... arguments) {
-        return Quorate.commandLine(new TortureCommand(), new BenchCommand(), new MutantsCommand())
+        return Quorate.commandLine(List.of(arguments), new TortureCommand(), new BenchCommand(), new MutantsCommand())
                 .execute(arguments);
     }
 

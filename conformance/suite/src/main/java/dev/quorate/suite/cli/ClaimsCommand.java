@@ -138,8 +138,8 @@ final class ClaimsCommand implements Callable<Integer> {
     /** Parses the command that decides a claim. */
     private ClaimDecider decider(Claim claim) {
         try {
-            ParseResult parsed =
-                    Quorate.commandLine().parseArgs(claim.arguments().toArray(String[]::new));
+            ParseResult parsed = Quorate.commandLine(claim.arguments())
+                    .parseArgs(claim.arguments().toArray(String[]::new));
             while (parsed.hasSubcommand()) {
                 parsed = parsed.subcommand();
             }

@@ -1,5 +1,6 @@
 package dev.quorate.suite.cli;
 
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
@@ -14,7 +15,7 @@ public final class CommandReference {
     /** The page, in Markdown. */
     public static String text() {
         StringBuilder text = new StringBuilder("# Commands\n\nWhat each command says with `--help`.\n");
-        add(text, "##", Quorate.commandLine());
+        add(text, "##", Quorate.commandLine(List.of()));
         return text.toString();
     }
 

@@ -74,15 +74,20 @@ public final class Quorate {
             System.err.println("`quorate %s` is now `quorate %s`".formatted(arguments[0], RENAMED.get(arguments[0])));
             return Status.BAD_INPUT.exitStatus();
         }
-        return commandLine().execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
+        return commandLine(List.of(arguments)).execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
     }
 
-    /** Creates the command line with the usual commands, and with these. */
-    public static CommandLine commandLine(Object... more) {
+    /**
+     * Creates the command line with the usual commands, and with {@code more}. The server's commands take long to
+     * create, so they are left out if the arguments begin with another command.
+     */
+    public static CommandLine commandLine(List<String> arguments, Object... more) {
         CommandLine all = new CommandLine(new Quorate());
         List.of(more).forEach(all::addSubcommand);
         all.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler(EXPLAIN);
-        ServerCommands.all().forEach(command -> all.addSubcommand(command.getCommandName(), command));
+        if (arguments.isEmpty() || !all.getSubcommands().containsKey(arguments.get(0))) {
+            ServerCommands.all().forEach(command -> all.addSubcommand(command.getCommandName(), command));
+        }
         // Options that show the help and the version, without a line each in the help.
         all.getCommandSpec()
                 .addOption(OptionSpec.builder("-h", "--help")

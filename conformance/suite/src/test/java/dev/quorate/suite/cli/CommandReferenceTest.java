@@ -3,6 +3,7 @@ package dev.quorate.suite.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,7 +14,7 @@ class CommandReferenceTest {
     void theHelpAndTheReferenceHaveEveryCommand() {
         String help = Run.of().text();
         String reference = CommandReference.text();
-        for (String command : Quorate.commandLine().getSubcommands().keySet()) {
+        for (String command : Quorate.commandLine(List.of()).getSubcommands().keySet()) {
             assertTrue(help.contains("\n  " + command + " "), command);
             assertTrue(reference.contains("\n## quorate " + command + "\n"), command);
         }
