@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks are emptied, and each server is started again as always. */
 @Timeout(120)
+@Execution(ExecutionMode.CONCURRENT) // These tests mostly wait for timeouts.
 class ReplacedDiskTest {
     private static final NodeId ONE = new NodeId("1");
     private static final NodeId TWO = new NodeId("2");

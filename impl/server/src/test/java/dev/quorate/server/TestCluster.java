@@ -8,8 +8,10 @@ import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.testing.Await;
+import dev.quorate.testing.Ports;
 import dev.quorate.testing.Proxy;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -86,9 +88,17 @@ final class TestCluster implements AutoCloseable {
                                 protocol,
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .withReplica(options),
-                new EtcdPort.Config(
-                        endpoints.getOrDefault(id, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
-                        Optional.empty()));
+                new EtcdPort.Config(endpoints.containsKey(id) ? endpoints.get(id) : freeAddress(), Optional.empty()));
+    }
+
+    /** An address that is still free when its server starts again. */
+    private static InetSocketAddress freeAddress() {
+        try {
+            return new InetSocketAddress(
+                    InetAddress.getLoopbackAddress(), Ports.free(1).get(0));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Gives a server another address, or its first one. It must not run. */
@@ -101,6 +111,8 @@ final class TestCluster implements AutoCloseable {
 
     void stop(NodeId id) {
         servers.remove(id).close();
+        // A server of another cluster may get the old port.
+        proxies.get(id).forwardTo(NOWHERE);
     }
 
     /** Deletes everything on the disk of a server that does not run. */
