@@ -145,9 +145,14 @@ class WhatIfTest {
     private static void compare(Trace trace) {
         Scenario<?, ?, ?, ?> scenario = Committed.again(trace);
         scenario.run(20);
-        assertEquals("", browser.ask("protocols.begin(arguments[0])", Itf.print(trace)));
-        assertEquals("", browser.ask("protocols.follow(arguments[0])", scenario.link()));
-        assertEquals(Itf.print(scenario.trace(0)), browser.ask("protocols.trace(0)"));
-        assertEquals((long) scenario.violatedAt().orElse(-1), browser.ask("protocols.violatedAt()"));
+        // One question, because a round trip to the browser takes about as long as an answer.
+        assertEquals(
+                List.of("", "", Itf.print(scenario.trace(0)), (long)
+                        scenario.violatedAt().orElse(-1)),
+                browser.ask(
+                        "[protocols.begin(arguments[0]), protocols.follow(arguments[1]), protocols.trace(0),"
+                                + " protocols.violatedAt()]",
+                        Itf.print(trace),
+                        scenario.link()));
     }
 }

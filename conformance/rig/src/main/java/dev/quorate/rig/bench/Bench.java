@@ -19,6 +19,7 @@ import java.util.function.Consumer;
  */
 public final class Bench {
 
+    /** The disk is measured for this long, or for as long as a system if that is shorter. */
     private static final Duration PROBE = Duration.ofSeconds(1);
 
     /**
@@ -60,11 +61,12 @@ public final class Bench {
     /** Measures the systems. One that fails is left out of the following rounds. */
     public Measurements run(List<Contender> contenders) throws IOException {
         Files.createDirectories(folder);
+        Duration probe = options.window().compareTo(PROBE) < 0 ? options.window() : PROBE;
         for (int round = 1; round <= options.rounds(); round++) {
             progress.accept("round " + round + ": the disk");
             measurements.addDisk(
-                    DiskProbe.forcesPerSecond(folder, 1, PROBE),
-                    DiskProbe.forcesPerSecond(folder, Contenders.SERVERS, PROBE));
+                    DiskProbe.forcesPerSecond(folder, 1, probe),
+                    DiskProbe.forcesPerSecond(folder, Contenders.SERVERS, probe));
             for (Contender contender : contenders) {
                 if (!measurements.failures().containsKey(contender.name())) {
                     measure(contender, round);

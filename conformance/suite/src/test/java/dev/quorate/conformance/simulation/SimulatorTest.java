@@ -75,16 +75,17 @@ class SimulatorTest {
 
     @Test
     void theSameSeedGivesTheSameRuns() {
-        assertEquals(record(7), record(7), "two simulations with seed 7");
-        assertNotEquals(record(7), record(8), "another seed gives other runs");
+        List<Object> first = record(7);
+        assertEquals(first, record(7), "two simulations with seed 7");
+        assertNotEquals(first, record(8), "another seed gives other runs");
     }
 
     @Test
     void aRunCanBeRepeatedAloneByItsNumber() {
         Options all = options("chaos", 3, 20_000);
-        List<String> whole = new ArrayList<>();
+        List<Object> whole = new ArrayList<>();
         Simulator.simulate(binding, all, recorder(whole), line -> {});
-        List<String> third = new ArrayList<>();
+        List<Object> third = new ArrayList<>();
         Simulator.simulate(
                 binding,
                 new Options(3, all.seed(), all.steps(), all.runSteps(), Optional.of(3L), all.profile(), ReadMode.LOG),
@@ -95,7 +96,7 @@ class SimulatorTest {
         for (int run = 1; run <= 3; run++) {
             start += 1 + whole.subList(start + 1, whole.size()).indexOf("started");
         }
-        List<String> wholeThird = whole.subList(whole.subList(0, start - 1).lastIndexOf("started"), start);
+        List<Object> wholeThird = whole.subList(whole.subList(0, start - 1).lastIndexOf("started"), start);
         assertEquals(wholeThird, third, "the third run");
     }
 
@@ -119,14 +120,14 @@ class SimulatorTest {
         return new Options(nodes, 42, steps, 5000, Optional.empty(), Profile.of(profile), ReadMode.LOG);
     }
 
-    private List<String> record(long seed) {
-        List<String> lines = new ArrayList<>();
+    private List<Object> record(long seed) {
+        List<Object> lines = new ArrayList<>();
         Options options = new Options(5, seed, 20_000, 5000, Optional.empty(), Profile.CHAOS, ReadMode.LOG);
         Simulator.simulate(binding, options, recorder(lines), line -> {});
         return lines;
     }
 
-    private static Observer<Node, Event, Message> recorder(List<String> lines) {
+    private static Observer<Node, Event, Message> recorder(List<Object> lines) {
         return new Observer<>() {
             @Override
             public void started(Map<NodeId, Node> initial) {
@@ -135,8 +136,7 @@ class SimulatorTest {
 
             @Override
             public void stepped(NodeId node, Event event, Node after, Set<Message> sent, Map<NodeId, Long> clock) {
-                // Leaves out the node's maps and sets, because each JVM prints them in another order.
-                lines.add(event + " " + after.log() + " " + sent + " " + clock);
+                lines.add(List.of(event, after, List.copyOf(sent), Map.copyOf(clock)));
             }
 
             @Override
