@@ -57,8 +57,15 @@
     <selenium.version>4.53.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <zookeeper.version>3.9.5</zookeeper.version>
-    <!-- Most tests are short: the optimizing compiler costs them more than it saves. -->
-    <surefire.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.jvm>
+    <!--
+      Most tests are short: the optimizing compiler costs them more than it saves. Without it, the JVM would keep too
+      little room for compiled code. conformance/checks.jvm explains the options for memory.
+    -->
+    <surefire.jvm>
+      -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
+      -XX:NewRatio=1 -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=256m
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+    </surefire.jvm>
     <!-- The source files that the published Javadoc of a library describes: those that its users call. -->
     <javadoc.files>**</javadoc.files>
     <!-- The first of the three tiers of tests, which conformance/rig/README.md describes. Profiles choose the others. -->
