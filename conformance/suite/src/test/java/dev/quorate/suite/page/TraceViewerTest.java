@@ -321,11 +321,14 @@ class TraceViewerTest {
         assertTrue(elements < 1_000, elements + " elements");
     }
 
+    @Tag("sized")
     @Test
     void everyCommittedTraceIsDrawn() throws IOException {
         Files.writeString(folder.resolve("all.html"), Pages.of(Repository.TRACES.files()));
         browser.driver().get(Browser.address(folder.resolve("all.html")));
         browser.driver().manage().timeouts().scriptTimeout(Duration.ofMinutes(5));
+        // A dozen steps of each trace, and its last one, are enough to see every kind of event.
+        int samples = Boolean.getBoolean("quorate.full") ? 12 : 4;
         Object drawn = browser.ask("""
                 (() => {
                     let steps = 0;
@@ -335,8 +338,7 @@ class TraceViewerTest {
                         if (!DRAWINGS[spec] || !DRAWINGS[spec](player.trace.node(0, player.trace.nodes[0]), player.trace.nodes[0], constants)) {
                             return `${name}: no drawing for ${spec}`;
                         }
-                        // A dozen steps of each trace, and its last one, are enough to see every kind of event.
-                        const stride = Math.ceil(player.trace.last / 12) || 1;
+                        const stride = Math.ceil(player.trace.last / arguments[0]) || 1;
                         for (let i = 0; i < player.trace.last + stride; i += stride, steps++) {
                             player.goTo(Math.min(i, player.trace.last));
                             const cards = document.querySelectorAll("#stage .card").length;
@@ -347,7 +349,7 @@ class TraceViewerTest {
                         }
                     }
                     return steps > traces.length;
-                })()""");
+                })()""", samples);
         assertEquals(true, drawn);
     }
 
