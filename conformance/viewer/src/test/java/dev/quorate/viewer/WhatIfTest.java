@@ -137,6 +137,8 @@ class WhatIfTest {
     /** Each step that a reader can choose, and then what happens by itself: in the browser as on the JVM. */
     @TestFactory
     Stream<DynamicTest> theBrowserComputesWhatTheJvmComputes() {
+        // The page loads the protocols when the panel opens.
+        open(14);
         return Traces.files(Repository.TRACES.root()).stream()
                 .map(file -> dynamicTest(
                         Repository.TRACES.root().relativize(file).toString(), () -> compare(Itf.read(file))));
