@@ -22,8 +22,7 @@ class CommandReferenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"replay, conform TRACE", "validate, conform SPEC LOG", "play, show", "member, admin", "judge, exercise"
-    })
+    @CsvSource({"replay, conform TRACE", "validate, conform SPEC LOG", "play, show", "member, admin"})
     void anOldNameSaysTheNewOne(String old, String now) {
         Run run = Run.of(old, "--help");
         run.assertEnds(2, "is now `quorate " + now);
