@@ -93,7 +93,7 @@ public final class Judge {
     }
 
     /**
-     * Does not report these rules, such as {@code "ReadQuorum"}. After a guard is broken, the rest of its run is
+     * Does not report these rules, such as {@code "ReadQuorum"}. After a guard is broken, the rest of its run may be
      * checked only for harm.
      */
     public Judge ignoring(String... titles) {

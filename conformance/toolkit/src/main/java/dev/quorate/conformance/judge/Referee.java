@@ -22,7 +22,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Watches one run. It passes the facts to the protocol's monitor until a guard is broken. Independently of that, it
+ * Watches one run. It passes the facts to the protocol's monitor until that throws a breach. Independently of that, it
  * compares what state machines and clients see, so that it can tell the harm that follows.
  */
 final class Referee {
@@ -237,7 +237,7 @@ final class Referee {
         return monitor;
     }
 
-    /** Whether no guard is broken yet. */
+    /** Whether the monitor still follows the run. */
     boolean isMonitoring() {
         return isMonitoring;
     }

@@ -112,7 +112,7 @@ class RefereeTest {
         n1LeadsWith(A);
         sends(2, 1, new Fetch(1, 1, 7));
         stores(2, new StoreLog(1, List.of(A)));
-        assertThrows(RuntimeException.class, () -> referee.monitor().committed(1, 1));
+        assertThrows(RuntimeException.class, () -> referee.monitor().committed(2, 1));
         sends(2, 1, new Fetch(1, 1, 1));
         assertEquals("c1", referee.monitor().committed(1, 1));
         assertBroken();
@@ -150,6 +150,26 @@ class RefereeTest {
         stores(1, new StoreTerm(1, 0));
         sends(1, 2, new Heartbeat(1, 0));
         assertBroken("Elected");
+    }
+
+    @Test
+    void anEarlyCommitDoesNotHideALaterBreach() {
+        n1LeadsWith(A);
+        sends(1, 2, new Heartbeat(1, 1));
+        saw(2, new Fact.Applied(1, "c2"));
+        assertBroken("Replicated", "AppliesCommitted");
+    }
+
+    @Test
+    void whatFollowsFromAnEarlyCommitIsNoFurtherBreach() {
+        n1LeadsWith(A);
+        saw(1, new Fact.Applied(1, "c1"));
+        asks(2, 2, 0, 0);
+        votes(3, 2, 2);
+        stores(2, new StoreLog(1, List.of(Entry.of(2, "c2"))));
+        acknowledges(3, 2, Entry.of(2, "c2"));
+        saw(2, new Fact.Applied(1, "c2"));
+        assertBroken("Replicated", "Agreement");
     }
 
     @Test

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * <p>Some steps show in no message, so the monitor takes them for the nodes. A node leads when it first sends or stores
  * something as a leader, and votes for itself then if it needs to. A leader acknowledges its own entries when they are
  * on its disk. An entry is committed as soon as the rules allow it, which is before any node can know.
+ *
+ * <p>A leader that commits too early changes no state of the rules, and some do so in most runs. So the monitor notes
+ * that and goes on, until a later leader lacks such an entry. Otherwise such a bug would hide all that follow it.
  */
 final class RaftMonitor implements Monitor {
     private static final int ANYBODY = 0;
@@ -72,6 +75,11 @@ final class RaftMonitor implements Monitor {
     private Log committed;
     private Config config;
 
+    /** The committed log with what leaders have committed too early, and the breach of the latest such commit. */
+    private Log declared;
+
+    private Breach early;
+
     RaftMonitor(RaftRules rules, Consumer<Breach> notes) {
         this.rules = rules;
         this.notes = notes;
@@ -79,6 +87,7 @@ final class RaftMonitor implements Monitor {
                 .mapToObj(id -> new Node(id, rules.empty))
                 .toList();
         committed = rules.empty;
+        declared = committed;
         config = rules.latest(committed);
         configs.add(config);
     }
@@ -211,6 +220,7 @@ final class RaftMonitor implements Monitor {
         if (needsOwnVote) {
             gives(n, n.id, term);
         }
+        declare(committed);
         n.led = Math.max(n.led, term);
         countOwnCopy(n);
         return leader;
@@ -361,19 +371,39 @@ final class RaftMonitor implements Monitor {
             if (log.length() > committed.length()) {
                 config = index >= leader.since ? leader.config : rules.latest(log);
                 committed = log;
+                declare(log);
             }
+        }
+    }
+
+    private void declare(Log log) {
+        declared = log.length() > declared.length() ? log : declared;
+        // LeaderCompleteness is proved, so only an early commit can be missing.
+        if (!rules.leaders.lastEntry().getValue().log.startsWith(declared)) {
+            throw early;
         }
     }
 
     /** A node treats an index as committed. If it is not, the latest leader that the node knows must explain it. */
     private void checkCommitted(Node n, long index) {
-        if (index > committed.length()) {
-            Leader leader = rules.leaders.get(Math.max(n.led, n.followed));
+        if (index <= declared.length()) {
+            return;
+        }
+        Leader leader = rules.leaders.get(Math.max(n.led, n.followed));
+        try {
             if (leader != null) {
                 RaftRules.checkCommit(leader, index);
             }
-            throw RaftRule.REPLICATED.broken("n%d treats index %d as committed, but follows no leader", n.id, index);
+        } catch (Breach breach) {
+            if (leader.node != n.id || index > leader.log.length()) {
+                throw breach;
+            }
+            early = breach;
+            notes.accept(breach);
+            declare(leader.log.prefix(index));
+            return;
         }
+        throw RaftRule.REPLICATED.broken("n%d treats index %d as committed, but follows no leader", n.id, index);
     }
 
     /** The entries that a snapshot stands for. Unless a rule is broken, they are committed. */
@@ -387,7 +417,7 @@ final class RaftMonitor implements Monitor {
 
     private void checkSnapshot(Node n, long index, long term) {
         checkCommitted(n, index);
-        Log snapshot = committed.prefix(index);
+        Log snapshot = declared.prefix(index);
         if (snapshot.last().term() != term && index > 0) {
             throw CommonRule.APPLIES_COMMITTED.broken(
                     "n%d has a snapshot that ends with %s, but %s is committed",
@@ -398,7 +428,7 @@ final class RaftMonitor implements Monitor {
     @Override
     public String committed(int node, long index) {
         checkCommitted(node(node), index);
-        return committed.prefix(index).last().command();
+        return declared.prefix(index).last().command();
     }
 
     @Override
