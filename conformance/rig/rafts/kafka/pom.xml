@@ -1,0 +1,105 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.quorate</groupId>
+    <artifactId>quorate-rafts</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>quorate-rafts-kafka</artifactId>
+  <name>Quorate adapter for Kafka's KRaft</name>
+
+  <properties>
+    <library.version>4.4.0</library.version>
+    <!-- The folder in src with the class Release, and the classifier of the jars with Kafka's disk and clock. -->
+    <api>4.4</api>
+    <mocks>test-fixtures</mocks>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-raft</artifactId>
+      <version>${library.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-raft</artifactId>
+      <version>${library.version}</version>
+      <classifier>${mocks}</classifier>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>${library.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>${library.version}</version>
+      <classifier>${mocks}</classifier>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <version>1.7.36</version>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compileSourceRoots>
+            <root>${project.basedir}/src/main/java</root>
+            <root>${project.basedir}/src/${api}</root>
+          </compileSourceRoots>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <id>newest</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-server-common</artifactId>
+          <version>${library.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>2.7.2</id>
+      <activation>
+        <property>
+          <name>library.version</name>
+          <value>2.7.2</value>
+        </property>
+      </activation>
+      <properties>
+        <api>2.7</api>
+        <mocks>test</mocks>
+      </properties>
+    </profile>
+    <profile>
+      <id>2.8.0</id>
+      <activation>
+        <property>
+          <name>library.version</name>
+          <value>2.8.0</value>
+        </property>
+      </activation>
+      <properties>
+        <api>2.8</api>
+        <mocks>test</mocks>
+      </properties>
+    </profile>
+  </profiles>
+</project>
