@@ -53,24 +53,21 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
 
     /** An exception of the adapter. */
     record Crash(Event event, Throwable thrown) {
-        private String exception() {
-            return thrown + Watchdog.placeOf(thrown.getStackTrace());
-        }
-
         /** Crashes with the same cause are reported once. Numbers and lists in a message differ from run to run. */
         String cause() {
-            StackTraceElement[] stack = thrown.getStackTrace();
-            return stack.length > 0
-                    ? thrown.getClass().getName() + Watchdog.placeOf(stack)
-                    : thrown.toString()
-                            .lines()
-                            .reduce("", (earlier, last) -> last)
-                            .replaceFirst("[\\d\\[{'].*", "");
+            if (thrown instanceof Pipe.Failure) {
+                String lastLine = thrown.getMessage().lines().reduce("", (earlier, later) -> later);
+                return lastLine.replaceFirst("[\\d\\[{'].*", "");
+            }
+            return thrown.getClass().getName() + Watchdog.placeOf(thrown.getStackTrace());
         }
 
         @Override
         public String toString() {
-            return "n%d, in \"%s\": %s".formatted(event.node(), event.kind(), exception());
+            String what = thrown instanceof Pipe.Failure
+                    ? thrown.getMessage()
+                    : thrown + Watchdog.placeOf(thrown.getStackTrace());
+            return "n%d, in \"%s\": %s".formatted(event.node(), event.kind(), what);
         }
     }
 

@@ -103,7 +103,7 @@ public record Judgement(
             lines.add(line("  harm", cause.harm().get().what()));
             lines.add(line("", where(cause.harm().get())));
         } else if (kind != Rule.Kind.HARM && kind != Rule.Kind.PROGRESS) {
-            lines.add(line("  harm", "not found; the proof of safety does not cover this code"));
+            lines.add(line("  harm", "not found; a longer --effort may find it"));
         }
     }
 

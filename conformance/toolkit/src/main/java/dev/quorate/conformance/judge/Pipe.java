@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.Serial;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** A child process that answers each line with one line. */
 final class Pipe {
@@ -22,13 +23,6 @@ final class Pipe {
 
         Failure(String message) {
             super(message.strip());
-            // The judge's stack says nothing about the program.
-            setStackTrace(new StackTraceElement[0]);
-        }
-
-        @Override
-        public String toString() {
-            return getMessage();
         }
     }
 
@@ -40,7 +34,9 @@ final class Pipe {
     private int limit;
     private volatile Process process;
     private Thread errorReader;
-    private StringBuffer errors;
+
+    /** The end of what the current process has written to its standard error. */
+    private AtomicReference<String> errors;
 
     Pipe(List<String> command, boolean showsErrors) {
         this.command = List.copyOf(command);
@@ -61,7 +57,7 @@ final class Pipe {
         }
         position = 0;
         limit = 0;
-        StringBuffer tail = new StringBuffer();
+        AtomicReference<String> tail = new AtomicReference<>("");
         InputStream stream = process.getErrorStream();
         errors = tail;
         errorReader = new Thread(() -> keepErrors(stream, tail), "standard error of the adapter");
@@ -69,14 +65,15 @@ final class Pipe {
         errorReader.start();
     }
 
-    private void keepErrors(InputStream stream, StringBuffer tail) {
+    private void keepErrors(InputStream stream, AtomicReference<String> tail) {
         byte[] bytes = new byte[KEPT_ERRORS];
         try {
             for (int count = stream.read(bytes); count >= 0; count = stream.read(bytes)) {
                 if (showsErrors) {
                     System.err.write(bytes, 0, count);
                 }
-                tail.append(new String(bytes, 0, count, UTF_8)).delete(0, Math.max(0, tail.length() - KEPT_ERRORS));
+                String text = tail.get() + new String(bytes, 0, count, UTF_8);
+                tail.set(text.substring(Math.max(0, text.length() - KEPT_ERRORS)));
             }
         } catch (IOException e) {
             // The process was killed, so there is nothing more to read.
@@ -129,7 +126,7 @@ final class Pipe {
             Thread.currentThread().interrupt();
         }
         kill();
-        List<String> lines = errors.toString().lines().toList();
+        List<String> lines = errors.get().lines().toList();
         return how + "\n" + String.join("\n", lines.subList(Math.max(0, lines.size() - 6), lines.size()));
     }
 
