@@ -149,7 +149,7 @@ const drawJudged = term => s => ({
     role: s.leads ? "Leader" : "",
     leads: s.leads,
     facts: [[term, text(s.term)], ...unless(isNone(s.votedFor), "vote", s.votedFor),
-        ...unless(isEmpty(s.applied), "applied", (s.applied.length > 3 ? ["…", ...s.applied.slice(-3)] : s.applied).join(" ")),
+        ...unless(isEmpty(s.applied), "applied", (s.applied.length > 3 ? ["…", ...s.applied.slice(-2)] : s.applied).join(" ")),
         ...unless(isNone(s.answered), "read", s.answered)],
     log: s.log.map((entry, i) => {
         const [, at, content] = /^(-?\d+):(.*)/s.exec(entry);

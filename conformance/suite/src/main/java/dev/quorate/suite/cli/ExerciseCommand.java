@@ -31,7 +31,7 @@ final class ExerciseCommand implements Callable<Integer> {
     private static final long POLL_MILLIS = 300;
 
     /** The time for shrinking a failure, and again for finding its harm. */
-    private static final Duration EFFORT = Duration.ofSeconds(3);
+    private static final Duration EFFORT = Duration.ofSeconds(5);
 
     @Parameters(paramLabel = "DIR", description = "The folder with your Raft.")
     private Path folder;

@@ -6,13 +6,13 @@ package dev.quorate.suite.exercise;
  */
 public enum ExerciseStage {
     /** No client sends a command (§5.2). */
-    ELECTIONS(100_000),
+    ELECTIONS(50_000),
     /** Only n1 has an election timer, so there is one leader (§5.3). */
-    REPLICATION(100_000),
+    REPLICATION(50_000),
     /** Leaders change, and their logs conflict (§5.4). */
-    SAFETY(1_000_000),
+    SAFETY(500_000),
     /** Nodes also restart (Figure 2). */
-    RESTARTS(300_000);
+    RESTARTS(200_000);
 
     /** The length of its search. */
     final long steps;

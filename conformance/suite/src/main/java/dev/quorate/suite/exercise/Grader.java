@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 /** Lets the judge search a student's Raft for broken rules, and explains the first failure. */
 public final class Grader {
     /** A doubt makes the search this many times as long. */
-    private static final int DOUBT_FACTOR = 10;
+    private static final int DOUBT_FACTOR = 20;
 
     private static final int PRINTED_LINES = 10;
 
@@ -69,7 +69,8 @@ public final class Grader {
         if (!result.passed() || hints.doubt().isEmpty()) {
             return result;
         }
-        Result longer = search(stage, judge.seed(~seed).steps(DOUBT_FACTOR * steps));
+        // In a small cluster, a wrong count is often right by accident.
+        Result longer = search(stage, judge.seed(~seed).sizes(5).steps(DOUBT_FACTOR * steps));
         List<String> report = new ArrayList<>(longer.report());
         if (longer.passed()) {
             add(report, "doubt", hints.doubt().orElseThrow());

@@ -28,7 +28,7 @@ final class StudentAdapter implements Adapter {
      * A log grows freely to this length, and then by one command in {@link #TICKS_PER_COMMAND} ticks. So even a leader
      * that repairs one entry with each heartbeat has enough time when the faults end.
      */
-    private static final int SHORT_LOG = 16;
+    private static final int SHORT_LOG = 80;
 
     private static final int TICKS_PER_COMMAND = 10;
 
@@ -55,7 +55,9 @@ final class StudentAdapter implements Adapter {
         try {
             node = type.newInstance(id, nodes);
         } catch (InvocationTargetException e) {
-            throw new IllegalStateException(e.getCause());
+            IllegalStateException thrown = new IllegalStateException(e.getCause());
+            thrown.setStackTrace(studentsLines(e.getCause()));
+            throw thrown;
         }
         state = node.state();
         resetTimer();

@@ -55,7 +55,7 @@ abstract class Node {
      */
     record AppendEntriesReply(String from, String to, int term, boolean success, int matchIndex) implements Message {}
 
-    // The cluster.
+    // The cluster. These two fields are set after the constructor, and before any method is called.
 
     /** The name of this node. */
     String id;

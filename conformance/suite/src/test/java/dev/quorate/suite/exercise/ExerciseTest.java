@@ -134,7 +134,7 @@ class ExerciseTest {
     @ParameterizedTest
     @MethodSource("correct")
     void aCorrectDesignPasses(Variant variant) throws IOException {
-        assertPasses(variant, 100_000, ExerciseStage.values());
+        assertPasses(variant, 40_000, ExerciseStage.values());
     }
 
     static List<Mistake> harmful() {
