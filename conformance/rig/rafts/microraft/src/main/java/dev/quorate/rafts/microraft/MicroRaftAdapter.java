@@ -70,7 +70,7 @@ public final class MicroRaftAdapter implements Adapter, Transport {
                 .setLeaderHeartbeatTimeoutSecs(settings.nextInt(2, 5))
                 .setLeaderElectionTimeoutMillis(1950)
                 .setAppendEntriesRequestBatchSize(1 << settings.nextInt(4))
-                .setCommitCountToTakeSnapshot(5 << settings.nextInt(4))
+                .setCommitCountToTakeSnapshot(List.of(5, 10, 20, 1000).get(settings.nextInt(4)))
                 .setMaxPendingLogEntryCount(100)
                 .setTransferSnapshotsFromFollowersEnabled(settings.nextBoolean())
                 .build();
