@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.logging.LogManager;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.Message;
@@ -46,10 +45,6 @@ public final class JGroupsAdapter implements Adapter {
     private static final String QUERY = "?";
     private static final int VOTE_TIMEOUT_TICKS = 2;
 
-    static {
-        LogManager.getLogManager().reset();
-    }
-
     private final Host host;
     private final Path folder = Files.createTempDirectory("jgroups-raft");
 
@@ -57,7 +52,7 @@ public final class JGroupsAdapter implements Adapter {
     private final Address[] addresses;
 
     private RAFT raft;
-    private SteppedElection election;
+    private SteppedNode node;
     private List<Address> members;
     private int starts;
     private int views;
@@ -84,41 +79,30 @@ public final class JGroupsAdapter implements Adapter {
         Log disk = new Disk();
         disk.init(folder.toString(), Map.of());
         raft = new RAFT().raftId(name).log(disk).stateMachine(new Counter());
-        raft.members(host.voters().stream().map(node -> "n" + node).toList());
-        // With this interval, the main loop resends at once if its queue is empty, and never blocks.
-        raft.resendInterval(0);
-        election = new SteppedElection();
-        Protocol stack = new Stack();
-        raft.setId(RAFT.RAFT_ID).setAddress(addresses[host.id()]);
-        raft.setUpProtocol(stack).setDownProtocol(election);
-        election.setId(ELECTION.ELECTION_ID).setAddress(addresses[host.id()]);
-        election.setUpProtocol(raft).setDownProtocol(stack);
-        election.init();
-        raft.init();
-        raft.runner = new SteppedElection.Switch();
-        raft.start();
+        raft.members(host.voters().stream().map(id -> "n" + id).toList());
+        node = new SteppedNode(raft, addresses[host.id()], new Stack());
     }
 
     @Override
     public void view(Set<Integer> reachable) {
-        members = reachable.stream().sorted().map(node -> addresses[node]).toList();
-        election.up(new Event(Event.VIEW_CHANGE, View.create(members.get(0), ++views, members)));
+        members = reachable.stream().sorted().map(id -> addresses[id]).toList();
+        node.bottom().up(new Event(Event.VIEW_CHANGE, View.create(members.get(0), ++views, members)));
         work();
     }
 
     @Override
     public void tick() {
         if (++ticksInTerm >= VOTE_TIMEOUT_TICKS) {
-            election.timeOut();
+            node.timeOut();
         }
-        runMainLoop();
+        node.runMainLoop();
         work();
     }
 
     @Override
     public void receive(int from, Object message) {
         if (message instanceof Message real) {
-            election.up(real);
+            node.bottom().up(real);
         }
         work();
     }
@@ -152,24 +136,18 @@ public final class JGroupsAdapter implements Adapter {
 
     @Override
     public void restart() throws Exception {
-        election.abandon();
-        raft.log().close();
+        node.kill();
         start();
     }
 
     @Override
     public void close() throws Exception {
-        election.abandon();
-        raft.log().close();
+        node.kill();
         raft.log().delete();
     }
 
-    /** Runs the library's two threads until both wait. */
     private void work() {
-        if (raft.processingQueueSize() > 0) {
-            runMainLoop();
-        }
-        election.advance();
+        node.advance();
         if (raft.currentTerm() != term) {
             term = raft.currentTerm();
             ticksInTerm = 0;
@@ -181,18 +159,7 @@ public final class JGroupsAdapter implements Adapter {
         }
     }
 
-    private void runMainLoop() {
-        try {
-            raft.processQueue();
-        } catch (IllegalStateException e) {
-            // The loop drops the commands of a former leader in this way, and its thread goes on.
-            if (!String.valueOf(e.getMessage()).startsWith("I'm not the leader")) {
-                throw e;
-            }
-        }
-    }
-
-    private static int node(Address address) {
+    private static int idOf(Address address) {
         return (int) ((ExtendedUUID) address).getLeastSignificantBits();
     }
 
@@ -241,8 +208,8 @@ public final class JGroupsAdapter implements Adapter {
             message.setSrc(raft.getAddress());
             Summary summary = summary(message);
             for (Address to : message.dest() == null ? members : List.of(message.dest())) {
-                if (node(to) != host.id() || !message.isFlagSet(Message.TransientFlag.DONT_LOOPBACK)) {
-                    host.send(node(to), message, summary);
+                if (idOf(to) != host.id() || !message.isFlagSet(Message.TransientFlag.DONT_LOOPBACK)) {
+                    host.send(idOf(to), message, summary);
                 }
             }
             return null;

@@ -1,26 +1,39 @@
 package org.jgroups.protocols.raft;
 
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.logging.LogManager;
+import org.jgroups.Address;
 import org.jgroups.stack.Protocol;
 import org.jgroups.util.DefaultThreadFactory;
 import org.jgroups.util.ResponseCollector;
 import org.jgroups.util.Runner;
 
 /**
- * The library's election, with a voting thread that runs only while the caller waits for it. A round of voting blocks
- * until the responses arrive, so it needs a real thread.
+ * The protocols RAFT and ELECTION, with threads that run only while the caller waits. The main loop runs in the caller's
+ * thread. A round of voting blocks until the responses arrive, so it needs a real one.
  */
-final class SteppedElection extends ELECTION {
+final class SteppedNode {
     private static final ExecutorService THREADS =
             Executors.newCachedThreadPool(new DefaultThreadFactory("voting", true));
 
+    static {
+        LogManager.getLogManager().reset();
+    }
+
+    private static final class Election extends ELECTION {
+        void round() {
+            runVotingProcess();
+        }
+    }
+
     /** Records whether the library wants a thread to run, and starts none. */
-    static final class Switch extends Runner {
+    private static final class Switch extends Runner {
         private boolean isOn;
 
         Switch() {
@@ -45,6 +58,8 @@ final class SteppedElection extends ELECTION {
         }
     }
 
+    private final RAFT raft;
+    private final Election election = new Election();
     private final Switch voting = new Switch();
     private final Semaphore resumed = new Semaphore(0);
 
@@ -53,7 +68,9 @@ final class SteppedElection extends ELECTION {
 
     private boolean isWaiting;
 
-    SteppedElection() throws ReflectiveOperationException {
+    /** Starts the protocols. {@code stack} stands for all that is below and above them. */
+    SteppedNode(RAFT raft, Address address, Protocol stack) throws Exception {
+        this.raft = raft;
         replace("voting_thread", voting);
         replace("votes", new ResponseCollector<RaftHeader>() {
             @Override
@@ -63,6 +80,16 @@ final class SteppedElection extends ELECTION {
                 return hasAllResponses();
             }
         });
+        raft.setId(RAFT.RAFT_ID).setAddress(address);
+        raft.setUpProtocol(stack).setDownProtocol(election);
+        election.setId(ELECTION.ELECTION_ID).setAddress(address);
+        election.setUpProtocol(raft).setDownProtocol(stack);
+        election.init();
+        raft.init();
+        // With this interval, the main loop resends at once if its queue is empty, and never blocks.
+        raft.resendInterval(0);
+        raft.runner = new Switch();
+        raft.start();
     }
 
     private void replace(String name, Object value) throws ReflectiveOperationException {
@@ -70,12 +97,32 @@ final class SteppedElection extends ELECTION {
         boolean isOld = ELECTION.class.getSuperclass() == Protocol.class;
         Field field = (isOld ? ELECTION.class : ELECTION.class.getSuperclass()).getDeclaredField(name);
         field.setAccessible(true);
-        field.set(this, value);
+        field.set(election, value);
     }
 
-    /** Lets the voting thread run until it has to wait for responses, or is stopped. */
+    /** The lower protocol, where messages and views arrive. */
+    Protocol bottom() {
+        return election;
+    }
+
+    /** Handles the waiting requests. If there are none, a leader resends what its followers lack. */
+    void runMainLoop() {
+        try {
+            raft.processQueue();
+        } catch (IllegalStateException e) {
+            // The loop drops the commands of a former leader in this way, and its thread goes on.
+            if (!String.valueOf(e.getMessage()).startsWith("I'm not the leader")) {
+                throw e;
+            }
+        }
+    }
+
+    /** Lets both threads run until they have to wait. */
     void advance() {
-        if (getVotes().hasAllResponses()) {
+        if (raft.processingQueueSize() > 0) {
+            runMainLoop();
+        }
+        if (election.getVotes().hasAllResponses()) {
             timeOut();
         }
         while (!isWaiting && voting.isRunning()) {
@@ -90,10 +137,11 @@ final class SteppedElection extends ELECTION {
         }
     }
 
-    /** Ends the current round without a result. */
-    void abandon() {
-        getVotes().reset();
+    /** Ends the current round of voting without a result, and closes the log. */
+    void kill() throws IOException {
+        election.getVotes().reset();
         timeOut();
+        raft.log().close();
     }
 
     private void await(Runnable wake) {
@@ -109,7 +157,7 @@ final class SteppedElection extends ELECTION {
 
     private void round() {
         try {
-            runVotingProcess();
+            election.round();
             paused.complete(false);
         } catch (RuntimeException | Error e) {
             paused.completeExceptionally(e);
