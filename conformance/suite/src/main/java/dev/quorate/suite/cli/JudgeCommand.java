@@ -94,8 +94,8 @@ final class JudgeCommand implements Callable<Integer> {
     @Option(
             names = "--effort",
             paramLabel = "TIME",
-            defaultValue = "5s",
-            description = "Time to shrink each failure, and again to find its harm; 0 for neither. Default: 5s.")
+            defaultValue = "10s",
+            description = "Time to shrink each failure, and again to find its harm; 0 for neither. Default: 10s.")
     private String effort;
 
     @Option(

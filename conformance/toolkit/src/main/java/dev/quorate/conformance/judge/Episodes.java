@@ -146,7 +146,7 @@ final class Episodes {
         int leader = run.referee().leader();
         for (int attempt = 0; attempt < 3 && run.referee().newest() == before; attempt++) {
             if (attempt > 0 || !NodeSet.has(group, leader)) {
-                leader = elect(driver.oneOf(NodeSet.list(group)), false);
+                leader = elect(bestBeside(driver.oneOf(NodeSet.list(group))), false);
             }
             run.request(Verb.PROPOSE, leader);
             for (int beats = 0; beats < 3; beats++) {

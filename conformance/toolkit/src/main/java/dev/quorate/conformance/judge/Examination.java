@@ -6,6 +6,7 @@ import dev.quorate.conformance.judge.adapter.Traits;
 import dev.quorate.conformance.judge.adapter.Traits.Feature;
 import dev.quorate.conformance.judge.rules.CommonRule;
 import dev.quorate.conformance.judge.rules.Rule;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -65,16 +66,27 @@ final class Examination {
 
     /** The shortest scenario with the same cause. With less than that, a rare bug would shrink to a simpler one. */
     Shown shrink(Noted noted, List<Scenario> scenarios) {
-        return shrink(
-                scenarios,
-                run -> causes(run).stream()
-                        .filter(other -> other.cause().equals(noted.cause()))
-                        .findFirst());
+        Function<JudgedRun, Optional<Noted>> same = run -> causes(run).stream()
+                .filter(other -> other.cause().equals(noted.cause()))
+                .findFirst();
+        List<Scenario> candidates = new ArrayList<>(scenarios);
+        if (noted.rule().kind() == Rule.Kind.PROGRESS) {
+            // Most steps of an attempt wait for the recovery. So first wait less, and see whether the result still
+            // stalls.
+            Subject impatient = subject.recoveringWithin(Recovery.TICKS / 8);
+            scenarios.stream()
+                    .filter(scenario -> same.apply(scenario.play(impatient)).isPresent())
+                    .findFirst()
+                    .map(scenario -> shrink(impatient, List.of(scenario), same).scenario())
+                    .filter(shorter -> same.apply(shorter.play(subject)).isPresent())
+                    .ifPresent(shorter -> candidates.set(0, shorter));
+        }
+        return shrink(subject, candidates, same);
     }
 
-    private Shown shrink(List<Scenario> scenarios, Function<JudgedRun, Optional<Noted>> breach) {
+    private Shown shrink(Subject nodes, List<Scenario> scenarios, Function<JudgedRun, Optional<Noted>> breach) {
         Shrinking.Failing shortest =
-                new Shrinking(subject, run -> breach.apply(run).map(run::scenario), deadline()).shortest(scenarios);
+                new Shrinking(nodes, run -> breach.apply(run).map(run::scenario), deadline()).shortest(scenarios);
         return new Shown(shortest.scenario(), breach.apply(shortest.run()).orElseThrow());
     }
 
@@ -89,24 +101,29 @@ final class Examination {
     /**
      * A scenario in which a breach does harm.
      *
-     * @param known a run in which harm has followed such a breach, perhaps for another reason
+     * @param scenario the shortest scenario of the breach
+     * @param whole some whole runs with such a breach. They may have what shrinking has removed and the harm needs, such
+     *     as a rival's entry
      */
-    Optional<Shown> harm(Noted noted, Scenario scenario, Optional<Scenario> known) {
+    Optional<Shown> harm(Noted noted, Scenario scenario, List<Scenario> whole) {
         Rule rule = noted.rule();
         if (rule.kind() == Rule.Kind.HARM || rule.kind() == Rule.Kind.PROGRESS) {
             return Optional.empty();
         }
         Subject narrow = narrowed(rule, scenario);
-        Optional<Shown> found = known.map(harmful -> harmful.with(harmful.lines().stream()
-                                .filter(line -> Scenario.isPossible(line, narrow.traits()))
-                                .toList())
-                        .play(subject))
-                .flatMap(run -> blame(noted, run));
+        BooleanSupplier isOverTime = deadline();
+        List<Scenario> beginnings = new ArrayList<>(List.of(scenario));
+        Optional<Shown> found = Optional.empty();
+        for (int i = 0; i < whole.size() && found.isEmpty() && !isOverTime.getAsBoolean(); i++) {
+            JudgedRun run = whole.get(i).within(narrow.traits()).play(subject);
+            found = blame(noted, run);
+            withCause(noted, run).map(run::scenario).ifPresent(beginnings::add);
+        }
         SplittableRandom random = new SplittableRandom(settings.seed);
-        for (BooleanSupplier isOverTime = deadline(); found.isEmpty() && !isOverTime.getAsBoolean(); ) {
+        while (found.isEmpty() && !isOverTime.getAsBoolean()) {
+            Scenario beginning = beginnings.get(random.nextBoolean() ? 0 : random.nextInt(beginnings.size()));
             found = blame(
-                    noted,
-                    new JudgedRun(narrow, scenario.setup()).play(begun -> provoke(rule, scenario, begun, random)));
+                    noted, new JudgedRun(narrow, beginning.setup()).play(run -> provoke(rule, beginning, run, random)));
         }
         return found;
     }
@@ -117,8 +134,7 @@ final class Examination {
         scenario.lines().forEach(line -> line.verb().feature().ifPresent(features::add));
         Traits all = subject.traits();
         features.retainAll(all.features());
-        Traits traits = new Traits(all.delivery(), features, all.sizes());
-        return new Subject(subject.rules(), subject.factory(), traits, subject.watchdog());
+        return subject.with(new Traits(all.delivery(), features, all.sizes()));
     }
 
     /** Shrinks for the harm alone. If the breach then disappears, another bug was the reason. */
@@ -127,14 +143,18 @@ final class Examination {
             return Optional.empty();
         }
         Search.checkDeterministic(run);
-        return Optional.of(shrink(List.of(run.scenario()), Examination::harm))
+        return Optional.of(shrink(subject, List.of(run.scenario()), Examination::harm))
                 .filter(shown -> isHarmful(noted, shown.scenario().play(subject)));
     }
 
     private static boolean isHarmful(Noted noted, JudgedRun run) {
-        return harmOf(noted.rule(), run).isPresent()
-                && run.referee().noted().stream()
-                        .anyMatch(other -> other.cause().equals(noted.cause()));
+        return harmOf(noted.rule(), run).isPresent() && withCause(noted, run).isPresent();
+    }
+
+    private static Optional<Noted> withCause(Noted noted, JudgedRun run) {
+        return run.referee().noted().stream()
+                .filter(other -> other.cause().equals(noted.cause()))
+                .findFirst();
     }
 
     /**

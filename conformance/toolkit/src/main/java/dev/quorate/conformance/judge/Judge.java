@@ -44,7 +44,7 @@ public final class Judge {
     long seed = 1;
     long steps = DEFAULT_STEPS;
     Duration time = Duration.ofDays(365);
-    Duration effort = Duration.ofSeconds(5);
+    Duration effort = Duration.ofSeconds(10);
     boolean stopsAtFirst;
     Path folder = Path.of("target", "judge");
     Consumer<String> progress = text -> {};
@@ -105,7 +105,7 @@ public final class Judge {
         return this;
     }
 
-    /** The time for shrinking a failure, and again for finding its harm. Default: 5 s. Zero does neither. */
+    /** The time for shrinking a failure, and again for finding its harm. Default: 10 s. Zero does neither. */
     public Judge effort(Duration each) {
         effort = each;
         return this;
@@ -150,7 +150,15 @@ public final class Judge {
      * @throws BadInputException if the adapter hangs, reports nonsense, or is not deterministic
      */
     public Judgement search() {
-        return watched(subject -> new Search(this, subject).run());
+        AtomicReference<Search> search = new AtomicReference<>();
+        try {
+            return watched(subject ->
+                    search.updateAndGet(none -> new Search(this, subject)).run());
+        } catch (BadInputException e) {
+            throw search.get() == null
+                    ? e
+                    : new BadInputException(e.getMessage() + search.get().rescue(), e);
+        }
     }
 
     /**

@@ -31,7 +31,7 @@ public record Judgement(
     /**
      * One way to break a rule. Several causes may come from one bug.
      *
-     * @param trigger the type of message, or the other event, after which it shows
+     * @param trigger the type of message, or the other event, with which it shows; for a stall, the messages that go on
      * @param runs the number of runs in which it showed
      * @param firstStep the number of steps until it first showed, and {@code firstSecond} the time
      * @param harm a scenario in which a write is lost or a read is stale because of it, if the search has found one
@@ -45,8 +45,8 @@ public record Judgement(
             Example example,
             Optional<Example> harm) {}
 
-    /** One kind of exception, and the number of runs that it has ended. */
-    public record Crash(long runs, Example example) {}
+    /** One kind of exception, with the number of runs that it has ended, and of steps until the first. */
+    public record Crash(long runs, long firstStep, Example example) {}
 
     /** OK only if no rule is broken, nothing has crashed, and every feature was tested. */
     public Status status() {
@@ -95,7 +95,7 @@ public record Judgement(
         lines.add(line(
                 "",
                 format(
-                        "after \"%s\", in %,d of the runs, first after %,d steps and %.1f s",
+                        "with \"%s\", in %,d of the runs, first after %,d steps and %.1f s",
                         cause.trigger(), cause.runs(), cause.firstStep(), cause.firstSecond())));
         lines.add(line("", where(cause.example())));
         Rule.Kind kind = cause.rule().kind();

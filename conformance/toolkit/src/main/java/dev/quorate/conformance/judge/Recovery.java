@@ -13,7 +13,10 @@ import java.util.Optional;
 /** The end of a run: no more faults, all nodes tick in turn, and all messages arrive in order. */
 final class Recovery {
     /** Time for 40 of the longest election timeouts that an adapter should have. */
-    private static final int ROUNDS = 400;
+    static final int TICKS = 400;
+
+    /** The messages in this many last ticks of a stall tell one kind of stall from another. */
+    private static final int LAST_TICKS = 12;
 
     /** Some nodes answer every message at once, for ever. They must not keep the others from ticking. */
     private static final int MAX_DELIVERIES = 100;
@@ -24,10 +27,13 @@ final class Recovery {
     /** Commands and reads with higher numbers are new. */
     private final int old;
 
+    private final int rounds;
     private int running;
+    private int firstOfLastLetters;
 
-    private Recovery(JudgedRun run) {
+    private Recovery(JudgedRun run, int rounds) {
         this.run = run;
+        this.rounds = rounds;
         referee = run.referee();
         old = run.lastNumber();
         running = NodeSet.all(run.setup().nodes());
@@ -35,24 +41,18 @@ final class Recovery {
 
     /** Ends the faults, and notes a breach if the cluster does not recover. */
     static void demand(JudgedRun run) {
-        new Recovery(run)
-                .play(ROUNDS)
+        Recovery recovery = new Recovery(run, run.subject().recoveryTicks());
+        recovery.play()
                 .filter(stall -> run.referee().isMonitoring())
-                .ifPresent(stall -> {
-                    run.referee()
-                            .begin(
-                                    new Event(Verb.HEAL, Event.ALL, 0),
-                                    run.events().size());
-                    run.referee().note(stall);
-                });
+                .ifPresent(stall -> run.referee().note(stall, recovery.lastMessages()));
     }
 
     /** Ends the faults for a short while, so that differences between the nodes show. */
     static void allow(JudgedRun run) {
-        new Recovery(run).play(ROUNDS / 16);
+        new Recovery(run, TICKS / 16).play();
     }
 
-    private Optional<Breach> play(int rounds) {
+    private Optional<Breach> play() {
         run.heals();
         if (run.delivery() == Delivery.VIEWS) {
             run.execute(Verb.PARTITION, Event.ALL, 0);
@@ -62,8 +62,11 @@ final class Recovery {
         // A scenario must say "tick *" if it has leases, or shrinking could pull the clocks apart.
         boolean together = run.events().stream().anyMatch(event -> event.verb() == Verb.LEASE_READ);
         for (int round = 0; round < rounds && stall().isPresent(); round++) {
-            if (round == ROUNDS / 2) {
+            if (round == rounds / 2) {
                 stopRemovedNodes();
+            }
+            if (round == rounds - LAST_TICKS) {
+                firstOfLastLetters = run.letters().size();
             }
             for (int node : together ? List.of(Event.ALL) : NodeSet.list(running)) {
                 run.execute(Verb.TICK, node, 0);
@@ -75,6 +78,18 @@ final class Recovery {
             }
         }
         return stall();
+    }
+
+    private String lastMessages() {
+        List<String> kinds = run
+                .letters()
+                .subList(firstOfLastLetters, run.letters().size())
+                .stream()
+                .map(letter -> Letter.kindOf(letter.text()))
+                .distinct()
+                .sorted()
+                .toList();
+        return kinds.isEmpty() ? "silence" : String.join(", ", kinds);
     }
 
     /** Removed nodes may disturb the others for ever, so an operator shuts them down (thesis, section 4.2.3). */
@@ -125,17 +140,17 @@ final class Recovery {
         Optional<Long> index = newCommand();
         if (index.isEmpty()) {
             return Optional.of(CommonRule.PROGRESS.broken(
-                    "after %d ticks without faults, no node has applied a new command", ROUNDS));
+                    "after %d ticks without faults, no node has applied a new command", rounds));
         }
         List<Integer> behind = referee.monitor().config().voters().stream()
                 .filter(node -> referee.position(node) < index.get())
                 .toList();
         if (!behind.isEmpty()) {
             return Optional.of(CommonRule.PROGRESS.broken(
-                    "after %d ticks without faults, %s have not caught up", ROUNDS, Entry.names(behind)));
+                    "after %d ticks without faults, %s have not caught up", rounds, Entry.names(behind)));
         }
         return lacksRead()
-                ? Optional.of(CommonRule.PROGRESS.broken("after %d ticks without faults, no read was answered", ROUNDS))
+                ? Optional.of(CommonRule.PROGRESS.broken("after %d ticks without faults, no read was answered", rounds))
                 : Optional.empty();
     }
 }

@@ -30,7 +30,7 @@ final class Referee {
      * A breach, and when it happened.
      *
      * @param events the number of the run's events up to this one
-     * @param trigger the kind of that event
+     * @param trigger the kind of that event; for a stall, the kinds of messages that go on
      */
     record Noted(Breach breach, int events, String trigger) {
         Rule rule() {
@@ -80,10 +80,14 @@ final class Referee {
         events = count;
     }
 
+    private void note(Breach breach) {
+        note(breach, cause == null ? Verb.START.word() : cause.kind());
+    }
+
     /** Keeps the first breach of each rule. */
-    void note(Breach breach) {
+    void note(Breach breach, String trigger) {
         if (noted.stream().noneMatch(earlier -> earlier.rule() == breach.rule())) {
-            noted.add(new Noted(breach, events, cause == null ? Verb.START.word() : cause.kind()));
+            noted.add(new Noted(breach, events, trigger));
             isHarmed |= breach.rule().kind() == Rule.Kind.HARM;
         }
     }

@@ -72,6 +72,11 @@ record Scenario(Rules rules, Setup setup, List<Line> lines) {
         return new Scenario(rules, setup, others);
     }
 
+    /** This scenario without the lines that need other features. */
+    Scenario within(Traits traits) {
+        return with(lines.stream().filter(line -> isPossible(line, traits)).toList());
+    }
+
     boolean has(Verb verb) {
         return lines.stream().anyMatch(line -> line.verb == verb);
     }

@@ -37,6 +37,7 @@ final class Search {
     /** The runs that have failed in the same way. */
     private final class Group {
         private static final int KEPT = 3;
+        private static final int KEPT_WHOLE = 12;
 
         final long firstStep = counts.get("steps");
         final double firstSecond = seconds();
@@ -44,8 +45,18 @@ final class Search {
         long runs;
         Noted noted;
 
-        /** A run in which harm has followed. */
-        Optional<Scenario> harmful = Optional.empty();
+        /** Whole runs for the search for harm. Those in which harm has followed come first. */
+        final List<Scenario> whole = new ArrayList<>();
+
+        int harmful;
+
+        void keepWhole(JudgedRun run) {
+            if (harmful < KEPT && Examination.harmOf(noted.rule(), run).isPresent()) {
+                whole.add(harmful++, run.scenario());
+            } else if (whole.size() < KEPT_WHOLE && noted.rule().kind() != Rule.Kind.PROGRESS) {
+                whole.add(run.scenario());
+            }
+        }
 
         void add(JudgedRun run, int events, Supplier<Scenario> scenario) {
             runs++;
@@ -68,6 +79,7 @@ final class Search {
     private final Map<String, Group> breaches = new LinkedHashMap<>();
     private final Map<String, Group> crashes = new LinkedHashMap<>();
     private final Map<String, Integer> names = new HashMap<>();
+    private boolean isExamining;
 
     Search(Judge settings, Subject subject) {
         this.settings = settings;
@@ -84,6 +96,7 @@ final class Search {
                     () -> String.format(Locale.ROOT, "%,d steps, %d causes", counts.get("steps"), breaches.size()));
         } while (!isOver());
         double seconds = seconds();
+        isExamining = true;
         List<String> untested = new ArrayList<>();
         EVIDENCE.forEach((feature, evidence) -> {
             if (counts.getOrDefault(evidence, 1L) == 0) {
@@ -100,6 +113,18 @@ final class Search {
         return new Judgement(subject.rules(), causes, crashes(), untested, ignored, counts, seconds);
     }
 
+    /** Says what the search had found before the adapter failed, and how to get the report on that. */
+    String rescue() {
+        List<String> rules = breaches.values().stream()
+                .map(group -> group.noted.rule().title())
+                .distinct()
+                .toList();
+        return rules.isEmpty() || isExamining
+                ? ""
+                : "%nEarlier runs have broken %s. A search of %s steps ends before this run, and reports them."
+                        .formatted(String.join(", ", rules), counts.get("steps"));
+    }
+
     private double seconds() {
         return (System.nanoTime() - began) / 1e9;
     }
@@ -113,18 +138,16 @@ final class Search {
     }
 
     private void take(JudgedRun run) {
-        count(run);
-        if (counts.get("runs") <= ALWAYS_REPEATED || counts.get("runs") % REPEAT_INTERVAL == 0) {
+        long earlier = counts.getOrDefault("runs", 0L);
+        if (earlier < ALWAYS_REPEATED || earlier % REPEAT_INTERVAL == 0) {
             checkDeterministic(run);
         }
+        count(run);
         for (Noted noted : examination.causes(run)) {
             Group group = breaches.computeIfAbsent(noted.cause(), cause -> new Group());
             group.noted = noted;
             group.add(run, noted.events(), () -> run.scenario(noted));
-            if (group.harmful.isEmpty() && Examination.harmOf(noted.rule(), run).isPresent()) {
-                checkDeterministic(run);
-                group.harmful = Optional.of(run.scenario());
-            }
+            group.keepWhole(run);
         }
         run.crash()
                 .ifPresent(crash -> crashes.computeIfAbsent(crash.cause(), cause -> new Group())
@@ -162,7 +185,7 @@ final class Search {
         settings.progress.accept("looking for the harm of breaking " + rule.title());
         String name = name(rule.name());
         Optional<Example> harm = examination
-                .harm(breach.noted(), breach.scenario(), group.harmful)
+                .harm(breach.noted(), breach.scenario(), group.whole)
                 .map(shown -> example(shown.noted().breach().getMessage(), shown.scenario(), name + "-harm"));
         Example example = example(breach.noted().breach().getMessage(), breach.scenario(), name);
         return new Judgement.Cause(
@@ -175,7 +198,7 @@ final class Search {
             settings.progress.accept("shrinking a crash");
             Scenario scenario = examination.shrinkCrash(cause, group.shortest);
             String what = scenario.play(subject).crash().map(Object::toString).orElse(cause);
-            found.add(new Judgement.Crash(group.runs, example(what, scenario, name("crash"))));
+            found.add(new Judgement.Crash(group.runs, group.firstStep, example(what, scenario, name("crash"))));
         });
         return found;
     }

@@ -5,5 +5,21 @@ import dev.quorate.conformance.judge.adapter.Adapter;
 import dev.quorate.conformance.judge.adapter.Traits;
 import dev.quorate.conformance.judge.rules.Rules;
 
-/** The implementation that is judged, and the watchdog over its calls. */
-record Subject(Rules rules, Adapter.Factory factory, Traits traits, Watchdog<JudgedRun> watchdog) {}
+/**
+ * The implementation that is judged, and the watchdog over its calls.
+ *
+ * @param recoveryTicks how long the cluster may take to recover when the faults have ended
+ */
+record Subject(Rules rules, Adapter.Factory factory, Traits traits, Watchdog<JudgedRun> watchdog, int recoveryTicks) {
+    Subject(Rules rules, Adapter.Factory factory, Traits traits, Watchdog<JudgedRun> watchdog) {
+        this(rules, factory, traits, watchdog, Recovery.TICKS);
+    }
+
+    Subject with(Traits other) {
+        return new Subject(rules, factory, other, watchdog, recoveryTicks);
+    }
+
+    Subject recoveringWithin(int ticks) {
+        return new Subject(rules, factory, traits, watchdog, ticks);
+    }
+}
