@@ -90,7 +90,7 @@ public record Exercise(Path folder) {
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
                 Classes classes = new Classes(files);
                 Stream<Path> own = Files.list(folder)) {
-            List<JavaFileObject> sources = new ArrayList<>(List.of(new Source(BRIDGE), new Source(GIVEN)));
+            List<JavaFileObject> sources = new ArrayList<>(List.of(source(BRIDGE), source(GIVEN)));
             files.getJavaFileObjects(own.filter(Exercise::isOwn).sorted().toArray(Path[]::new))
                     .forEach(sources::add);
             List<String> options = List.of("-proc:none", "-nowarn", "-g", "-cp", System.getProperty("java.class.path"));
@@ -110,8 +110,7 @@ public record Exercise(Path folder) {
     }
 
     private static boolean isOwn(Path file) {
-        String name = file.getFileName().toString();
-        return name.endsWith(".java") && !isGiven(name);
+        return file.toString().endsWith(".java") && !isGiven(file.getFileName().toString());
     }
 
     /** Whether the student has not written this file. */
@@ -128,18 +127,13 @@ public record Exercise(Path folder) {
     }
 
     /** A source that is not in the student's folder. */
-    private static final class Source extends SimpleJavaFileObject {
-        private final String name;
-
-        Source(String name) {
-            super(URI.create("given:///" + name), Kind.SOURCE);
-            this.name = name;
-        }
-
-        @Override
-        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return resource(name);
-        }
+    private static JavaFileObject source(String name) {
+        return new SimpleJavaFileObject(URI.create("given:///" + name), JavaFileObject.Kind.SOURCE) {
+            @Override
+            public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+                return resource(name);
+            }
+        };
     }
 
     /** Keeps compiled classes in memory. */

@@ -80,10 +80,8 @@ public final class Grader {
     }
 
     private Judge judge(ExerciseStage stage, Adapter.Factory factory) {
-        Judge judge = new Judge(Rules.RAFT, factory)
-                .untilFirstFailure()
-                .effort(effort)
-                .savingIn(folder);
+        Judge judge = new Judge(Rules.RAFT, factory);
+        judge.sizes(3, 4, 5).untilFirstFailure().effort(effort).savingIn(folder);
         if (stage == ExerciseStage.ELECTIONS) {
             judge.ignoring(CommonRule.PROGRESS.title());
         }
@@ -109,9 +107,8 @@ public final class Grader {
         } else if (judgement.counts().get("leaders") == 0) {
             Path scenario = folder.resolve("no-leader.txt");
             AtomicFile.write(scenario, "judge raft with 3 nodes, 3 voters, seed 1\nheal\n");
-            add(report, "broken", "No node ever becomes the leader.");
-            Path page = explain(report, stage, scenario);
-            report.add(1, line("", "see " + page));
+            add(report, "broken", "No node ever becomes the leader.\nsee " + folder.resolve("replay.html"));
+            explain(report, stage, scenario);
         }
         return new Result(report.isEmpty(), judgement.counts().get("steps"), report);
     }
@@ -120,8 +117,8 @@ public final class Grader {
         add(report, label, example.what() + "\nsee " + example.page());
     }
 
-    /** Plays a failure again, and adds how it differs from the spec and what the code prints. Returns its page. */
-    private Path explain(List<String> report, ExerciseStage stage, Path scenario) {
+    /** Plays a failure again, and adds how it differs from the spec and what the code prints. */
+    private void explain(List<String> report, ExerciseStage stage, Path scenario) {
         Hints hints = new Hints();
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         Judge judge = judge(stage, host -> {
@@ -129,14 +126,11 @@ public final class Grader {
             printed.reset();
             return new StudentAdapter(host, type, stage, hints);
         });
-        Path page = printingTo(printed, () -> judge.replay(scenario)).page();
+        printingTo(printed, () -> judge.replay(scenario));
         hints.best().forEach(hint -> add(report, "hint", hint));
         List<String> lines = printed.toString(StandardCharsets.UTF_8).lines().toList();
-        add(
-                report,
-                "printed",
-                String.join("\n", lines.subList(Math.max(0, lines.size() - PRINTED_LINES), lines.size())));
-        return page;
+        int first = Math.max(0, lines.size() - PRINTED_LINES);
+        add(report, "printed", String.join("\n", lines.subList(first, lines.size())));
     }
 
     private static <T> T printingTo(OutputStream target, Supplier<T> work) {
@@ -157,10 +151,6 @@ public final class Grader {
 
     private static void add(List<String> report, String label, String text) {
         int first = report.size();
-        text.lines().forEach(each -> report.add(line(report.size() == first ? label : "", each)));
-    }
-
-    private static String line(String label, String text) {
-        return "%-10s%s".formatted(label, text);
+        text.lines().forEach(each -> report.add("%-10s%s".formatted(report.size() == first ? label : "", each)));
     }
 }

@@ -83,27 +83,22 @@ final class Hints {
                                 > Math.max(1, ours.votesGranted().size());
             case LEADER ->
                 ours.matchIndex().entrySet().stream()
-                        .anyMatch(match -> !match.getKey().equals(event.node())
-                                && theirs.matchIndex().getOrDefault(match.getKey(), 0) > match.getValue());
+                        .anyMatch(match -> theirs.matchIndex().getOrDefault(match.getKey(), 0) > match.getValue());
         };
     }
 
-    private static Map<String, String> fields(Node s, List<String> messages) {
+    private static Map<String, String> fields(Node s, List<String> sent) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("currentTerm", String.valueOf(s.currentTerm()));
         fields.put("votedFor", String.valueOf(s.votedFor().orElse(null)));
         fields.put("role", s.role().name());
-        fields.put(
-                "log",
-                s.log().stream().map(e -> e.term() + ":" + e.command()).toList().toString());
+        fields.put("log", StudentAdapter.entries(s.log()).toString());
         fields.put("commitIndex", String.valueOf(s.commitIndex()));
         fields.put("votesGranted", new TreeSet<>(s.votesGranted()).toString());
         fields.put("nextIndex", new TreeMap<>(s.nextIndex()).toString());
         fields.put("matchIndex", new TreeMap<>(s.matchIndex()).toString());
         // The messages to the other peers are much the same.
-        fields.put(
-                "messages that differ",
-                messages.isEmpty() ? "none" : messages.get(0) + (messages.size() > 1 ? ", ..." : ""));
+        fields.put("messages that differ", sent.isEmpty() ? "none" : sent.get(0) + (sent.size() > 1 ? ", ..." : ""));
         return fields;
     }
 

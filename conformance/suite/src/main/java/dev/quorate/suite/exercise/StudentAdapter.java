@@ -5,7 +5,6 @@ import dev.quorate.conformance.judge.adapter.Entry;
 import dev.quorate.conformance.judge.adapter.Host;
 import dev.quorate.conformance.judge.adapter.RaftFacts;
 import dev.quorate.conformance.judge.adapter.Summary;
-import dev.quorate.conformance.judge.adapter.Traits;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.raft.Event;
@@ -49,8 +48,8 @@ final class StudentAdapter implements Adapter {
         this.host = host;
         this.stage = stage;
         this.hints = hints;
-        id = name(host.id());
-        nodes = host.nodes().stream().map(StudentAdapter::name).toList();
+        id = new NodeId("n" + host.id());
+        nodes = host.nodes().stream().map(peer -> new NodeId("n" + peer)).toList();
         StepLimit.reset();
         try {
             node = type.newInstance(id, nodes);
@@ -61,11 +60,6 @@ final class StudentAdapter implements Adapter {
         }
         state = node.state();
         resetTimer();
-    }
-
-    @Override
-    public Traits traits() {
-        return Traits.of(Traits.Delivery.DATAGRAMS, Traits.Feature.RESTARTS).withSizes(3, 4, 5);
     }
 
     @Override
@@ -133,8 +127,7 @@ final class StudentAdapter implements Adapter {
         List<Sent> sent = node.takeSent();
         hints.compare(nodes, before, event, state, sent);
         store(before);
-        if (state.role() == Role.LEADER
-                && (before.role() != Role.LEADER || before.currentTerm() != state.currentTerm())) {
+        if (state.role() == Role.LEADER && before.role() != Role.LEADER) {
             // The judge learns of a leader from its messages, and a student's leader may wait before it sends any.
             host.send(host.id(), "leads", new RaftFacts.Heartbeat(state.currentTerm(), 0));
         }
@@ -164,13 +157,9 @@ final class StudentAdapter implements Adapter {
             host.stored(new RaftFacts.StoreTerm(state.currentTerm(), vote));
         }
         if (!before.log().equals(state.log())) {
-            int kept = 0;
-            while (kept < Math.min(before.log().size(), state.log().size())
-                    && before.log().get(kept).equals(state.log().get(kept))) {
-                kept++;
-            }
-            host.stored(new RaftFacts.StoreLog(
-                    kept + 1L, entries(state.log().subList(kept, state.log().size()))));
+            int kept = Arrays.mismatch(before.log().toArray(), state.log().toArray());
+            List<Entry> rest = entries(state.log().subList(kept, state.log().size()));
+            host.stored(new RaftFacts.StoreLog(kept + 1L, rest));
         }
     }
 
@@ -189,17 +178,13 @@ final class StudentAdapter implements Adapter {
                 : new Summary.Other("Refusal term " + m.term() + ", matchIndex " + m.matchIndex());
     }
 
-    private static List<Entry> entries(List<dev.quorate.raft.Entry> entries) {
+    static List<Entry> entries(List<dev.quorate.raft.Entry> entries) {
         return entries.stream().map(StudentAdapter::entry).toList();
     }
 
     private static Entry entry(dev.quorate.raft.Entry entry) {
         String command = entry.command().name();
         return command.equals(StudentNode.NO_OP) ? Entry.noOp(entry.term()) : Entry.of(entry.term(), command);
-    }
-
-    private static NodeId name(int node) {
-        return new NodeId("n" + node);
     }
 
     private static int number(NodeId node) {

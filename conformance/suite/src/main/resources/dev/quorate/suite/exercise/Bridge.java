@@ -58,8 +58,8 @@ public final class Bridge implements StudentNode {
     @Override
     public List<Sent> takeSent() {
         List<Sent> sent = new ArrayList<>();
-        node.sent().forEach(message -> sent.add(new Sent(message, message(message))));
-        node.sent().clear();
+        node.sent.forEach(message -> sent.add(new Sent(message, message(message))));
+        node.sent.clear();
         return sent;
     }
 

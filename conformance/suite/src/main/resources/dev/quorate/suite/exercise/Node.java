@@ -89,7 +89,7 @@ abstract class Node {
 
     // Tools.
 
-    private final List<Message> sent = new ArrayList<>();
+    final List<Message> sent = new ArrayList<>();
 
     /** Sends a message. It may arrive late, twice or never. */
     final void send(Message message) {
@@ -99,10 +99,6 @@ abstract class Node {
             throw new IllegalArgumentException("the first election has the term 1, so nobody sends " + message);
         }
         sent.add(message);
-    }
-
-    final List<Message> sent() {
-        return sent;
     }
 
     /** The index of the last log entry; 0 if the log is empty. */
