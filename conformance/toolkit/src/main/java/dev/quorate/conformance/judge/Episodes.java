@@ -90,7 +90,7 @@ final class Episodes {
         }
     }
 
-    /** Forms a group. It keeps the leader or elects one, which is returned. */
+    /** Forms a group, which keeps the leader or elects one. Returns its leader. */
     private int chooseLeader() {
         int leader = run.referee().leader();
         if (!reigns.isEmpty() && driver.chance(0.2)) {
@@ -127,16 +127,18 @@ final class Episodes {
 
     /** This candidate, unless another node of the group has a later log and would refuse it. */
     private int bestBeside(int candidate) {
-        Comparator<List<Entry>> byEnd = Comparator.<List<Entry>>comparingLong(
-                        log -> log.isEmpty() ? 0 : log.get(log.size() - 1).term())
-                .thenComparingInt(List::size);
-        return Collections.max(
-                NodeSet.list(group),
-                Comparator.comparing(
-                                (Integer node) ->
-                                        run.referee().monitor().storedAt(node).log(),
-                                byEnd)
-                        .thenComparing(node -> node == candidate));
+        Comparator<Integer> byLog = Comparator.comparingLong(this::lastTerm)
+                .thenComparingInt(node -> log(node).size());
+        return Collections.max(NodeSet.list(group), byLog.thenComparing(node -> node == candidate));
+    }
+
+    private List<Entry> log(int node) {
+        return run.referee().monitor().storedAt(node).log();
+    }
+
+    private long lastTerm(int node) {
+        List<Entry> log = log(node);
+        return log.isEmpty() ? 0 : log.get(log.size() - 1).term();
     }
 
     /** Some nodes elect a leader if they can, and apply a new command without the others. */
@@ -204,9 +206,8 @@ final class Episodes {
                 lose(letter -> letter.number >= begun && letter.sender != candidate);
                 exchange(ALL_MESSAGES, isOver);
             }
-            if (!stands(candidate, begun)
-                    && before > 0
-                    && candidate == run.referee().leader()) {
+            boolean hasLed = before > 0 && candidate == run.referee().leader();
+            if (hasLed && !stands(candidate, begun)) {
                 // It does not step down by itself.
                 break;
             } else if (attempt % 2 == 1 && !isOver.getAsBoolean()) {
