@@ -22,13 +22,11 @@ public final class BugChecks {
 
     /** Whether a layer runs the code that has the bug. */
     public boolean applies(KnownBug bug, Layer layer) {
-        return isOfServer(layer)
-                ? BuggyReplicas.runs(bug, layer)
-                : !bug.family().spec().equals("server") && protocols.applies(bug, layer);
-    }
-
-    private static boolean isOfServer(Layer layer) {
-        return layer == Layer.REPLICAS || layer == Layer.RACES;
+        return switch (layer) {
+            case JUDGE -> JudgeLayer.applies(bug);
+            case REPLICAS, RACES -> BuggyReplicas.runs(bug, layer);
+            default -> !bug.family().spec().equals("server") && protocols.applies(bug, layer);
+        };
     }
 
     /** The finding of a layer that applies; empty if it misses the bug. */
@@ -40,13 +38,18 @@ public final class BugChecks {
             case SIMULATE -> protocols.simulate(bug);
             case VALIDATE -> protocols.validate(bug);
             case HISTORIES -> protocols.histories(bug);
+            case JUDGE -> JudgeLayer.find(bug);
             case REPLICAS, RACES -> BuggyReplicas.find(bug, layer);
         };
     }
 
     /** Looks for a bug where the layer has found it before. Empty if the layer misses it now. */
     public Optional<BugFinding> confirm(KnownBug bug, BugFinding known) {
-        return isOfServer(known.layer()) ? BuggyReplicas.confirm(bug, known) : protocols.confirm(bug, known);
+        return switch (known.layer()) {
+            case JUDGE -> JudgeLayer.confirm(bug, known);
+            case REPLICAS, RACES -> BuggyReplicas.confirm(bug, known);
+            default -> protocols.confirm(bug, known);
+        };
     }
 
     /**

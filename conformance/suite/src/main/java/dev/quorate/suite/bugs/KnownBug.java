@@ -5,12 +5,15 @@ import dev.quorate.bugs.Planted;
 import dev.quorate.bugs.PlantedBug;
 import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.binding.MachineBinding;
+import dev.quorate.conformance.judge.Judge;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.transition.StepChecker;
 import dev.quorate.conformance.value.Value;
+import dev.quorate.suite.adapters.OwnCore;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A bug of the {@link BugCatalog}.
@@ -62,11 +65,29 @@ public record KnownBug(String name, Bug about, Planted family, Method code) {
         return (MachineBinding) bindingIn(MACHINES);
     }
 
+    /** A judge of the core with the bug. */
+    Judge judge() {
+        try {
+            Class<?> cores = loader(PROTOCOLS).loadClass(OwnCore.class.getName());
+            Optional<?> core =
+                    (Optional<?>) cores.getMethod("named", String.class).invoke(null, family.spec());
+            return (Judge) cores.getMethod("judge").invoke(core.orElseThrow());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(name + " cannot be loaded", e);
+        }
+    }
+
+    private ClassLoader loader(List<String> packages) {
+        return plant().loader(type -> packages.stream().anyMatch(own -> type.startsWith(OURS + own)));
+    }
+
     private Object bindingIn(List<String> packages) {
         Class<?> correct = StepChecker.bindingOf(family.spec()).orElseThrow();
-        ClassLoader loader = plant().loader(type -> packages.stream().anyMatch(own -> type.startsWith(OURS + own)));
         try {
-            return loader.loadClass(correct.getName()).getConstructor().newInstance();
+            return loader(packages)
+                    .loadClass(correct.getName())
+                    .getConstructor()
+                    .newInstance();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(name + " cannot be loaded", e);
         }

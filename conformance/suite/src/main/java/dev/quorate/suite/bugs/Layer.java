@@ -8,6 +8,7 @@ public enum Layer {
     SIMULATE("simulate", "It reaches longer runs than any model."),
     VALIDATE("validate", "It also checks the logs of real servers."),
     HISTORIES("histories", "It needs no spec, so it also checks clusters of other systems."),
+    JUDGE("judge", "It allows every safe design, so it also checks the code of others."),
     REPLICAS("replicas", "It checks what surrounds the protocol: disks, snapshots and timers."),
     RACES("races", "It tries orders of threads that hardly ever happen in tests.");
 

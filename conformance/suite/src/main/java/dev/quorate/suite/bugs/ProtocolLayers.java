@@ -114,7 +114,7 @@ public final class ProtocolLayers {
             case SIMULATE -> simulate(bug, simulation);
             case VALIDATE -> validate(bug, simulation);
             case HISTORIES -> history(bug, simulation);
-            case REPLICAS, RACES -> throw new IllegalArgumentException("these layers check the server");
+            case JUDGE, REPLICAS, RACES -> throw new IllegalArgumentException("another class has this layer");
         };
     }
 

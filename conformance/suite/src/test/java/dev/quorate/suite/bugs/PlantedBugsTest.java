@@ -130,6 +130,34 @@ class PlantedBugsTest {
                 "run `quorate bugs --all --record conform`");
     }
 
+    /** The judge allows every safe design. So it must find each bug that is not excused here. */
+    @Test
+    void theJudgeFindsTheBugsOfRaft() {
+        Set<String> excused = Set.of(
+                // These cost time, memory or availability. They break no rule of safety.
+                "raft/ignored-term",
+                "raft/leader-stands",
+                "raft-complete/commands-during-transfer",
+                "raft-complete/disloyal-pre-vote",
+                "raft-complete/no-flow-control",
+                "raft-complete/only-latest-configuration",
+                "raft-complete/removed-leader",
+                "raft-complete/slow-backtracking",
+                "raft-complete/standing-learner",
+                // No harm is known: the quorum that commits a change has heard from the leader later than the old one.
+                "raft-complete/lease-outlives-membership",
+                // The judge empties no disk.
+                "raft-complete/rejoins-without-term");
+        assertEquals(
+                excused,
+                BUGS.stream()
+                        .filter(bug -> bug.family().spec().startsWith("raft"))
+                        .filter(bug -> RECORDED.of(bug, Layer.JUDGE).isEmpty())
+                        .map(KnownBug::name)
+                        .collect(Collectors.toSet()),
+                "run `quorate bugs NAME --record JUDGE`");
+    }
+
     /** Reads the file itself, because {@link Findings} hides a line of an unknown bug, and the first of two alike. */
     @Test
     void everyRecordedFindIsRepeated() throws IOException {
