@@ -21,6 +21,9 @@ final class Examination {
     /** A scenario, and the breach at its end. */
     record Shown(Scenario scenario, Noted noted) {}
 
+    /** A scenario, and what a client suffers at its end. */
+    record Harm(String what, Scenario scenario) {}
+
     private final Subject subject;
     private final Judge settings;
 
@@ -105,7 +108,7 @@ final class Examination {
      * @param whole some whole runs with such a breach. They may have what shrinking has removed and the harm needs, such
      *     as a rival's entry
      */
-    Optional<Shown> harm(Noted noted, Scenario scenario, List<Scenario> whole) {
+    Optional<Harm> harm(Noted noted, Scenario scenario, List<Scenario> whole) {
         Rule rule = noted.rule();
         if (rule.kind() == Rule.Kind.HARM || rule.kind() == Rule.Kind.PROGRESS) {
             return Optional.empty();
@@ -113,7 +116,7 @@ final class Examination {
         Subject narrow = narrowed(rule, scenario);
         BooleanSupplier isOverTime = deadline();
         List<Scenario> beginnings = new ArrayList<>(List.of(scenario));
-        Optional<Shown> found = Optional.empty();
+        Optional<Harm> found = Optional.empty();
         for (int i = 0; i < whole.size() && found.isEmpty() && !isOverTime.getAsBoolean(); i++) {
             JudgedRun run = whole.get(i).within(narrow.traits()).play(subject);
             found = blame(noted, run);
@@ -137,14 +140,20 @@ final class Examination {
         return subject.with(new Traits(all.delivery(), features, all.sizes()));
     }
 
-    /** Shrinks for the harm alone. If the breach then disappears, another bug was the reason. */
-    private Optional<Shown> blame(Noted noted, JudgedRun run) {
+    /**
+     * Shrinks for the harm alone. If the breach then disappears, another bug was the reason. If the time runs out, that
+     * stays open, and the result says so.
+     */
+    private Optional<Harm> blame(Noted noted, JudgedRun run) {
         if (!isHarmful(noted, run)) {
             return Optional.empty();
         }
         Search.checkDeterministic(run);
-        return Optional.of(shrink(subject, List.of(run.scenario()), Examination::harm))
-                .filter(shown -> isHarmful(noted, shown.scenario().play(subject)));
+        BooleanSupplier isOverTime = deadline();
+        Shown shown = shrink(subject, List.of(run.scenario()), Examination::harm);
+        String doubt = isOverTime.getAsBoolean() ? " (not fully shrunk, so another bug may be the reason)" : "";
+        return Optional.of(new Harm(shown.noted().breach().getMessage() + doubt, shown.scenario()))
+                .filter(harm -> isHarmful(noted, harm.scenario().play(subject)));
     }
 
     private static boolean isHarmful(Noted noted, JudgedRun run) {

@@ -186,7 +186,7 @@ final class Search {
         String name = name(rule.name());
         Optional<Example> harm = examination
                 .harm(breach.noted(), breach.scenario(), group.whole)
-                .map(shown -> example(shown.noted().breach().getMessage(), shown.scenario(), name + "-harm"));
+                .map(found -> example(found.what(), found.scenario(), name + "-harm"));
         Example example = example(breach.noted().breach().getMessage(), breach.scenario(), name);
         return new Judgement.Cause(
                 rule, group.noted.trigger(), group.runs, group.firstStep, group.firstSecond, example, harm);
