@@ -29,6 +29,11 @@ public enum OwnCore {
         return Arrays.stream(values()).filter(each -> each.word().equals(word)).findFirst();
     }
 
+    /** The core that runs the code of a spec. Zab needs an election, so it runs as a part of ZooKeeper. */
+    public static Optional<OwnCore> running(String spec) {
+        return spec.equals("zab-complete") ? Optional.of(ZOOKEEPER) : named(spec);
+    }
+
     /** The name in commands, such as {@code raft-complete}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
