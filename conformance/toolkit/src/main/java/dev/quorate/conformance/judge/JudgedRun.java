@@ -35,8 +35,8 @@ import java.util.function.Predicate;
  * One run of a cluster of adapters, in lock step.
  *
  * <p>The nodes are the protocol of a {@link Cluster}, which keeps what they have reported and the messages in transit.
- * Unlike a core, an adapter changes in each step. So only the latest state can take another one; earlier states are
- * the record from which scenarios and pictures are made.
+ * Unlike a core, an adapter changes in each step, so a run cannot go back to an earlier state. It is played again
+ * instead.
  */
 final class JudgedRun implements Protocol<Seen, Event, Letter> {
     /** More ticks than any election timeout should take. */
@@ -48,8 +48,8 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
             });
     private static final Simulation<Seen, Event, ?> NO_PROPERTIES = BINDING.simulation(new Constants(Map.of()));
 
-    /** A step that a node has taken, as part of the run's {@code event}-th event, and the state after it. */
-    record Taken(int event, Event at, Seen seen, Cluster<Seen, Event, Letter, ?> after) {}
+    /** A step that a node has taken, as part of the run's {@code event}-th event. */
+    record Taken(int event, Event at, Seen seen) {}
 
     /** An exception of the adapter. */
     record Crash(Event event, Throwable thrown) {
@@ -283,7 +283,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
         if (delivery() == Delivery.VIEWS) {
             lose(this::isOutOfView);
         }
-        history.add(new Taken(events.size(), event, reaction.after(), cluster));
+        history.add(new Taken(events.size(), event, reaction.after()));
         for (Fact fact : reaction.after().facts()) {
             try {
                 referee.saw(event.node(), fact, reaction.after().clock());

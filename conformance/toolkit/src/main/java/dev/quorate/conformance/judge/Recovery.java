@@ -21,6 +21,9 @@ final class Recovery {
     /** Some nodes answer every message at once, for ever. They must not keep the others from ticking. */
     private static final int MAX_DELIVERIES = 100;
 
+    /** With more messages in transit, they multiply faster than they arrive, and waiting only fills the memory. */
+    private static final int STORM = 3_000;
+
     private final JudgedRun run;
     private final Referee referee;
 
@@ -62,10 +65,17 @@ final class Recovery {
         // A scenario must say "tick *" if it has leases, or shrinking could pull the clocks apart.
         boolean together = run.events().stream().anyMatch(event -> event.verb() == Verb.LEASE_READ);
         for (int round = 0; round < rounds && stall().isPresent(); round++) {
+            if (run.inTransit().size() > STORM) {
+                return Optional.of(CommonRule.PROGRESS.broken(
+                        "without faults, messages multiply until more than %d are in transit", STORM));
+            }
             if (round == rounds / 2) {
                 stopRemovedNodes();
             }
-            if (round == rounds - LAST_TICKS) {
+            if (running != NodeSet.all(run.setup().nodes()) && run.delivery() != Delivery.VIEWS) {
+                run.lose(letter -> !NodeSet.has(running, letter.sender) || !NodeSet.has(running, letter.receiver));
+            }
+            if (round == 0 || round == rounds - LAST_TICKS) {
                 firstOfLastLetters = run.letters().size();
             }
             for (int node : together ? List.of(Event.ALL) : NodeSet.list(running)) {

@@ -9,6 +9,7 @@ import dev.quorate.conformance.check.Watchdog;
 import dev.quorate.conformance.judge.adapter.Adapter;
 import dev.quorate.conformance.judge.adapter.Host;
 import dev.quorate.conformance.judge.adapter.RaftFacts.Vote;
+import dev.quorate.conformance.judge.adapter.Summary;
 import dev.quorate.conformance.judge.adapter.Traits;
 import dev.quorate.conformance.judge.adapter.Traits.Delivery;
 import dev.quorate.conformance.judge.adapter.Traits.Feature;
@@ -259,6 +260,21 @@ class JudgeTest {
         };
         assertEquals(List.of("Progress"), rules(quick(idle).search()));
         assertEquals(Status.UNDECIDED, quick(idle).ignoring("Progress").search().status());
+    }
+
+    @Test
+    @Tag("long")
+    void aStormOfMessagesEndsTheRun() throws IOException {
+        Adapter.Factory echo = host -> new SmallRaft(host) {
+            @Override
+            public void receive(int from, Object message) {
+                host.nodes().forEach(node -> host.send(node, message, new Summary.Other("Echo")));
+            }
+        };
+        Path file = Files.writeString(folder.resolve("storm.txt"), "judge raft with 7 nodes, 7 voters, seed 1\nheal");
+        assertMentions(
+                "Progress: without faults, messages multiply",
+                quick(echo).replay(file).problems());
     }
 
     @Test
