@@ -78,12 +78,19 @@ IsAddedAgain(n, term) ==
         /\ nodes[p].currentTerm >= term
         /\ n \in Members(Configuration(nodes[p]))
 
+\* Could node n, with an empty log, elect a candidate that has missed the committed entry at index i?
+\* Such a candidate may still count n as a voter. Replaceable.
+CouldElectStale(n, i) ==
+    LET stale == {p \in Node \ {n} : ~Agrees(nodes[p].log, i, committed[i].entry.term)}
+    IN  \E p \in stale : IsQuorum(Configuration(nodes[p]), stale \cup {n})
+
 \* Has the cluster removed node n, and committed the removal in this term or an earlier one?
 IsRemoved(n, term) ==
     \E i \in DOMAIN committed :
         /\ committed[i].by <= term
         /\ \A j \in i..Len(committed) : n \notin Members(ConfigurationAt(CommittedLog, j))
         /\ ~IsAddedAgain(n, committed[i].by)
+        /\ ~CouldElectStale(n, i)
 
 \* May messages from or to node n still arrive?
 HasMessages(n) == \E m \in network : n \in {m.from, m.to}
@@ -94,6 +101,8 @@ HasMessages(n) == \E m \in network : n \in {m.from, m.to}
 \*    nothing. Afterwards, it is a new node, which joins as a learner.
 \*  - It starts in a term in which the others know of the removal. An earlier leader that does not
 \*    know of it would count n, so n must not obey that leader.
+\*  - The nodes that have missed the removal are no quorum, even with n. Our server demands more:
+\*    every other server must know of it.
 \*  - No message from or to the old server arrives. A connection belongs to one data folder, and
 \*    ends with it.
 \*

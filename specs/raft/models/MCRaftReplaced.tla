@@ -44,7 +44,7 @@ BeforeCommitted(n, term) ==
 \* Messages of the old server still arrive.
 OldMessagesCount(n, term) == IsRemoved(n, term)
 
-\* Planted fault, for IsAddedAgain: uncommitted entries are not checked.
+\* Planted fault, for IsAddedAgain or CouldElectStale: the logs of the other nodes are not checked.
 NobodyLooks(n, term) == FALSE
 
 \* Planted fault, for Blank: the server begins in term 0.

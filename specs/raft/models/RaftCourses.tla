@@ -174,6 +174,11 @@ Courses == [
         ReplaceC \o Make(A, C, "Voter") \o StepDown(A) \o Stand(A) \o Expect(C, [term |-> 2, last |-> 0])
         \o Send(A, C) \o Send(A, C) \o Send(A, C) \o Leads(A, 2, 4),
 
+    \* A misses its own removal and that of C. If C could get an empty disk now, it would elect A.
+    StaleCandidate |->
+        Usurp \o Make(B, A, "Removed") \o Send(B, C) \o Make(B, C, "Removed") \o Leads(B, 2, 4) \o NewDisk(C, 2)
+        \o StepDown(A) \o Cut({B}, Stand(A) \o Stand(A)) \o Leads(A, 3, 1),
+
     \* A leader that removes itself does not count in its own quorum check. It leads again to commit this.
     LeaderLeaves |->
         Make(A, A, "Removed") \o Check(A) \o Send(A, B) \o Leads(A, 1, 1) \o Check(A) \o Expect(A, [role |-> "Follower"])
@@ -223,7 +228,7 @@ Courses == [
 WithNewDisks ==
     {"ReadsReplaced", "SnapshotsReplaced", "MembershipReplaced", "TransferReplaced", "RestartsReplaced", "ReelectionReplaced"}
 
-WithThreeNodes == DOMAIN Courses \ {"FiveNodes"}
+WithThreeNodes == DOMAIN Courses \ {"FiveNodes", "StaleCandidate"}
 
 WithOldDisks == WithThreeNodes \ WithNewDisks
 =============================================================================

@@ -709,6 +709,15 @@ raft-complete/replaced-in-earlier-term:
   violates: TermGoesWithDisk
   distinct: 507
 
+raft-complete/replaced-beside-stale:
+  about: >-
+    Planted fault: a server is replaced while a node that has missed its removal still counts it as a voter. The empty
+    server elects that node, which lacks committed entries.
+  like: replaced-three-terms
+  with: CouldElectStale <- NobodyLooks
+  violates: LeaderCompleteness
+  distinct: 93
+
 raft-complete/replaced-in-no-term:
   about: >-
     Planted fault: a replaced server begins in term 0. It obeys an earlier leader, which does not know that the cluster
@@ -717,6 +726,7 @@ raft-complete/replaced-in-no-term:
   with: |
     MaxLog = 3  MaxEntries = 9  Without = {"Compact", "Learner", "Voter", "TransferLeadership", "AbortTransfer",
     "ReadIndex", "LeaseExpires", "CheckQuorum", "Restart", "ClientRequest"}  Blank <- InNoTerm
+    CouldElectStale <- NobodyLooks
   violates: StateMachineSafety
   distinct: 3665
 

@@ -80,14 +80,14 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
     private static Optional<Event> replacement(
             NodeId node, List<Node> others, LogView.Ghost<Entry> ghost, Configuration initial) {
         Configuration now = initial;
-        long removed = 0;
-        for (LogView.Committed<Entry> each : ghost.committed()) {
-            if (each.entry() instanceof Entry.Change change) {
-                removed = now.members().contains(node) ? each.by() : removed;
+        int removal = 0;
+        for (int index = 1; index <= ghost.committed().size(); index++) {
+            if (ghost.committed().get(index - 1).entry() instanceof Entry.Change change) {
+                removal = now.members().contains(node) ? index : removal;
                 now = change.configuration();
             }
         }
-        long since = removed;
+        long since = removal == 0 ? 0 : ghost.committed().get(removal - 1).by();
         boolean isAddedAgain = others.stream()
                 .anyMatch(other -> other.role() == Role.LEADER
                         && other.currentTerm() >= since
@@ -95,9 +95,21 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
                                 .configurationAt(other.log().lastIndex())
                                 .members()
                                 .contains(node));
-        return now.members().contains(node) || isAddedAgain
+        return now.members().contains(node) || isAddedAgain || couldElectStale(node, others, ghost, removal)
                 ? Optional.empty()
                 : Optional.of(RAFT.replace(
                         node, others.stream().mapToLong(Node::currentTerm).max().getAsLong()));
+    }
+
+    /** The spec's CouldElectStale. The states have no names, so any stale node counts as a voter of the candidate. */
+    private static boolean couldElectStale(NodeId node, List<Node> others, LogView.Ghost<Entry> ghost, int removal) {
+        long term =
+                removal == 0 ? 0 : ghost.committed().get(removal - 1).entry().term();
+        List<Set<NodeId>> stale = others.stream()
+                .map(Node::log)
+                .filter(log -> !log.agrees(removal, term))
+                .map(log -> log.configurationAt(log.lastIndex()).voters())
+                .toList();
+        return stale.stream().anyMatch(voters -> 2 * (stale.size() + (voters.contains(node) ? 1 : 0)) > voters.size());
     }
 }
