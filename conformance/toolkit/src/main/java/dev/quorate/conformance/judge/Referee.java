@@ -47,6 +47,7 @@ final class Referee {
     private record Read(int step, long newest) {}
 
     private final Monitor monitor;
+    private final int nodes;
     private final List<Noted> noted = new ArrayList<>();
     private boolean isMonitoring = true;
     private boolean isHarmed;
@@ -71,6 +72,7 @@ final class Referee {
     private int events;
 
     Referee(Rules rules, Setup setup) {
+        nodes = setup.nodes();
         monitor = rules.monitor(Config.of(setup.voters()), this::note);
     }
 
@@ -114,12 +116,14 @@ final class Referee {
      */
     void saw(int node, Fact fact, int[] clock) {
         if (isMonitoring) {
+            int known = monitor.configs().size();
             try {
                 checkRules(node, fact, clock);
             } catch (Breach breach) {
                 isMonitoring = false;
                 note(breach);
             }
+            checkVotersExist(known);
         }
         if (fact instanceof Letter letter && letter.summary instanceof Summary.FromLeader message) {
             if (message.term() > latestTerm || !leaders.containsKey(message.term())) {
@@ -137,6 +141,14 @@ final class Referee {
             lastAnswered = Math.max(lastAnswered, answer.read());
             answers++;
             leaseAnswers += read(answer).step() == 0 ? 1 : 0;
+        }
+    }
+
+    private void checkVotersExist(int firstConfig) {
+        for (int i = firstConfig; i < monitor.configs().size(); i++) {
+            if (monitor.configs().get(i).members().stream().anyMatch(voter -> voter > nodes)) {
+                throw new IllegalArgumentException("the nodes are 1 to " + nodes);
+            }
         }
     }
 
@@ -224,7 +236,11 @@ final class Referee {
 
     private void checkFresh(int node, Fact.Answered answer) {
         long newest = read(answer).newest();
-        if (answer.index() < newest) {
+        if (answer.index() < 0 || answer.index() > newest()) {
+            // A commit index in place of the state's own would hide a state machine that lags.
+            throw new IllegalArgumentException(
+                    "no state has come to this index; report that of the last command in the state, or 0");
+        } else if (answer.index() < newest) {
             note(CommonRule.FRESH_READS.broken(
                     "r%d is stale: %s was applied at index %d before it began, but n%d reads the state at index %d",
                     answer.read(), applied.get(newest), newest, node, answer.index()));

@@ -311,6 +311,32 @@ class RefereeTest {
         assertBroken(broken.isEmpty() ? new String[0] : new String[] {broken});
     }
 
+    @ParameterizedTest
+    @CsvSource({"-1", "1"})
+    void aReadOfAStateThatNobodyHasMakesNoSense(int index) {
+        n1LeadsWith(A);
+        acknowledges(2, 1, A);
+        referee.expect(new Event(Verb.LEASE_READ, 1, 3), 9);
+        assertThrows(IllegalArgumentException.class, () -> saw(1, new Fact.Answered(3, index)));
+        assertBroken();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1", "0", "6", "9"})
+    void aVoterThatIsNoNodeMakesNoSense(int voter) {
+        n1LeadsWith(A);
+        acknowledges(2, 1, A);
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> stores(1, new StoreLog(2, List.of(Entry.config(1, List.of(1, 2, 3, voter))))));
+        assertBroken();
+    }
+
+    @Test
+    void aLogThatEndsBeforeItsBeginningMakesNoSense() {
+        assertThrows(IllegalArgumentException.class, () -> asks(1, 1, -1, 0));
+    }
+
     @Test
     void aLeaseReadNeedsNoQuorumButMustBeFresh() {
         n1LeadsWith(A);

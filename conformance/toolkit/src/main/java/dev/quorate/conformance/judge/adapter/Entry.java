@@ -34,9 +34,13 @@ public record Entry(long term, String command, List<Integer> voters, List<Intege
     }
 
     private static List<Integer> sorted(List<Integer> nodes) {
-        return nodes == null || nodes.isEmpty()
-                ? List.of()
-                : nodes.stream().distinct().sorted().toList();
+        if (nodes == null || nodes.isEmpty()) {
+            return List.of();
+        } else if (nodes.stream().anyMatch(node -> node < 1 || node > Traits.MAX_NODES)) {
+            throw new IllegalArgumentException(
+                    "the voters %s are not all nodes from 1 to %d".formatted(nodes, Traits.MAX_NODES));
+        }
+        return nodes.stream().distinct().sorted().toList();
     }
 
     /** The term and the content, such as {@code 2:c7}, {@code 2:-} or {@code 2:{n1 n2 n3}}. */

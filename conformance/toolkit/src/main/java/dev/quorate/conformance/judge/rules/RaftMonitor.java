@@ -111,6 +111,9 @@ final class RaftMonitor implements Monitor {
                 acknowledge(n, m.term(), m.lastLogIndex());
             }
         } else if (message instanceof RequestVote m) {
+            if (m.lastLogIndex() < 0) {
+                throw new IllegalArgumentException("an empty log ends at the index 0");
+            }
             n.claims.put(checkTerm(m.term()), new Position(m.lastLogTerm(), m.lastLogIndex()));
         } else if (message instanceof RaftFacts.Vote m) {
             vote(n, to, checkTerm(m.term()));
