@@ -132,9 +132,9 @@ final class JudgeCommand implements Callable<Integer> {
         if ((program.isEmpty() ? 0 : 1) + (adapter == null ? 0 : 1) + (core == null ? 0 : 1) != 1) {
             throw new BadInputException(
                     "name one program, as in `quorate judge -- python3 my_raft.py`, or a --class, or a --core");
-        } else if (Files.exists(folder) && !Files.isDirectory(folder)) {
-            throw new BadInputException("--out " + folder + ": this is not a folder");
-        } else if (adapter != null) {
+        }
+        checkOut();
+        if (adapter != null) {
             return run(new Judge(rules, AdapterClass.load(adapter, Optional.ofNullable(classPath))))
                     .exitStatus();
         }
@@ -149,6 +149,17 @@ final class JudgeCommand implements Callable<Integer> {
         }
         try (Program nodes = new Program(rules, program, scenario != null)) {
             return run(new Judge(rules, nodes)).exitStatus();
+        }
+    }
+
+    /** The folder is made only when a search has failed. An error at that time would lose the report. */
+    private void checkOut() {
+        Path existing = folder.toAbsolutePath();
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+            throw new BadInputException("--out %s: %s is not a folder that can be written".formatted(folder, existing));
         }
     }
 
