@@ -236,8 +236,9 @@ final class Referee {
 
     private void checkFresh(int node, Fact.Answered answer) {
         long newest = read(answer).newest();
-        if (answer.index() < 0 || answer.index() > newest()) {
+        if (answer.index() < 0 || (answer.index() > newest() && noted.isEmpty())) {
             // A commit index in place of the state's own would hide a state machine that lags.
+            // After a breach, the library may be to blame for such a state.
             throw new IllegalArgumentException(
                     "no state has come to this index; report that of the last command in the state, or 0");
         } else if (answer.index() < newest) {
