@@ -27,6 +27,8 @@ final class Search {
     /** If the first runs all crash, more of them tell nothing new. */
     private static final int HOPELESS_RUNS = 30;
 
+    private static final String UNJUDGED = "runs judged only until an ignored rule was broken";
+
     /** What shows that a feature has worked. */
     private static final Map<Feature, String> EVIDENCE = new EnumMap<>(Map.of(
             Feature.READS, "reads answered",
@@ -106,6 +108,9 @@ final class Search {
         if (counts.get("commands applied") == 0) {
             untested.add("no command was applied");
         }
+        if (counts.getOrDefault(UNJUDGED, 0L).equals(counts.get("runs"))) {
+            untested.add("an ignored rule was broken in every run, so the other rules were hardly judged");
+        }
         List<String> ignored =
                 settings.ignored.stream().map(Rule::title).sorted().toList();
         List<Judgement.Cause> causes =
@@ -160,6 +165,11 @@ final class Search {
         counts.merge("steps", (long) run.steps(), Long::sum);
         counts.merge("leaders", (long) referee.leaders(), Long::sum);
         counts.merge("commands applied", (long) referee.applied().size(), Long::sum);
+        if (!settings.ignored.isEmpty()
+                && !referee.isMonitoring()
+                && examination.causes(run).isEmpty()) {
+            counts.merge(UNJUDGED, 1L, Long::sum);
+        }
         EVIDENCE.forEach((feature, evidence) -> {
             if (subject.traits().has(feature)) {
                 counts.merge(evidence, (long) referee.uses(feature), Long::sum);

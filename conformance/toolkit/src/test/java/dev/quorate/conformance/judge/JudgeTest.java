@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.Quorate;
 import dev.quorate.conformance.check.Watchdog;
 import dev.quorate.conformance.judge.adapter.Adapter;
+import dev.quorate.conformance.judge.adapter.Entry;
 import dev.quorate.conformance.judge.adapter.Host;
+import dev.quorate.conformance.judge.adapter.RaftFacts;
 import dev.quorate.conformance.judge.adapter.RaftFacts.Vote;
 import dev.quorate.conformance.judge.adapter.Summary;
 import dev.quorate.conformance.judge.adapter.Traits;
@@ -275,6 +277,15 @@ class JudgeTest {
         assertMentions(
                 "Progress: without faults, messages multiply",
                 quick(echo).replay(file).problems());
+    }
+
+    @Test
+    void ignoringARuleThatEndsEveryRunDecidesNothing() {
+        Judge judge = quick(host -> {
+            host.stored(new RaftFacts.StoreLog(1, List.of(Entry.noOp(1))));
+            return new SmallRaft(host);
+        });
+        assertEquals(Status.UNDECIDED, judge.ignoring("Elected").search().status());
     }
 
     @Test

@@ -74,6 +74,7 @@ class ProgramTest {
                     {"type":"Other","to":2}                   | needs a text
                     {"type":"StoreLog","index":1}             | "entries" is missing or wrong
                     {"type":"StoreLog","index":0,"entries":[]} | the first entry has the index 1
+                    {"type":"StoreTerm","term":1,"votedFor":99} | votedFor is the number of a node
                     {"type":"Applied","index":1}              | report only commands
                     {"type":"Answered","read":77777,"index":0} | nobody has asked for this read
                     7                                         | the "type" must be one of

@@ -141,6 +141,9 @@ final class RaftMonitor implements Monitor {
     public void stored(int node, Write write) {
         Node n = node(node);
         if (write instanceof RaftFacts.StoreTerm w) {
+            if (w.votedFor() < 0 || w.votedFor() > Traits.MAX_NODES) {
+                throw new IllegalArgumentException("votedFor is the number of a node, or 0");
+            }
             n.stored = w;
             checkVoteOnDisk(n, "n%d has voted in term %d, but then stores term %d and %s");
             return;
