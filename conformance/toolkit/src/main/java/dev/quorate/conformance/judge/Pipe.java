@@ -16,6 +16,9 @@ final class Pipe {
     private static final int MAX_LINE = 16 << 20;
     private static final int KEPT_ERRORS = 2_000;
 
+    /** With a single core, waiting actively would only keep the program from running. */
+    private static final long SPIN_NANOS = Runtime.getRuntime().availableProcessors() > 1 ? 100_000 : 0;
+
     /** The program has died, or has reported an error of its own. */
     static final class Failure extends IOException {
         @Serial
@@ -96,6 +99,7 @@ final class Pipe {
         ByteArrayOutputStream line = new ByteArrayOutputStream(256);
         while (line.size() < MAX_LINE) {
             if (position == limit) {
+                awaitBriefly(in);
                 position = 0;
                 limit = Math.max(0, in.read(buffer));
                 if (limit == 0) {
@@ -113,6 +117,14 @@ final class Pipe {
             }
         }
         throw new BadInputException("it has written %d MiB without ending the line".formatted(MAX_LINE >> 20));
+    }
+
+    /** Most answers come sooner than a sleeping thread would wake up. */
+    private static void awaitBriefly(InputStream in) throws IOException {
+        long end = System.nanoTime() + SPIN_NANOS;
+        while (in.available() == 0 && System.nanoTime() - end < 0) {
+            Thread.onSpinWait();
+        }
     }
 
     private String obituary(Process child) {
