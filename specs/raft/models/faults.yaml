@@ -225,7 +225,6 @@ raft/overwritten-after-timeout:
   with: |
     Command = {a, b}  TheCommand = a  SPECIFICATION ClientSpec  VIEW ClientView  INVARIANT NeverOverwrittenAfterTimeout
   violates: NeverOverwrittenAfterTimeout
-  size: medium
   distinct: 16872
   depth: 19
   trace: client-timeout-then-overwritten
@@ -369,7 +368,6 @@ raft-complete/drop-what-follows:
     "LeaseExpires", "CheckQuorum", "Restart", "Removed", "Learner"}  Arrives <- ThirdLags  IsSlow <- WholeLog
     Installed <- DropWhatFollows  INVARIANT MatchedIsHeld
   violates: MatchedIsHeld
-  size: medium
   distinct: 31287
   depth: 31
   trace: drop-what-follows
@@ -496,7 +494,6 @@ raft-complete/late-answer:
   like: reads-left-behind
   with: Answered <- LateAnswer
   violates: ReadsLinearizable
-  size: medium
   distinct: 9628
   depth: 39
   trace: late-answer
@@ -737,7 +734,6 @@ raft-complete/replaced-while-counted:
   like: replaced-while-added
   with: IsAddedAgain <- NobodyLooks
   violates: LeaderCompleteness
-  size: medium
   distinct: 6417
 
 raft-complete/send-and-believe:
@@ -842,7 +838,6 @@ raft-complete/two-majorities:
     SPECIFICATION FocusSpec  VIEW LeaseView  INVARIANT StateMachineSafety
   without: SYMMETRY
   violates: StateMachineSafety
-  size: medium
   distinct: 42626
   depth: 104
   trace: two-majorities

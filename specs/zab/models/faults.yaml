@@ -666,7 +666,6 @@ zab-complete/never-truncate:
     Command = {a}  MaxHistory = 2  Missing <- NeverTruncate
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT Agreement
   violates: Agreement
-  size: medium
   distinct: 13178
   depth: 36
 
@@ -806,7 +805,6 @@ zab-complete/read-observer:
     Node = {n1, n2, n3, o1}  Observer = {o1}  Confirm <- ObserversAnswer
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders Calm FirstReads  INVARIANT ReadsLinearizable
   violates: ReadsLinearizable
-  size: medium
   distinct: 6845
   depth: 32
 
