@@ -13,7 +13,7 @@
 
   <properties>
     <javadoc.files>
-      dev/quorate/*.java,dev/quorate/conformance/driver/*.java,dev/quorate/conformance/judge/*.java,dev/quorate/conformance/judge/*/*.java
+      dev/quorate/*.java,dev/quorate/conformance/driver/*.java,dev/quorate/conformance/judge/*.java,dev/quorate/conformance/judge/adapter/*.java,dev/quorate/conformance/judge/rules/*.java
     </javadoc.files>
   </properties>
 
