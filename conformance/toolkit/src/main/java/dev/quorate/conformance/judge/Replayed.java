@@ -23,13 +23,22 @@ public record Replayed(Status status, String story, List<String> problems, int m
         Search.checkDeterministic(run);
         List<String> problems = problems(run, ignored);
         boolean isBroken = problems.size() > (run.crash().isPresent() ? 1 : 0);
-        Status status = isBroken ? Status.FAILED : run.crash().isPresent() ? Status.BAD_INPUT : Status.OK;
+        Status status =
+                isBroken ? Status.FAILED : run.crash().isPresent() ? Status.BAD_INPUT : passed(scenario, player);
         return new Replayed(
                 status,
                 ScenarioText.write(List.of(), run.scenario(), run.history()),
                 problems,
                 player.missing(),
                 Picture.save(run, ignored, folder, "replay"));
+    }
+
+    /** If all of its messages are missing, the scenario was not really played. */
+    private static Status passed(Scenario scenario, Player player) {
+        long deliveries = scenario.lines().stream()
+                .filter(line -> line.verb() == Verb.DELIVER)
+                .count();
+        return deliveries > 0 && player.missing() == deliveries ? Status.UNDECIDED : Status.OK;
     }
 
     static List<String> problems(JudgedRun run, Collection<Rule> ignored) {

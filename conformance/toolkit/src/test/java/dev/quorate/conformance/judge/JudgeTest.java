@@ -289,6 +289,13 @@ class JudgeTest {
     }
 
     @Test
+    void aScenarioWhoseMessagesAreAllMissingDecidesNothing() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("foreign.txt"), "judge raft with 3 nodes, 3 voters, seed 1\ndeliver n1->n2 Vote term 1");
+        assertEquals(Status.UNDECIDED, quick(SmallRaft::new).replay(file).status());
+    }
+
+    @Test
     void aFeatureThatNeverWorksLeavesTheVerdictUndecided() {
         Judgement judgement = quick(host -> new SmallRaft(host) {
                     @Override

@@ -105,7 +105,7 @@ final class SteppedNode {
         return election;
     }
 
-    /** Handles the waiting requests. If there are none, a leader resends what its followers lack. */
+    /** Handles the waiting requests. An idle leader resends what its followers lack. */
     void runMainLoop() {
         try {
             raft.processQueue();

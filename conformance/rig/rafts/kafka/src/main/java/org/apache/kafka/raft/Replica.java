@@ -82,14 +82,14 @@ interface Replica {
 
     /** Saves the state after all records that were applied, and deletes them. */
     default void snapshot(String state) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this release is judged without snapshots");
     }
 
     default void resign() {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this release is judged without resignations");
     }
 
     default void changeVoters(int node, boolean joins) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this release is judged without dynamic voters");
     }
 }
