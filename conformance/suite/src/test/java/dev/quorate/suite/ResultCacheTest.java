@@ -146,10 +146,10 @@ class ResultCacheTest {
 
     private ModelOutcome run(boolean isUsed, TlcOptions tlc) {
         Model model = ModelFile.read(cfg);
-        Checks versions = Repository.checks(tlc).in(folder);
+        Checks versions = Repository.checks(tlc);
         return new ResultCache(folder.resolve("checked"), isUsed, versions).of(model, () -> {
             checks++;
-            return Repository.checks(TlcOptions.DEFAULT).in(folder).check(model, line -> {});
+            return Repository.checks(TlcOptions.DEFAULT).check(model, line -> {});
         });
     }
 }

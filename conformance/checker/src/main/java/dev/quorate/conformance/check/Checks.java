@@ -39,7 +39,7 @@ import java.util.function.Supplier;
 /**
  * Checks models and compares the results with what each model expects.
  *
- * @param library the folders in which TLC looks for modules
+ * @param library the folders and jars in which TLC looks for modules
  * @param traces the committed traces
  * @param tlc the options for TLC
  * @param output the folder for the traces of failed checks
@@ -68,11 +68,6 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
     /** The same checks with one worker of TLC, unless the user chose a number. */
     public Checks withOneWorker() {
         return tlc.workers().isPresent() ? this : new Checks(library, traces, tlc.withWorkers(1), output, engine);
-    }
-
-    /** The same checks for specs whose modules are in one folder. */
-    public Checks in(Path folder) {
-        return new Checks(List.of(folder), traces, tlc, output, engine);
     }
 
     /** The same checks, in which both the engine and TLC search. Only with one worker does TLC count as the engine does. */

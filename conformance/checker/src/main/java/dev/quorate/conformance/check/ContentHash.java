@@ -1,5 +1,6 @@
 package dev.quorate.conformance.check;
 
+import dev.quorate.conformance.model.Library;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -79,7 +80,7 @@ final class ContentHash {
     private record Code(String hash, Set<String> uses) {}
 
     ContentHash(List<Path> library) {
-        this.library = library;
+        this.library = library.stream().map(Library::folderOf).toList();
     }
 
     /** A hash that more content can be added to. */

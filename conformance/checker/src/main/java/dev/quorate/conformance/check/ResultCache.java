@@ -56,7 +56,9 @@ public final class ResultCache {
         this.folder = folder;
         this.isUsed = isUsed;
         traces = checks.traces();
-        jars = checks.tlc().jars();
+        jars = Stream.concat(
+                        checks.tlc().jars().stream(), checks.library().stream().filter(Files::isRegularFile))
+                .toList();
         search = checks.engine() + " " + checks.tlc().workers().orElse(1);
         hash = new ContentHash(checks.library());
     }

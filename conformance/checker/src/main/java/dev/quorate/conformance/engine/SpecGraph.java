@@ -88,7 +88,7 @@ public interface SpecGraph extends AutoCloseable {
 
     /** Opens a spec in a copy of TLC, and releases that copy when the graph is closed. */
     interface Opener {
-        SpecGraph open(Path module, Path configuration, TlcLoader copy);
+        SpecGraph open(Path module, Path configuration, List<Path> library, TlcLoader copy);
     }
 
     /**
@@ -99,10 +99,15 @@ public interface SpecGraph extends AutoCloseable {
      * @throws BadInputException if TLC does not accept them
      */
     static SpecGraph open(Path module, Path configuration) {
+        return open(module, configuration, List.of());
+    }
+
+    /** The same for a spec that uses modules from these folders and jars. */
+    static SpecGraph open(Path module, Path configuration, List<Path> library) {
         TlcLoader copy = TlcLoader.borrow(List.of());
         try {
             Opener opener = (Opener) copy.create("dev.quorate.conformance.engine.search.GraphEvaluator$Opener");
-            return opener.open(module, configuration, copy);
+            return opener.open(module, configuration, library, copy);
         } catch (BadInputException e) {
             TimeLimit.check();
             copy.release();

@@ -27,21 +27,28 @@ public record LogCheck(List<Validation> runs, Map<String, Long> actions, Optiona
     public record StateCoverage(long reached, long all, Map<String, Long> missed) {}
 
     /** The arguments of {@link #of}, for a copy of TLC. */
-    public record Job(Path mapping, List<Path> logs, boolean countsStates, Consumer<String> progress) {}
+    public record Job(
+            Path mapping, List<Path> logs, List<Path> library, boolean countsStates, Consumer<String> progress) {}
 
     /**
      * Checks logs. If the mapping says how to order events, all files belong to one run, and a folder stands for the
      * files of one run. Otherwise, each file is a run of its own.
      *
      * @param mapping the mapping file
+     * @param library the folders and jars with modules that the spec uses
      * @param countStates whether to count the states that were reached, which takes more time
      * @throws BadInputException if the mapping, the spec or a log is invalid
      */
     public static LogCheck of(
-            Path mapping, List<Path> logs, boolean countStates, TlcOptions options, Consumer<String> progress) {
+            Path mapping,
+            List<Path> logs,
+            List<Path> library,
+            boolean countStates,
+            TlcOptions options,
+            Consumer<String> progress) {
         return TlcLoader.run(
                 MappedCheck.class,
-                new Job(mapping, logs, countStates, progress),
+                new Job(mapping, logs, library, countStates, progress),
                 options,
                 why -> new LogCheck(List.of(Validation.undecided(why)), Map.of(), Optional.empty()));
     }

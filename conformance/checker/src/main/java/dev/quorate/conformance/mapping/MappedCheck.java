@@ -28,7 +28,7 @@ final class MappedCheck implements Function<LogCheck.Job, LogCheck> {
     public LogCheck apply(LogCheck.Job job) {
         Mapping mapping = Mapping.read(job.mapping());
         List<List<Path>> logs = runs(mapping, job.logs());
-        MappedSpec spec = new MappedSpec(mapping);
+        MappedSpec spec = new MappedSpec(mapping, job.library());
         Optional<Set<Long>> states = job.countsStates() ? Optional.of(new HashSet<>()) : Optional.empty();
         try {
             List<Validation> runs = logs.stream()

@@ -14,6 +14,7 @@ import dev.quorate.conformance.tlc.TlcValues;
 import dev.quorate.conformance.validation.GeneratedModule;
 import dev.quorate.conformance.value.Value;
 import dev.quorate.conformance.value.Words;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,6 +37,7 @@ final class MappedSpec {
     private static final int LONGEST_VALUE = 80;
 
     private final Mapping mapping;
+    private final List<Path> library;
     private final SpecEvaluator evaluator;
     private final SpecActions actions;
     private final Map<String, List<String>> names;
@@ -77,9 +79,10 @@ final class MappedSpec {
      *
      * @throws BadInputException if TLC cannot evaluate the spec or the mapping
      */
-    MappedSpec(Mapping mapping) {
+    MappedSpec(Mapping mapping, List<Path> library) {
         this.mapping = mapping;
-        SpecEvaluator plain = SpecEvaluator.read(mapping.spec(), mapping.config(), List.of());
+        this.library = library;
+        SpecEvaluator plain = SpecEvaluator.read(mapping.spec(), mapping.config(), library);
         names = plain.actions(true).names();
         Stream.concat(
                         mapping.hidden().stream(),
@@ -131,7 +134,8 @@ final class MappedSpec {
                     MODULE,
                     String.join("\n", module),
                     ModelFile.readText(mapping.config()),
-                    List.of(mapping.spec().toAbsolutePath().getParent()));
+                    Stream.concat(Stream.of(mapping.spec().toAbsolutePath().getParent()), library.stream())
+                            .toList());
             all.forEach((definition, name) -> definitions.put(definition, read.definition(name)));
             return read;
         } catch (BadInputException e) {

@@ -82,10 +82,10 @@ public final class TlcLoader extends URLClassLoader {
         }
     }
 
-    /** Lets this copy load the Java overrides in a folder of specs. They must see its classes, and not the JVM's TLC. */
-    public void addOverrides(Path folder) {
+    /** Lets this copy load the Java overrides in a folder or jar. They must see its classes, and not the JVM's TLC. */
+    public void addOverrides(Path entry) {
         hasOverrides = true;
-        addURL(url(folder));
+        addURL(url(entry));
     }
 
     /** Creates an object in this copy. Its class is given by name, because this loader must load it. */

@@ -1,5 +1,6 @@
 package dev.quorate.conformance.tlc;
 
+import dev.quorate.conformance.model.Library;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,7 +19,6 @@ import tlc2.output.EC;
 import tlc2.tool.Action;
 import tlc2.tool.impl.Tool;
 import tlc2.util.IStateWriter;
-import util.SimpleFilenameToStream;
 
 /**
  * The main class of the JVM in which TLC runs. Each run needs its own JVM, because TLC keeps its data in static fields.
@@ -37,6 +37,9 @@ public final class TlcProcess {
     static final String JOB = "job.json";
 
     static final String REPORT = "report.json";
+
+    /** The property with the folder of the root module, followed by the library. */
+    static final String PATH = "TLA-Library";
 
     /** The exit status if the visitor is done before the search. */
     private static final int VISITOR_DONE = 98;
@@ -67,7 +70,8 @@ public final class TlcProcess {
         if (!tlc.handleParameters(options.toArray(String[]::new))) {
             Runtime.getRuntime().halt(EC.ExitStatus.ERROR);
         }
-        tlc.setResolver(new SimpleFilenameToStream());
+        List<Path> path = Library.split(System.getProperty(PATH));
+        tlc.setResolver(new SpecResolver(path.get(0), path.subList(1, path.size())));
         if (watch != null) {
             watch.attach(tlc);
         }

@@ -2,26 +2,22 @@ package dev.quorate.conformance.tlc;
 
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Folders;
+import dev.quorate.conformance.model.Library;
 import dev.quorate.conformance.model.Model;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
@@ -48,7 +44,7 @@ public final class TlcRun {
     /**
      * Prepares a run.
      *
-     * @param library the folders in which TLC looks for modules
+     * @param library the folders and jars in which TLC looks for modules
      */
     public TlcRun(Model model, List<Path> library, TlcOptions options) {
         this.model = model;
@@ -135,10 +131,8 @@ public final class TlcRun {
         }
         command.add("-Djava.io.tmpdir=" + folder);
         command.add("-Dtlc2.TLC.progressInterval=2000");
-        command.add("-DTLA-Library="
-                + Stream.concat(library.stream(), Stream.of(folder))
-                        .map(path -> path.toAbsolutePath().toString())
-                        .collect(Collectors.joining(File.pathSeparator)));
+        Path home = model.module().toAbsolutePath().getParent();
+        command.add("-D" + TlcProcess.PATH + "=" + Library.join(Stream.concat(Stream.of(home), library.stream())));
         command.addAll(List.of("-cp", classpath(folder), TlcProcess.class.getName(), job));
         OptionalInt workers = workers();
         command.addAll(List.of("-tool", "-metadir", folder.resolve("states").toString(), "-workers"));
@@ -173,18 +167,17 @@ public final class TlcRun {
     private String classpath(Path folder) throws IOException {
         // Surefire runs tests from a jar that refers to the classpath. This property has the real one.
         String own = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        Stream<Path> entries = Arrays.stream(own.split(Pattern.quote(File.pathSeparator)))
-                .map(entry -> Path.of(entry).toAbsolutePath());
         if (options.jars().isEmpty()) {
-            Path patched = folder.resolve("patched").toAbsolutePath();
+            Path patched = folder.resolve("patched");
             TlcPatches.write(patched);
-            entries = Stream.concat(Stream.of(patched), entries);
-        } else {
-            checkJars(options.jars());
-            entries = Stream.concat(
-                    options.jars().stream().map(Path::toAbsolutePath), entries.filter(entry -> !isTlc(entry)));
+            return Library.join(
+                    Stream.of(List.of(patched), Library.split(own), library).flatMap(List::stream));
         }
-        return entries.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        checkJars(options.jars());
+        List<Path> ours =
+                Library.split(own).stream().filter(entry -> !isTlc(entry)).toList();
+        // TLC takes the first list of Java overrides that it finds, so that of a library must come before ours.
+        return Library.join(Stream.of(options.jars(), library, ours).flatMap(List::stream));
     }
 
     /** Refuses a list of jars whose first one is not TLC. */
@@ -248,9 +241,6 @@ public final class TlcRun {
         }
 
         synchronized Process start(List<String> command) throws IOException {
-            try (InputStream proofs = TlcRun.class.getResourceAsStream("TLAPS.tla")) {
-                Files.copy(proofs, folder.resolve("TLAPS.tla"));
-            }
             process = new ProcessBuilder(command)
                     .directory(folder.toFile())
                     .redirectErrorStream(true)

@@ -192,7 +192,7 @@ class LogCheckTest {
     }
 
     private static LogCheck check(Path mapping, List<Path> logs) {
-        return LogCheck.of(mapping, logs, true, TlcOptions.DEFAULT, line -> {});
+        return LogCheck.of(mapping, logs, List.of(), true, TlcOptions.DEFAULT, line -> {});
     }
 
     private static String program(String name, String... arguments) throws IOException, InterruptedException {

@@ -92,7 +92,7 @@ class BundledTlcTest {
                       head: $head
                     """);
             Path log = Files.writeString(folder.resolve("head.log"), "{\"op\":\"step\",\"head\":7}\n");
-            Validation run = LogCheck.of(mapping, List.of(log), false, TlcOptions.DEFAULT, line -> {})
+            Validation run = LogCheck.of(mapping, List.of(log), List.of(), false, TlcOptions.DEFAULT, line -> {})
                     .runs()
                     .get(0);
             assertEquals(Status.OK, run.status(), run.story().toString());

@@ -115,11 +115,10 @@ public final class Inputs {
     }
 
     Checks checks(List<Path> library, TlcOptions tlc) {
-
         if (!tlc.jars().isEmpty() && engine != Engine.TLC) {
             UnusedOptions.refuse(command, "with --tla2tools, because the engine needs the bundled TLC", "--engine");
         }
-        Checks checks = new Checks(library, traces(), tlc, output, engine);
+        Checks checks = new Checks(run.library(library), traces(), tlc, output, engine);
         if (engine == Engine.BOTH) {
             UnusedOptions.refuse(command, "with --engine both, which compares the searches of one worker", "--workers");
             return checks.byBoth();

@@ -30,7 +30,7 @@ final class Logs {
     /** Checks a log in our own format. */
     static int check(String spec, List<Path> files, TlcInputs inputs) {
         Logs logs = new Logs(inputs);
-        List<Path> library = Catalog.read(inputs.specs()).library();
+        List<Path> library = inputs.library(Catalog.read(inputs.specs()).library());
         Validation run = Validation.of(spec, files, library, inputs.tlc(OptionalInt.empty()), logs.console::progress);
         return logs.report(
                 new LogCheck(List.of(run), run.events(), Optional.empty()),
@@ -41,7 +41,13 @@ final class Logs {
     /** Checks logs with a mapping file. */
     static int checkMapped(Path mapping, List<Path> files, boolean coverage, TlcInputs inputs) {
         Logs logs = new Logs(inputs);
-        LogCheck check = LogCheck.of(mapping, files, coverage, inputs.tlc(OptionalInt.empty()), logs.console::progress);
+        LogCheck check = LogCheck.of(
+                mapping,
+                files,
+                inputs.library(List.of()),
+                coverage,
+                inputs.tlc(OptionalInt.empty()),
+                logs.console::progress);
         long explained =
                 check.runs().stream().filter(run -> run.status() == Status.OK).count();
         return logs.report(

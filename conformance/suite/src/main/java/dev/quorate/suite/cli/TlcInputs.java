@@ -1,14 +1,13 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.conformance.model.Library;
 import dev.quorate.conformance.tlc.TlcOptions;
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,6 +27,12 @@ public final class TlcInputs {
             description = "Use this official tla2tools.jar. Jars with more modules may follow, as in a class path."
                     + " Default: $TLA2TOOLS_JAR, or else TLC 1.7.3.")
     private String tla2tools;
+
+    @Option(
+            names = "--library",
+            paramLabel = "PATH",
+            description = "A folder or jar with modules, or several as in a class path. May be repeated.")
+    private List<String> library = List.of();
 
     @Option(
             names = "--timeout",
@@ -50,6 +55,14 @@ public final class TlcInputs {
         return json;
     }
 
+    /** These folders, followed by the library that the user has given. */
+    public List<Path> library(List<Path> first) {
+        Stream<Path> given = library.stream()
+                .flatMap(list -> Library.split(list).stream())
+                .map(entry -> Library.checked("--library", entry));
+        return Stream.concat(first.stream(), given).toList();
+    }
+
     /**
      * The options for TLC.
      *
@@ -60,11 +73,7 @@ public final class TlcInputs {
             throw new BadInputException("--memory " + memory + ": expected a size such as 512m or 4g");
         }
         return new TlcOptions(
-                tla2tools == null || tla2tools.isEmpty()
-                        ? List.of()
-                        : Stream.of(tla2tools.split(Pattern.quote(File.pathSeparator)))
-                                .map(Path::of)
-                                .toList(),
+                tla2tools == null ? List.of() : Library.split(tla2tools),
                 Optional.ofNullable(timeout).map(text -> duration("--timeout", text)),
                 Optional.ofNullable(memory),
                 workers);

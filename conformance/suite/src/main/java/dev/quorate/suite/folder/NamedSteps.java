@@ -19,11 +19,12 @@ final class NamedSteps {
     private static final String UNKNOWN = "?";
 
     /** Adds the variable {@code event} to the states of a trace, unless the spec has it. */
-    static List<Map<String, Value>> of(List<Map<String, Value>> trace, Path module, Path configuration) {
+    static List<Map<String, Value>> of(
+            List<Map<String, Value>> trace, Path module, Path configuration, List<Path> library) {
         if (trace.isEmpty() || trace.get(0).containsKey(Trace.EVENT)) {
             return trace;
         }
-        try (SpecGraph graph = SpecGraph.open(module, configuration)) {
+        try (SpecGraph graph = SpecGraph.open(module, configuration, library)) {
             List<Map<String, Value>> named = new ArrayList<>(List.of(with("Init", trace.get(0))));
             Optional<State> at = graph.initial().stream()
                     .filter(state -> state.values().equals(trace.get(0)))

@@ -59,10 +59,9 @@ record PlainSearch(Checks checks, Model model, Consumer<String> progress) {
     }
 
     private ModelOutcome of(Model changed) {
-        ModelOutcome outcome =
-                checks.in(model.module().toAbsolutePath().getParent()).search(changed, progress);
-        TlcResult result =
-                outcome.result().withTrace(NamedSteps.of(outcome.result().trace(), changed.module(), changed.file()));
+        ModelOutcome outcome = checks.search(changed, progress);
+        TlcResult result = outcome.result()
+                .withTrace(NamedSteps.of(outcome.result().trace(), changed.module(), changed.file(), checks.library()));
         return new ModelOutcome(
                 model,
                 result,

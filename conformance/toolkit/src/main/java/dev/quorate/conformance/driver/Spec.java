@@ -5,6 +5,7 @@ import dev.quorate.conformance.driver.Divergence.Done;
 import dev.quorate.conformance.engine.SpecGraph;
 import dev.quorate.conformance.engine.SpecGraph.State;
 import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.conformance.model.Library;
 import dev.quorate.conformance.value.Failure;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A TLA+ spec that Java code is compared with. Create it with {@code Quorate.spec}.
@@ -60,6 +62,7 @@ public final class Spec {
 
     private final Path file;
     private Optional<String> model = Optional.empty();
+    private List<Path> library = List.of();
     private boolean isRandom;
     private boolean usesThreads;
     private OptionalLong seed = OptionalLong.empty();
@@ -73,6 +76,7 @@ public final class Spec {
     private Spec with(Consumer<Spec> change) {
         Spec copy = new Spec(file);
         copy.model = model;
+        copy.library = library;
         copy.isRandom = isRandom;
         copy.usesThreads = usesThreads;
         copy.seed = seed;
@@ -94,6 +98,17 @@ public final class Spec {
      */
     public Spec model(String configuration) {
         return with(copy -> copy.model = Optional.of(configuration));
+    }
+
+    /**
+     * Also looks for modules in these folders and jars, such as that of the CommunityModules.
+     *
+     * @throws BadInputException if one of them is neither a folder nor a jar
+     */
+    public Spec library(String... entries) {
+        Stream<Path> added = Stream.of(entries).map(entry -> Library.checked("library", Path.of(entry)));
+        return with(
+                copy -> copy.library = Stream.concat(library.stream(), added).toList());
     }
 
     /**
@@ -163,7 +178,7 @@ public final class Spec {
     private Report check(Function<SpecGraph, Start> code) {
         long began = System.nanoTime();
         SpecFiles files = SpecFiles.find(file, model);
-        try (SpecGraph graph = SpecGraph.open(files.module(), files.configuration())) {
+        try (SpecGraph graph = SpecGraph.open(files.module(), files.configuration(), library)) {
             List<State> initial = graph.initial();
             if (initial.isEmpty()) {
                 throw new BadInputException(file.getFileName() + " has no initial state");

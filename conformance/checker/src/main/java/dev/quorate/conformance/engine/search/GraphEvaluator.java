@@ -46,10 +46,10 @@ final class GraphEvaluator implements SpecGraph {
 
     static final class Opener implements SpecGraph.Opener {
         @Override
-        public SpecGraph open(Path module, Path configuration, TlcLoader copy) {
+        public SpecGraph open(Path module, Path configuration, List<Path> library, TlcLoader copy) {
             SpecEvaluator spec;
             try {
-                spec = SpecEvaluator.read(module, configuration, List.of());
+                spec = SpecEvaluator.read(module, configuration, library);
             } catch (BadInputException e) {
                 throw new BadInputException(
                         "TLC does not accept %s with %s: %s"

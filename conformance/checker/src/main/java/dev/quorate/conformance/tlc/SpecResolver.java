@@ -1,0 +1,107 @@
+package dev.quorate.conformance.tlc;
+
+import dev.quorate.conformance.model.Library;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import util.FilenameToStream;
+
+/**
+ * Finds the files of a spec for every version of TLC, in this JVM and in TLC's own.
+ *
+ * <p>The order is TLC's: the folder of the root module, the library, TLC's standard modules. But a library cannot hide a
+ * standard module that TLC implements in Java, just as on TLC's class path. TLAPS has a {@code Bags.tla} of its own,
+ * which brings in names that specs often define themselves.
+ */
+final class SpecResolver implements FilenameToStream {
+    /** TLC's standard modules, those on the class path, and our own, extracted from their jars. */
+    private static final Map<String, File> STANDARD = new ConcurrentHashMap<>();
+
+    private static final String STANDARD_FOLDER = "/tla2sany/StandardModules/";
+    private static final String OVERRIDES = "tlc2.overrides.TLCOverrides.class";
+
+    private final Path home;
+    private final List<Path> library;
+
+    /**
+     * A resolver for one spec.
+     *
+     * @param home the folder of the root module
+     */
+    SpecResolver(Path home, List<Path> library) {
+        this.home = home;
+        this.library = library;
+    }
+
+    @Override
+    public File resolve(String name, boolean isModule) {
+        String file = isModule && !name.endsWith(".tla") ? name + ".tla" : name;
+        if (file.equals(OVERRIDES)) {
+            // Given any file, TLC asks the JVM's own class loader for this class, and not that of this copy.
+            return null;
+        } else if (new File(file).isAbsolute()) {
+            return new File(file);
+        }
+        for (Path entry : isBuiltIn(file) ? List.of(home) : entries().toList()) {
+            Path found = Library.folderOf(entry).resolve(file);
+            if (Files.exists(found)) {
+                if (file.endsWith(".class") && getClass().getClassLoader() instanceof TlcLoader copy) {
+                    // The same holds for the class that overrides a module.
+                    copy.addOverrides(entry);
+                    return null;
+                }
+                return new TLAFile(found.toString(), this);
+            }
+        }
+        File standard = STANDARD.computeIfAbsent(file, this::extract);
+        return standard == null ? home.resolve(file).toFile() : standard;
+    }
+
+    private Stream<Path> entries() {
+        return Stream.concat(Stream.of(home), library.stream());
+    }
+
+    private static boolean isBuiltIn(String file) {
+        return SpecResolver.class.getResource(STANDARD_FOLDER + file) != null
+                && SpecResolver.class.getResource("/tlc2/module/" + file.replace(".tla", ".class")) != null;
+    }
+
+    @Override
+    public String getFullPath() {
+        return Library.join(entries());
+    }
+
+    @Override
+    public boolean isStandardModule(String name) {
+        return STANDARD.containsValue(resolve(name, true));
+    }
+
+    /** Null if no jar has the file. */
+    private File extract(String name) {
+        try (InputStream module = Stream.of(STANDARD_FOLDER, "/", "")
+                .map(folder -> SpecResolver.class.getResourceAsStream(folder + name))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null)) {
+            if (module == null) {
+                return null;
+            }
+            Path folder = Files.createTempDirectory("quorate-modules-");
+            Path file = folder.resolve(name);
+            folder.toFile().deleteOnExit();
+            file.toFile().deleteOnExit();
+            Files.copy(module, file);
+            return new TLAFile(file.toString(), this);
+        } catch (IOException e) {
+            throw new UncheckedIOException("no temporary file for TLC's module " + name, e);
+        }
+    }
+}
