@@ -5,6 +5,7 @@ import dev.quorate.conformance.engine.EngineError;
 import dev.quorate.conformance.engine.StepEngine;
 import dev.quorate.conformance.engine.StepEngine.Answer;
 import dev.quorate.conformance.model.Model;
+import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.tlc.TimeLimit;
 import dev.quorate.conformance.tlc.TlcOptions;
 import dev.quorate.conformance.tlc.TlcResult;
@@ -70,6 +71,12 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
         return tlc.workers().isPresent() ? this : new Checks(library, traces, tlc.withWorkers(1), output, engine);
     }
 
+    /** The same checks for the specs of a project. Its library and properties give way to those of these checks. */
+    public Checks in(Project project) {
+        Project both = project.under(library, tlc.properties());
+        return new Checks(both.library(), traces, tlc.withProperties(both.properties()), output, engine);
+    }
+
     /** The same checks, in which both the engine and TLC search. Only with one worker does TLC count as the engine does. */
     public Checks byBoth() {
         return new Checks(library, traces, tlc.withWorkers(1), output, Engine.BOTH);
@@ -132,6 +139,8 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
     private Answer ask(Model model, Optional<SpecSteps.Kind> kind, Consumer<String> progress) {
         if (engine == Engine.TLC) {
             return Answer.refused("");
+        } else if (ownTlc() && !tlc.properties().isEmpty()) {
+            return Answer.refused("properties need a JVM of their own");
         }
         return ownTlc()
                 ? StepEngine.check(new StepEngine.Task(model, library, kind, tlc.timeout(), progress))

@@ -40,7 +40,7 @@ public final class ResultCache {
     private final Traces traces;
     private final List<Path> jars;
 
-    /** Who searches. Several workers need not find the shortest counterexample, so less is compared. */
+    /** Who searches, and with which properties. Several workers need not find the shortest counterexample, so less is compared. */
     private final String search;
 
     private final ContentHash hash;
@@ -59,7 +59,8 @@ public final class ResultCache {
         jars = Stream.concat(
                         checks.tlc().jars().stream(), checks.library().stream().filter(Files::isRegularFile))
                 .toList();
-        search = checks.engine() + " " + checks.tlc().workers().orElse(1);
+        search = checks.engine() + " " + checks.tlc().workers().orElse(1) + " "
+                + Mappers.JSON.valueToTree(checks.tlc().properties());
         hash = new ContentHash(checks.library());
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.conformance.mapping;
 import dev.quorate.conformance.mapping.MappedSpec.Step;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Catalog;
+import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.tlc.GraphState;
 import dev.quorate.conformance.validation.LogSearch;
 import dev.quorate.conformance.validation.Validation;
@@ -28,7 +29,7 @@ final class MappedCheck implements Function<LogCheck.Job, LogCheck> {
     public LogCheck apply(LogCheck.Job job) {
         Mapping mapping = Mapping.read(job.mapping());
         List<List<Path>> logs = runs(mapping, job.logs());
-        MappedSpec spec = new MappedSpec(mapping, job.library());
+        MappedSpec spec = new MappedSpec(mapping, Project.libraryInThisJvm(mapping.spec(), job.library()));
         Optional<Set<Long>> states = job.countsStates() ? Optional.of(new HashSet<>()) : Optional.empty();
         try {
             List<Validation> runs = logs.stream()

@@ -22,9 +22,15 @@ import java.util.stream.Stream;
  *
  * @param root the folder that contains the folders of the specs
  * @param models all models, sorted by spec, size and name
+ * @param added more folders and jars with modules
  */
-public record Catalog(Path root, List<Model> models) {
+public record Catalog(Path root, List<Model> models, List<Path> added) {
     private static final String MODELS = "models";
+
+    /** Models that need no library. */
+    public Catalog(Path root, List<Model> models) {
+        this(root, models, List.of());
+    }
 
     /**
      * Reads all models.
@@ -33,12 +39,18 @@ public record Catalog(Path root, List<Model> models) {
      *     modules have the same name
      */
     public static Catalog read(Path root) {
+        return read(root, List.of());
+    }
+
+    /** The same with a library, which comes before that of the specs' {@link Project}. */
+    public static Catalog read(Path root, List<Path> library) {
         if (!Files.isDirectory(root)) {
             throw new BadInputException(
                     root + ": there is no such folder of specs; --home names the folder that contains it");
         }
         List<Model> models = new ArrayList<>();
-        ModuleWords modules = new ModuleWords();
+        List<Path> added = Project.around(root).under(library, Map.of()).library();
+        ModuleWords modules = new ModuleWords(added);
         for (Path folder : folders(root)) {
             Path files = folder.resolve(MODELS);
             if (Files.isDirectory(files)) {
@@ -65,7 +77,7 @@ public record Catalog(Path root, List<Model> models) {
                         "two models are called " + model.id() + ": " + other.file() + " and " + model.file());
             }
         }
-        Catalog catalog = new Catalog(root, List.copyOf(models));
+        Catalog catalog = new Catalog(root, List.copyOf(models), added);
         catalog.refuseEqualNames();
         return catalog;
     }
@@ -95,7 +107,7 @@ public record Catalog(Path root, List<Model> models) {
     /** TLC takes the first module of a name that it finds. So a model could check another spec than its own. */
     private void refuseEqualNames() {
         Map<Path, Path> modules = new HashMap<>();
-        library().stream()
+        ownFolders()
                 .flatMap(folder -> list(folder).stream())
                 .filter(file -> file.toString().endsWith(".tla"))
                 .forEach(file -> {
@@ -108,12 +120,15 @@ public record Catalog(Path root, List<Model> models) {
                 });
     }
 
-    /** The folders in which TLC looks for modules. */
+    /** The folders and jars in which TLC looks for modules. */
     public List<Path> library() {
+        return Stream.concat(ownFolders(), added.stream()).toList();
+    }
+
+    private Stream<Path> ownFolders() {
         return folders(root).stream()
                 .flatMap(folder -> Stream.of(folder, folder.resolve(MODELS)))
-                .filter(Files::isDirectory)
-                .toList();
+                .filter(Files::isDirectory);
     }
 
     /** The folder of the spec that a module belongs to. The module is in it, or in its folder {@code models}. */

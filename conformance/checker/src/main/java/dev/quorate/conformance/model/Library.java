@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,6 +53,14 @@ public final class Library {
         Path absolute = entry.toAbsolutePath().normalize();
         folderOf(absolute);
         return absolute;
+    }
+
+    /** The first file of this name in a library. */
+    public static Optional<Path> find(List<Path> library, String name) {
+        return library.stream()
+                .map(entry -> folderOf(entry).resolve(name))
+                .filter(Files::exists)
+                .findFirst();
     }
 
     /**

@@ -66,7 +66,7 @@ public final class ModelFile {
      * @throws BadInputException if the file cannot be read, lacks the expected result, or has an invalid tag or value
      */
     public static Model read(Path file) {
-        return read(file, new ModuleWords());
+        return read(file, new ModuleWords(List.of()));
     }
 
     static Model read(Path file, ModuleWords modules) {
@@ -127,10 +127,10 @@ public final class ModelFile {
     }
 
     /** Says which constant gets a value although no module declares it. TLC ignores such a constant. */
-    public static Optional<String> unknownConstant(Path file, Path module) {
+    public static Optional<String> unknownConstant(Path file, Path module, List<Path> library) {
         ModelFile reader = new ModelFile(file, true);
         reader.readSections(readText(file));
-        return reader.unknownConstant(module, new ModuleWords()).map(problem -> file + ": " + problem);
+        return reader.unknownConstant(module, new ModuleWords(library)).map(problem -> file + ": " + problem);
     }
 
     /**
@@ -387,10 +387,10 @@ public final class ModelFile {
 
     /** TLC 1.7.3 ignores constants that no module declares, so it would not notice a misspelled name. */
     private Optional<String> unknownConstant(Path module, ModuleWords modules) {
-        Set<String> names = ASSIGNMENT
-                .matcher(sections.getOrDefault("CONSTANT", ""))
-                .results()
-                .map(assignment -> assignment.group(1))
+        Set<String> names = assignments(sections.getOrDefault("CONSTANT", "")).entrySet().stream()
+                // Many authors announce a model value as n1 = n1, which needs no declaration.
+                .filter(assignment -> !assignment.getValue().matches("(\\w+)\\s*=\\s*\\1"))
+                .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         return modules.firstMissing(names, module);
     }

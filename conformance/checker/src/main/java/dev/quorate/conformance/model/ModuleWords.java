@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 final class ModuleWords {
     private static final Pattern WORD = Pattern.compile("\\w+");
 
+    private final List<Path> library;
     private final Map<Path, Words> known = new HashMap<>();
 
     /** The modules that those of a folder may extend, by name. */
@@ -31,6 +32,11 @@ final class ModuleWords {
      * @param uses the modules that may be extended, because their names are among the words
      */
     private record Words(Set<String> all, List<Path> uses) {}
+
+    /** Also reads modules from these folders and jars. */
+    ModuleWords(List<Path> library) {
+        this.library = library;
+    }
 
     /** Says which of these constants is not in the modules; empty if all are. */
     Optional<String> firstMissing(Set<String> constants, Path module) {
@@ -64,12 +70,13 @@ final class ModuleWords {
                 .map(MatchResult::group)
                 .collect(Collectors.toSet());
         List<Path> uses = new ArrayList<>();
-        folders.computeIfAbsent(module.toAbsolutePath().getParent(), folder -> Catalog.modulesAround(module))
-                .forEach((name, file) -> {
-                    if (words.contains(name)) {
-                        uses.add(file);
-                    }
-                });
+        Map<String, Path> around =
+                folders.computeIfAbsent(module.toAbsolutePath().getParent(), folder -> Catalog.modulesAround(module));
+        for (String word : words) {
+            Optional.ofNullable(around.get(word))
+                    .or(() -> Library.find(library, word + ".tla"))
+                    .ifPresent(uses::add);
+        }
         return new Words(words, uses);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.conformance.tlc;
 
 import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.conformance.model.Project;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -113,6 +114,7 @@ public final class TlcLoader extends URLClassLoader {
      */
     public static <J, R> R run(
             Class<? extends Function<J, R>> work, J job, TlcOptions options, Function<String, R> undecided) {
+        Project.requireInThisJvm(options.properties());
         if (!options.jars().isEmpty()) {
             TlcRun.checkJars(options.jars());
         }

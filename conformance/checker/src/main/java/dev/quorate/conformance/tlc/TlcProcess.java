@@ -33,7 +33,7 @@ public final class TlcProcess {
     /** Starts the line that explains why the visitor failed. */
     static final String VISITOR_MARK = "@!@!@VISITOR ";
 
-    /** The files with the job and the report of a visitor, in the working directory. */
+    /** The files with the job and the report of a visitor, in the temporary folder. */
     static final String JOB = "job.json";
 
     static final String REPORT = "report.json";
@@ -57,11 +57,15 @@ public final class TlcProcess {
         Runtime.getRuntime().halt(VISITOR_FAILED);
     }
 
+    private static Path temporary(String file) {
+        return Path.of(System.getProperty("java.io.tmpdir"), file);
+    }
+
     public static void main(String[] arguments) throws Exception {
         endWithParent();
         Watch watch = arguments[0].equals("-")
                 ? null
-                : new Watch((GraphVisitor.Job<?>) Reports.read(Path.of(JOB), Class.forName(arguments[0])));
+                : new Watch((GraphVisitor.Job<?>) Reports.read(temporary(JOB), Class.forName(arguments[0])));
         List<String> options = new ArrayList<>(Arrays.asList(arguments).subList(1, arguments.length));
         if (writesTraceSpecs()) {
             options.add(0, "-noGenerateSpecTE");
@@ -188,7 +192,7 @@ public final class TlcProcess {
         }
 
         void report() {
-            Reports.write(visitor.report(), Path.of(REPORT));
+            Reports.write(visitor.report(), temporary(REPORT));
         }
 
         /** TLC 1.7.3 passes a boolean. TLC 1.8 passes flags, of which none is set for a new state. */

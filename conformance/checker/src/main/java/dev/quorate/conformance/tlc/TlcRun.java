@@ -104,7 +104,7 @@ public final class TlcRun {
 
     private TlcResult run(Workspace workspace, String job) throws IOException {
         long start = System.nanoTime();
-        Process process = workspace.start(command(workspace.folder, job));
+        Process process = workspace.start(command(workspace.folder, job), home());
         TlcOutput output = new TlcOutput(progress);
         AtomicBoolean timedOut = new AtomicBoolean();
         watch(process, start, timedOut);
@@ -129,10 +129,11 @@ public final class TlcRun {
             // TLC keeps fingerprints in off-heap memory. Newer JDKs would print a warning about that.
             command.add("--sun-misc-unsafe-memory-access=allow");
         }
+        options.properties().forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.add("-Djava.io.tmpdir=" + folder);
+        command.add("-XX:ErrorFile=" + folder.resolve("crash.log"));
         command.add("-Dtlc2.TLC.progressInterval=2000");
-        Path home = model.module().toAbsolutePath().getParent();
-        command.add("-D" + TlcProcess.PATH + "=" + Library.join(Stream.concat(Stream.of(home), library.stream())));
+        command.add("-D" + TlcProcess.PATH + "=" + Library.join(Stream.concat(Stream.of(home()), library.stream())));
         command.addAll(List.of("-cp", classpath(folder), TlcProcess.class.getName(), job));
         OptionalInt workers = workers();
         command.addAll(List.of("-tool", "-metadir", folder.resolve("states").toString(), "-workers"));
@@ -148,6 +149,11 @@ public final class TlcRun {
         command.addAll(List.of("-lncheck", "final"));
         command.add(model.module().getFileName().toString().replaceFirst("\\.tla$", ""));
         return command;
+    }
+
+    /** The folder of the spec. TLC is started there, so that the spec can name files by relative paths. */
+    private Path home() {
+        return model.module().toAbsolutePath().getParent();
     }
 
     /** The number of workers; empty for one per core. */
@@ -227,7 +233,7 @@ public final class TlcRun {
         private Process process;
 
         Workspace() throws IOException {
-            folder = Files.createTempDirectory("quorate-tlc-");
+            folder = Files.createTempDirectory("quorate-tlc-").toAbsolutePath();
             try {
                 Runtime.getRuntime().addShutdownHook(atExit);
             } catch (IllegalStateException ending) {
@@ -240,9 +246,9 @@ public final class TlcRun {
             }
         }
 
-        synchronized Process start(List<String> command) throws IOException {
+        synchronized Process start(List<String> command, Path home) throws IOException {
             process = new ProcessBuilder(command)
-                    .directory(folder.toFile())
+                    .directory(home.toFile())
                     .redirectErrorStream(true)
                     .start();
             return process;

@@ -109,7 +109,7 @@ final class TortureCommand implements Callable<Integer> {
         long stateBytes = state == null ? 0 : Rig.bytes("--state", state);
         // Clients would report every closed connection.
         System.setProperty("org.slf4j.simpleLogger.log.dev.quorate", "error");
-        Catalog catalog = Catalog.read(inputs.specs());
+        Catalog catalog = inputs.catalog();
         Options options = new Options(
                 protocol,
                 servers,

@@ -28,9 +28,10 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "`quorate check DIR` checks all TLC configurations in a folder of your own",
-            "specs, and `quorate check FILE.cfg ...` some of them. Exit status: 0 if all",
-            "results are as recorded, or if nothing is recorded and no property is violated;",
-            "1 otherwise; 2 bad input; 3 undecided, because time or memory ran out."
+            "specs, `quorate check SPEC.tla ...` those of some modules, and",
+            "`quorate check FILE.cfg ...` single ones. Exit status: 0 if all results are as",
+            "recorded, or if nothing is recorded and no property is violated; 1 otherwise;",
+            "2 bad input; 3 undecided, because time or memory ran out."
         })
 final class CheckCommand implements Callable<Integer>, ClaimDecider {
     @Mixin

@@ -44,14 +44,15 @@ final class FolderOptions {
     /** Checks a folder, prints the results, and returns the exit status. */
     int check(List<Path> files, Inputs inputs, ReportOption report) {
         Console console = new Console();
-        Checks given = inputs.checks(List.of(), inputs.tlc());
+        Checks given = inputs.checks(inputs.run().home().library(), inputs.tlc());
         // With --engine tlc, one model after the other gets all cores. Otherwise each gets one worker, which finds the
         // shortest counterexample.
         boolean isShared = given.engine() == Engine.TLC;
         Checks checks = isShared ? given : given.withOneWorker();
         boolean isCacheUsed = !fresh && !tlcExit && checks.engine() == Engine.STEPS;
-        ResultCache cache = new ResultCache(inputs.output().resolve("checked"), isCacheUsed, checks);
-        FolderChecks specs = new FolderChecks(files, recursive, record, checks, cache);
+        Path cached = inputs.output().resolve("checked");
+        FolderChecks specs =
+                new FolderChecks(files, recursive, record, checks, own -> new ResultCache(cached, isCacheUsed, own));
         Results results = new ModelTasks(specs.models(), specs::check, console).run(isShared ? 1 : ParallelTasks.CORES);
         specs.skipped().forEach((name, why) -> console.line("%s is skipped: %s", name, why));
         if (record) {

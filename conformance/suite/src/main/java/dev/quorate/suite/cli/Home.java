@@ -1,17 +1,25 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.conformance.model.Catalog;
+import dev.quorate.conformance.model.Library;
 import dev.quorate.conformance.trace.Traces;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The option {@code --home}, which says where the specs, traces and claims are. */
+/** The options that say where the specs, their libraries, the traces and the claims are. */
 final class Home {
     @Option(
             names = "--home",
             paramLabel = "DIR",
             description = "Folder that contains specs/ and traces/. Default: Quorate's own.")
     private Path folder;
+
+    @Option(
+            names = "--library",
+            paramLabel = "PATH",
+            description = "A folder or jar with more modules, or several as in a class path. May be repeated.")
+    private List<String> library = List.of();
 
     boolean isGiven() {
         return folder != null;
@@ -26,7 +34,14 @@ final class Home {
     }
 
     Catalog catalog() {
-        return Catalog.read(specs());
+        return Catalog.read(specs(), library());
+    }
+
+    List<Path> library() {
+        return library.stream()
+                .flatMap(list -> Library.split(list).stream())
+                .map(entry -> Library.checked("--library", entry))
+                .toList();
     }
 
     Traces traces() {

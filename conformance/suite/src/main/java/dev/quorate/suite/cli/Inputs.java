@@ -5,6 +5,7 @@ import dev.quorate.conformance.check.Engine;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Model;
+import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.model.Size;
 import dev.quorate.conformance.tlc.TlcOptions;
 import dev.quorate.conformance.trace.Traces;
@@ -83,10 +84,11 @@ public final class Inputs {
         return run.home().catalog();
     }
 
-    /** The folder or the configuration files to check. If empty, Quorate's own specs are checked. */
+    /** The folders, configuration files and modules to check. If empty, Quorate's own specs are checked. */
     List<Path> files() {
         boolean areFiles = !run.home().isGiven()
-                && selectors().stream().allMatch(name -> name.endsWith(".cfg") || Files.isDirectory(Path.of(name)));
+                && selectors().stream()
+                        .allMatch(name -> name.matches(".*\\.(cfg|tla)") || Files.isDirectory(Path.of(name)));
         return areFiles ? selectors.stream().map(Path::of).toList() : List.of();
     }
 
@@ -111,14 +113,14 @@ public final class Inputs {
     }
 
     Checks checks(Catalog catalog) {
-        return checks(catalog.library(), tlc());
+        return checks(catalog.library(), tlc()).in(Project.around(catalog.root()));
     }
 
     Checks checks(List<Path> library, TlcOptions tlc) {
         if (!tlc.jars().isEmpty() && engine != Engine.TLC) {
             UnusedOptions.refuse(command, "with --tla2tools, because the engine needs the bundled TLC", "--engine");
         }
-        Checks checks = new Checks(run.library(library), traces(), tlc, output, engine);
+        Checks checks = new Checks(library, traces(), tlc, output, engine);
         if (engine == Engine.BOTH) {
             UnusedOptions.refuse(command, "with --engine both, which compares the searches of one worker", "--workers");
             return checks.byBoth();

@@ -2,7 +2,7 @@ package dev.quorate.suite.cli;
 
 import dev.quorate.conformance.mapping.LogCheck;
 import dev.quorate.conformance.mapping.LogCheck.StateCoverage;
-import dev.quorate.conformance.model.Catalog;
+import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.validation.Validation;
 import dev.quorate.conformance.value.Status;
 import dev.quorate.suite.report.ResultOf;
@@ -30,7 +30,8 @@ final class Logs {
     /** Checks a log in our own format. */
     static int check(String spec, List<Path> files, TlcInputs inputs) {
         Logs logs = new Logs(inputs);
-        List<Path> library = inputs.library(Catalog.read(inputs.specs()).library());
+        Project.requireInThisJvm(Project.around(inputs.home().specs()).properties());
+        List<Path> library = inputs.catalog().library();
         Validation run = Validation.of(spec, files, library, inputs.tlc(OptionalInt.empty()), logs.console::progress);
         return logs.report(
                 new LogCheck(List.of(run), run.events(), Optional.empty()),
@@ -44,7 +45,7 @@ final class Logs {
         LogCheck check = LogCheck.of(
                 mapping,
                 files,
-                inputs.library(List.of()),
+                inputs.home().library(),
                 coverage,
                 inputs.tlc(OptionalInt.empty()),
                 logs.console::progress);

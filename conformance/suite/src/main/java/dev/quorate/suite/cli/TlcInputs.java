@@ -1,14 +1,16 @@
 package dev.quorate.suite.cli;
 
 import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Library;
+import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.tlc.TlcOptions;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -29,10 +31,11 @@ public final class TlcInputs {
     private String tla2tools;
 
     @Option(
-            names = "--library",
-            paramLabel = "PATH",
-            description = "A folder or jar with modules, or several as in a class path. May be repeated.")
-    private List<String> library = List.of();
+            names = "-D",
+            paramLabel = "NAME=VALUE",
+            mapFallbackValue = "",
+            description = "A property for the JVM in which TLC runs. TLC then searches instead of the engine.")
+    private Map<String, String> properties = new TreeMap<>();
 
     @Option(
             names = "--timeout",
@@ -43,8 +46,8 @@ public final class TlcInputs {
     @Option(names = "--memory", paramLabel = "SIZE", description = "Maximum heap size, such as 4g. Default: the JVM's.")
     private String memory;
 
-    public Path specs() {
-        return home.specs();
+    public Catalog catalog() {
+        return home.catalog();
     }
 
     Home home() {
@@ -53,14 +56,6 @@ public final class TlcInputs {
 
     public JsonReport json() {
         return json;
-    }
-
-    /** These folders, followed by the library that the user has given. */
-    public List<Path> library(List<Path> first) {
-        Stream<Path> given = library.stream()
-                .flatMap(list -> Library.split(list).stream())
-                .map(entry -> Library.checked("--library", entry));
-        return Stream.concat(first.stream(), given).toList();
     }
 
     /**
@@ -76,7 +71,8 @@ public final class TlcInputs {
                 tla2tools == null ? List.of() : Library.split(tla2tools),
                 Optional.ofNullable(timeout).map(text -> duration("--timeout", text)),
                 Optional.ofNullable(memory),
-                workers);
+                workers,
+                Project.checked("-D", properties));
     }
 
     /** Parses the time of an option. */

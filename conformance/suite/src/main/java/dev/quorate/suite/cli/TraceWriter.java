@@ -81,7 +81,7 @@ final class TraceWriter {
     }
 
     private Status counterexample(Catalog catalog, Model model) {
-        TlcResult result = new TlcRun(model, inputs.run().library(catalog.library()), inputs.tlc()).run();
+        TlcResult result = new TlcRun(model, catalog.library(), inputs.tlc()).run();
         if (!result.property().equals(model.expectation().violates())) {
             console.line(
                     "%s: expected %s; TLC found %s %s", model, model.expectation(), result.verdict(), result.message());

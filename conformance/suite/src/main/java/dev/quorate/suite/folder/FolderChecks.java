@@ -7,6 +7,7 @@ import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Expectation;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.ModelFile;
+import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.model.Tags;
 import dev.quorate.conformance.tlc.TlcResult;
 import dev.quorate.conformance.tlc.TlcResult.Verdict;
@@ -26,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -35,8 +37,11 @@ import java.util.stream.Stream;
  */
 public final class FolderChecks {
     private final boolean recording;
-    private final Checks checks;
-    private final ResultCache cache;
+
+    /** How each model is checked. That depends on the nearest {@code quorate.yaml}. */
+    private final Map<Model, Setting> settings = new HashMap<>();
+
+    private record Setting(Checks checks, ResultCache cache) {}
 
     /** The problems of the configurations that TLC cannot check. */
     private final Map<Model, String> invalid = new HashMap<>();
@@ -51,46 +56,46 @@ public final class FolderChecks {
     /**
      * Reads a folder.
      *
-     * @param given the folder, or some configuration files in it
+     * @param given folders, configuration files and modules
      * @param recursive whether to check the folders below, too
      * @param recording whether every verdict is accepted, and written into the configuration
      * @param checks how to check a model
-     * @param cache the results of earlier runs
+     * @param caches opens the results of earlier runs of some checks
      * @throws BadInputException if there is nothing to check, or if a tag is invalid
      */
-    public FolderChecks(List<Path> given, boolean recursive, boolean recording, Checks checks, ResultCache cache) {
-        SpecFolder folder = SpecFolder.read(given, recursive);
-        Path manifest = folder.root().resolve("quorate.yaml");
-        if (Files.exists(manifest)) {
-            throw new BadInputException(
-                    manifest + ": results are now recorded in the configurations; delete this file, and"
-                            + " run the check with --record");
-        }
+    public FolderChecks(
+            List<Path> given,
+            boolean recursive,
+            boolean recording,
+            Checks checks,
+            Function<Checks, ResultCache> caches) {
         this.recording = recording;
-        this.checks = checks;
-        this.cache = cache;
-        folder.configurations().forEach((name, module) -> {
-            Path file = relative(folder.root().resolve(name));
-            Tags tags = Tags.ofPlain(file);
-            tags.get("skip").ifPresentOrElse(why -> skipped.put(name, why), () -> add(name, file, tags, module));
-        });
+        Map<Checks, Setting> known = new HashMap<>();
+        for (SpecFolder.Configuration found : SpecFolder.read(given, recursive)) {
+            Checks own = checks.in(Project.around(found.file().getParent()));
+            Tags tags = Tags.ofPlain(relative(found.file()));
+            if (tags.get("skip").isPresent()) {
+                skipped.put(found.name(), tags.get("skip").get());
+            } else {
+                add(found, tags, known.computeIfAbsent(own, each -> new Setting(each, caches.apply(each))));
+            }
+        }
         if (models.isEmpty()) {
-            throw new BadInputException(folder.root() + ": every model has the tag @skip, so nothing would be checked");
+            throw new BadInputException(given.get(0) + ": every model has the tag @skip, so nothing would be checked");
         }
     }
 
-    private void add(String name, Path file, Tags tags, Optional<Path> found) {
-        Path parent = file.toAbsolutePath().normalize().getParent();
+    private void add(SpecFolder.Configuration found, Tags tags, Setting setting) {
+        String name = found.name();
+        Path file = relative(found.file());
         String spec = name.contains("/")
                 ? name.substring(0, name.lastIndexOf('/'))
-                : parent.getFileName().toString();
+                : found.file().getParent().getFileName().toString();
         boolean isRecorded = !recording && tags.hasResult();
-        Path module = tags.get("module")
-                .map(given -> parent.resolve(given + ".tla"))
-                .or(() -> found)
-                .orElse(file);
+        Path module = found.module().orElse(file);
         Model model = ModelFile.readPlain(file, spec, module, isRecorded ? tags.expectation() : Expectation.VERIFIED);
         models.add(model);
+        settings.put(model, setting);
         if (isRecorded) {
             recorded.add(model);
         }
@@ -100,7 +105,7 @@ public final class FolderChecks {
                     file
                             + ": there is no module for this configuration. Its name should begin with the module's; or add"
                             + " the line  \\* @module NAME");
-        } else if (checks.tlc().jars().isEmpty()) {
+        } else if (setting.checks().tlc().jars().isEmpty()) {
             problemForBundledTlc(file).ifPresent(problem -> invalid.put(model, problem));
         }
     }
@@ -138,18 +143,24 @@ public final class FolderChecks {
         if (invalid.containsKey(model)) {
             return ModelOutcome.of(model, TlcResult.invalid(invalid.get(model)));
         }
+        Checks checks = checksOf(model);
         Supplier<ModelOutcome> search =
                 () -> checks.limited(model, () -> judged(new PlainSearch(checks, model, progress).run()));
-        ModelOutcome outcome = recording ? search.get() : cache.of(model, "", getClass(), search);
+        ModelOutcome outcome =
+                recording ? search.get() : settings.get(model).cache().of(model, "", getClass(), search);
         if (!recorded.isEmpty() && !recorded.contains(model)) {
             outcome = outcome.with(model.file() + " has no recorded result; add it with --record");
         }
         if (outcome.result().verdict() == Verdict.VERIFIED && outcome.result().distinct() == 0) {
             return outcome.withNote("no initial state is within the model, so only its assumptions were checked");
         }
-        return ModelFile.unknownConstant(model.file(), model.module())
+        return ModelFile.unknownConstant(model.file(), model.module(), checks.library())
                 .map(outcome::withNote)
                 .orElse(outcome);
+    }
+
+    private Checks checksOf(Model model) {
+        return settings.get(model).checks();
     }
 
     private ModelOutcome judged(ModelOutcome found) {
@@ -198,7 +209,8 @@ public final class FolderChecks {
 
     /** Whether a counterexample is the shortest one. Several workers of TLC may find another first. */
     private boolean isShortest(ModelOutcome outcome) {
-        return outcome.byTlc().isEmpty() || checks.tlc().workers().equals(OptionalInt.of(1));
+        return outcome.byTlc().isEmpty()
+                || checksOf(outcome.model()).tlc().workers().equals(OptionalInt.of(1));
     }
 
     private ModelOutcome withStory(ModelOutcome outcome) {
@@ -210,10 +222,14 @@ public final class FolderChecks {
                 model.configuration().constants(),
                 outcome.result().property(),
                 OptionalInt.empty());
-        return checks.withStory(
-                outcome,
-                Trace.of(header, outcome.result().trace(), outcome.result().loop()),
-                "quorate check " + relative(model.file()),
-                "quorate show --steps");
+        return checksOf(model)
+                .withStory(
+                        outcome,
+                        Trace.of(
+                                header,
+                                outcome.result().trace(),
+                                outcome.result().loop()),
+                        "quorate check " + relative(model.file()),
+                        "quorate show --steps");
     }
 }

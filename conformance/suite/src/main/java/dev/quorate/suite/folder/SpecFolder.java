@@ -1,100 +1,127 @@
 package dev.quorate.suite.folder;
 
 import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.conformance.model.Tags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A folder of TLA+ modules and TLC configuration files.
- *
- * @param root the folder
- * @param configurations the configuration files by their path below the root, with the module that each belongs to
- */
-record SpecFolder(Path root, Map<String, Optional<Path>> configurations) {
+/** Finds the TLC configuration files that a user means, and the module of each. */
+final class SpecFolder {
+    private SpecFolder() {}
+
     /**
-     * Finds the configuration files of a folder.
+     * A configuration file.
      *
-     * @param given the folder, or some configuration files in it
-     * @param recursive whether to look into the folders below, too
-     * @throws BadInputException if there is no configuration file
+     * @param name its path below the folder that the user has named
+     * @param file its absolute path
      */
-    static SpecFolder read(List<Path> given, boolean recursive) {
-        Path first = given.get(0);
-        Set<String> wanted = wanted(given);
-        Path root = Files.isDirectory(first) ? first : folderOf(first);
-        Map<String, Optional<Path>> found = new TreeMap<>();
+    record Configuration(String name, Path file) {
+        /** The module that the tag {@code @module} names, or else the one whose name fits. It may not exist. */
+        Optional<Path> module() {
+            return Tags.ofPlain(file)
+                    .get("module")
+                    .map(given -> file.resolveSibling(given + ".tla").normalize())
+                    .or(() -> moduleOf(file));
+        }
+    }
+
+    /**
+     * Finds configuration files.
+     *
+     * @param given folders, configuration files, and modules, which stand for their configurations
+     * @param recursive whether to look into the folders below, too
+     * @throws BadInputException if one of them has no configuration file
+     */
+    static List<Configuration> read(List<Path> given, boolean recursive) {
+        Map<Path, Configuration> found = new LinkedHashMap<>();
+        for (Path path : given) {
+            meantBy(path, recursive).forEach(each -> found.putIfAbsent(each.file(), each));
+        }
+        return List.copyOf(found.values());
+    }
+
+    private static List<Configuration> meantBy(Path given, boolean recursive) {
+        Path path = given.toAbsolutePath().normalize();
+        if (!Files.exists(path)) {
+            throw new BadInputException(given + ": there is no such file");
+        } else if (Files.isDirectory(path)) {
+            List<Configuration> found = inFolder(path, recursive);
+            if (found.isEmpty()) {
+                throw new BadInputException(
+                        given + ": no TLA+ specs here; expected modules such as Clock.tla, and for each"
+                                + " model a TLC configuration such as Clock.cfg"
+                                + (recursive ? "" : "; --recursive looks further"));
+            }
+            return found;
+        } else if (name(path).endsWith(".cfg")) {
+            return List.of(new Configuration(name(path), path));
+        }
+        List<Configuration> beside = inFolder(path.getParent(), false);
+        List<Configuration> own = beside.stream()
+                .filter(each -> each.module().equals(Optional.of(path)))
+                .toList();
+        if (own.isEmpty()) {
+            String others = beside.stream().map(Configuration::name).collect(Collectors.joining(", "));
+            throw new BadInputException("%s: this module has no configuration; write %s.cfg beside it%s"
+                    .formatted(
+                            given, stem(path), others.isEmpty() ? "" : ", or name one for another module: " + others));
+        }
+        return own;
+    }
+
+    private static List<Configuration> inFolder(Path root, boolean recursive) {
+        List<Configuration> found = new ArrayList<>();
         List<Path> todo = new ArrayList<>(List.of(root));
         while (!todo.isEmpty()) {
-            Path folder = todo.remove(todo.size() - 1);
-            List<Path> files = list(folder);
-            List<Path> modules =
-                    files.stream().filter(file -> name(file).endsWith(".tla")).toList();
+            List<Path> files = list(todo.remove(todo.size() - 1));
+            boolean hasModules = files.stream().anyMatch(SpecFolder::isModule);
             for (Path file : files) {
                 if (recursive && Files.isDirectory(file) && !name(file).startsWith(".")) {
                     todo.add(file);
-                } else if (name(file).endsWith(".cfg")
-                        && !modules.isEmpty()
-                        && (wanted.isEmpty() || wanted.contains(name(file)))) {
-                    found.put(root.relativize(file).toString().replace('\\', '/'), moduleOf(file, modules));
+                } else if (name(file).endsWith(".cfg") && hasModules) {
+                    found.add(new Configuration(root.relativize(file).toString().replace('\\', '/'), file));
                 }
             }
         }
-        if (found.isEmpty()) {
-            throw new BadInputException(first + ": no TLA+ specs here; expected modules such as Clock.tla, and for each"
-                    + " model a TLC configuration such as Clock.cfg"
-                    + (recursive ? "" : "; --recursive looks further"));
-        }
-        return new SpecFolder(root, found);
-    }
-
-    /** The names of the files that the user has chosen; empty for all. */
-    private static Set<String> wanted(List<Path> given) {
-        Set<String> wanted = new HashSet<>();
-        for (Path each : given) {
-            if (!Files.exists(each)) {
-                throw new BadInputException(each + ": there is no such file");
-            } else if (Files.isRegularFile(each)) {
-                wanted.add(name(each));
-            }
-        }
-        boolean isOneFolder = wanted.isEmpty()
-                ? given.size() == 1
-                : given.stream().map(SpecFolder::folderOf).distinct().count() == 1 && wanted.size() == given.size();
-        if (!isOneFolder) {
-            throw new BadInputException(given + ": expected one folder, or configuration files in the same folder");
-        }
-        return wanted;
+        found.sort(Comparator.comparing(Configuration::name));
+        return found;
     }
 
     /**
      * The module whose name is the longest beginning of the configuration's name: {@code MCPaxos} for
      * {@code MCPaxos_small.cfg}. If no module fits, a leading {@code MC} does not count.
      */
-    private static Optional<Path> moduleOf(Path configuration, List<Path> modules) {
+    private static Optional<Path> moduleOf(Path configuration) {
+        List<Path> modules = list(configuration.getParent()).stream()
+                .filter(SpecFolder::isModule)
+                .toList();
         if (modules.size() == 1) {
             return Optional.of(modules.get(0));
         }
-        return Stream.of(name(configuration), name(configuration).replaceFirst("^MC", ""))
+        return Stream.of(name(configuration), name(configuration).replaceFirst("^MC_?", ""))
                 .flatMap(name -> modules.stream()
-                        .filter(module -> name.startsWith(name(module).replace(".tla", "")))
+                        .filter(module -> name.startsWith(stem(module)))
                         .max(Comparator.comparingInt(module -> name(module).length()))
                         .stream())
                 .findFirst();
     }
 
-    private static Path folderOf(Path file) {
-        return file.toAbsolutePath().normalize().getParent();
+    private static boolean isModule(Path file) {
+        return name(file).endsWith(".tla");
+    }
+
+    private static String stem(Path module) {
+        return name(module).replaceFirst("\\.tla$", "");
     }
 
     private static String name(Path file) {

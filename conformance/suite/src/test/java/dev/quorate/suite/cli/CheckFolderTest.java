@@ -198,7 +198,6 @@ class CheckFolderTest {
                         "unknown constant Hour: not declared in Clock.tla or a module that it extends (did you mean \"hour\"?)");
         Path clock = specs.resolve("Clock.cfg");
         check(clock, specs.resolve("Sun.cfg").toString()).assertEnds(2, "1 of 2 models as expected");
-        check(clock, folder.toString()).assertEnds(2, "expected one folder, or configuration files in the same folder");
         check(folder.resolve("none.cfg")).assertEnds(2, "there is no such file");
         check(Files.createDirectory(folder.resolve("empty"))).assertEnds(2, "no TLA+ specs here");
         Run.of("check", "--record").assertEnds(2, "need a folder of specs");

@@ -6,6 +6,7 @@ import dev.quorate.conformance.engine.SpecGraph;
 import dev.quorate.conformance.engine.SpecGraph.State;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Library;
+import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.value.Failure;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,7 +102,8 @@ public final class Spec {
     }
 
     /**
-     * Also looks for modules in these folders and jars, such as that of the CommunityModules.
+     * Also looks for modules in these folders and jars, such as that of the CommunityModules. They come before the
+     * library of a {@code quorate.yaml} in the folder of the spec or above it.
      *
      * @throws BadInputException if one of them is neither a folder nor a jar
      */
@@ -178,7 +180,8 @@ public final class Spec {
     private Report check(Function<SpecGraph, Start> code) {
         long began = System.nanoTime();
         SpecFiles files = SpecFiles.find(file, model);
-        try (SpecGraph graph = SpecGraph.open(files.module(), files.configuration(), library)) {
+        try (SpecGraph graph = SpecGraph.open(
+                files.module(), files.configuration(), Project.libraryInThisJvm(files.module(), library))) {
             List<State> initial = graph.initial();
             if (initial.isEmpty()) {
                 throw new BadInputException(file.getFileName() + " has no initial state");
