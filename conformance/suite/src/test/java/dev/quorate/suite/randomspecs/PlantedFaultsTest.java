@@ -51,7 +51,7 @@ class PlantedFaultsTest {
     /** The first spec on which the engine and TLC differ, shrunk; empty if there is none. */
     public static String find(Path folder) {
         return LongStream.range(0, MOST_SPECS)
-                .mapToObj(seed -> new RandomSpec(seed, Set.of()))
+                .mapToObj(seed -> new RandomSpec(Theme.GENERAL, seed, Set.of()))
                 .filter(spec -> differs(spec, folder))
                 .findFirst()
                 .map(spec -> shrunk(spec, folder, new HashSet<>()).toString())

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,37 +31,48 @@ final class RandomSpec implements Shrinkable<RandomSpec> {
     /** Larger graphs take much time, and show little that is new. */
     private static final long MOST_STATES = 1_000;
 
+    private final Theme theme;
     private final long seed;
     private final Set<Long> simplified;
     private final List<Long> parts;
     private final Map<String, String> files;
 
-    RandomSpec(long seed, Set<Long> simplified) {
+    RandomSpec(Theme theme, long seed, Set<Long> simplified) {
+        this.theme = theme;
         this.seed = seed;
         this.simplified = simplified;
         Choices choices = new Choices(seed, simplified);
-        files = new SpecGenerator(choices).files();
+        files = new SpecGenerator(choices, theme).files();
         parts = choices.parts();
     }
 
     static Arbitrary<RandomSpec> all() {
-        return Arbitraries.fromGenerator(random -> new RandomSpec(random.nextLong(), Set.of()));
+        List<Theme> themes = Stream.of(Theme.values())
+                .flatMap(theme -> Collections.nCopies(theme.share, theme).stream())
+                .toList();
+        return Arbitraries.fromGenerator(
+                random -> new RandomSpec(themes.get(random.nextInt(themes.size())), random.nextLong(), Set.of()));
+    }
+
+    Theme theme() {
+        return theme;
     }
 
     /**
      * The result of a comparison.
      *
      * @param kind what the engine has found, in a few words
+     * @param states how many distinct states both have found
      * @param difference empty if TLC agrees
      */
-    record Comparison(String kind, String difference) {}
+    record Comparison(String kind, long states, String difference) {}
 
     /** Lets the engine and TLC check the spec, in a folder that it may overwrite. */
     Comparison compare(Path folder) {
         try {
             return compare(files, folder);
         } catch (EngineError e) {
-            return new Comparison("fails its own check", e.getMessage());
+            return new Comparison("fails its own check", 0, e.getMessage());
         }
     }
 
@@ -70,11 +82,11 @@ final class RandomSpec implements Shrinkable<RandomSpec> {
                 new StepEngine.Task(model, List.of(), Optional.empty(), Optional.empty(), MOST_STATES, line -> {}));
         if (answer.result().isEmpty()) {
             // TLC checks the model instead, so there is nothing to compare.
-            return new Comparison("refused", "");
+            return new Comparison(answer.refusal().startsWith("TLC") ? "invalid" : "refused", 0, "");
         }
         TlcResult engine = answer.result().get();
         if (engine.verdict() == Verdict.UNDECIDED) {
-            return new Comparison("too large", "");
+            return new Comparison("too large", 0, "");
         }
         TlcResult tlc = PlainTlc.check(model);
         // TLC does not search at all if no behaviour can violate the temporal property.
@@ -88,16 +100,21 @@ final class RandomSpec implements Shrinkable<RandomSpec> {
             // on steps that matter for the verdict. Any other error must be the same without the temporal property.
             Map<String, String> safety = new HashMap<>(files);
             safety.put("Random.cfg", files.get("Random.cfg").replace(temporal, ""));
-            return new Comparison("without its temporal property", compare(safety, folder).difference);
+            return new Comparison("without its temporal property", 0, compare(safety, folder).difference);
         }
         String kind = engine.loop().isPresent()
                 ? "violates liveness"
                 : engine.property().isPresent() ? "violates safety" : "verified";
-        return new Comparison(
-                kind,
-                summary(engine).equals(summary(tlc))
-                        ? ""
-                        : "engine: %s\nTLC:    %s".formatted(summary(engine), summary(tlc) + " " + tlc.message()));
+        return new Comparison(kind, engine.distinct(), difference(engine, tlc));
+    }
+
+    private static String difference(TlcResult engine, TlcResult tlc) {
+        String both = "engine: %s\nTLC:    %s";
+        if (!summary(engine).equals(summary(tlc))) {
+            return both.formatted(summary(engine), summary(tlc) + " " + tlc.message());
+        }
+        boolean isKnown = tlc.loop().isEmpty() && !tlc.trace().contains(Map.of());
+        return isKnown && !engine.trace().equals(tlc.trace()) ? both.formatted(engine.trace(), tlc.trace()) : "";
     }
 
     /** What both must agree on. A graph may have many loops, and each of the two shows the first that it finds. */
@@ -135,7 +152,7 @@ final class RandomSpec implements Shrinkable<RandomSpec> {
                 .map(part -> {
                     Set<Long> more = new HashSet<>(simplified);
                     more.add(part);
-                    return new RandomSpec(seed, more);
+                    return new RandomSpec(theme, seed, more);
                 })
                 .filter(simpler -> simpler.length() < length())
                 .map(simpler -> simpler);
@@ -152,6 +169,7 @@ final class RandomSpec implements Shrinkable<RandomSpec> {
 
     @Override
     public String toString() {
-        return files.values().stream().collect(Collectors.joining("\n", "\n\\* Seed " + seed + "\n", ""));
+        return files.values().stream()
+                .collect(Collectors.joining("\n", "\n\\* %s, seed %d\n".formatted(theme, seed), ""));
     }
 }

@@ -16,7 +16,7 @@ import net.jqwik.api.lifecycle.AfterProperty;
 import net.jqwik.api.lifecycle.BeforeProperty;
 import net.jqwik.api.statistics.Statistics;
 
-/** The engine and TLC must agree on the verdict, the numbers of states and the length of the counterexample. */
+/** The engine and TLC must agree on the verdict, the numbers of states and the counterexample. */
 class RandomSpecsProperties {
     private Path folder;
 
@@ -35,21 +35,29 @@ class RandomSpecsProperties {
         Files.delete(folder);
     }
 
-    @Property(tries = 500, shrinking = ShrinkingMode.FULL)
+    @Property(tries = 350, shrinking = ShrinkingMode.FULL)
     void theEngineAgreesWithTlc(@ForAll("specs") RandomSpec spec) {
         RandomSpec.Comparison found = spec.compare(folder);
         assertEquals("", found.difference());
-        // An engine that refuses everything would agree, too. The usual shares are three times these.
+        // An engine that refuses everything would agree, too. The usual shares are at least twice these.
         Statistics.collect(found.kind());
         Statistics.coverage(kinds -> {
             kinds.check("verified").percentage(share -> share > 15);
             kinds.check("violates safety").percentage(share -> share > 10);
             kinds.check("violates liveness").percentage(share -> share > 1);
         });
+        Statistics.label("at least 20 states")
+                .collect(found.states() >= 20)
+                .coverage(sizes -> sizes.check(true).percentage(share -> share > 12));
+        Statistics.label(spec.theme().name()).collect(found.kind()).coverage(kinds -> {
+            kinds.check("invalid").percentage(share -> share < 60);
+            // The engine leaves states of more than 64 cells to TLC.
+            kinds.check("refused").percentage(share -> share < 60 || spec.theme() == Theme.MANY_CELLS);
+        });
     }
 
     @Tag("full")
-    @Property(tries = 50_000, shrinking = ShrinkingMode.FULL)
+    @Property(tries = 35_000, shrinking = ShrinkingMode.FULL)
     void theEngineAgreesWithTlcOnManySpecs(@ForAll("specs") RandomSpec spec) {
         theEngineAgreesWithTlc(spec);
     }

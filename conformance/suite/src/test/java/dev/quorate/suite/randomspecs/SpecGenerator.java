@@ -1,19 +1,19 @@
 package dev.quorate.suite.randomspecs;
 
+import static dev.quorate.suite.randomspecs.Definitions.bullets;
+import static dev.quorate.suite.randomspecs.Definitions.conjunction;
+import static dev.quorate.suite.randomspecs.Definitions.tuple;
+
 import dev.quorate.suite.randomspecs.Terms.Name;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Draws a small spec and its configuration.
@@ -24,8 +24,6 @@ import java.util.stream.Collectors;
 final class SpecGenerator {
     /** The name of the temporal property, if there is one. */
     static final String TEMPORAL = "Temporal";
-
-    private static final Pattern WORD = Pattern.compile("(?:Abs!|Twin!)?[A-Za-z][A-Za-z0-9]*");
 
     /** What a spec is mainly about. If each had a little of everything, its first violation would hide the others. */
     private enum Focus {
@@ -39,6 +37,7 @@ final class SpecGenerator {
     }
 
     private final Choices choices;
+    private final Theme theme;
     private final Focus focus;
 
     /** The value of {@code Node}. Only numbers can be named in the spec, and only model values can be symmetric. */
@@ -49,43 +48,54 @@ final class SpecGenerator {
 
     private final int constants;
 
-    private final List<Name> variables = new ArrayList<>();
+    private final Variables declarations;
+    private final List<Name> variables;
     private final Terms states;
     private final Terms steps;
-
-    /** All definitions, in order. Only those that the configuration needs are written. */
-    private final Map<String, String> definitions = new LinkedHashMap<>();
+    private final Definitions module;
 
     private final List<String> start = new ArrayList<>();
     private final List<String> actions = new ArrayList<>();
     private final List<String> configuration = new ArrayList<>();
 
-    SpecGenerator(Choices choices) {
+    SpecGenerator(Choices choices, Theme theme) {
         this.choices = choices;
+        this.theme = theme;
         focus = choices.any(List.of(Focus.values()));
         nodes = focus == Focus.CONTROL ? "{1, 2}" : choices.any("{1, 2}", "{1, 2}", "{n1, n2}", "{n1, n2, n3}");
         assertions = choices.any(List.of(0, 0, 0, 0, 0, 40));
         constants = choices.any(List.of(0, 10, 50));
-        List<Type> types =
-                Arrays.stream(Type.values()).filter(type -> type.name != null).toList();
-        // Few types in one spec, so that its variables have something to do with each other.
-        List<Type> favourites = List.of(
-                choices.any(types),
-                choices.any(types),
-                choices.any(List.of(Type.INT, Type.BOOL)),
-                choices.any(List.of(Type.RECORD, Type.PHASES)));
-        for (int i = 0, count = focus == Focus.CONTROL ? 2 : 1 + choices.any(List.of(0, 1, 1, 1, 2, 2, 2, 3));
-                i < count;
-                i++) {
-            Type type = choices.any(focus == Focus.CONTROL ? List.of(Type.BOOL, Type.PHASES) : favourites);
-            variables.add(new Name(type.name + (i + 1), type));
-        }
+        List<Type> types = theme == Theme.GENERAL ? anyTypes() : typesOfTheme();
+        declarations = theme == Theme.MANY_CELLS
+                ? Variables.padded(choices, types, nodes.contains("n3") ? 3 : 2)
+                : Variables.plain(types);
+        variables = declarations.changing();
         List<Name> named =
                 nodes.contains("n") ? List.of() : List.of(new Name("1", Type.NODE), new Name("2", Type.NODE));
-        states = new Terms(choices, variables, 2).with(named);
-        steps = states.with(variables.stream()
-                .map(variable -> new Name(variable.text() + "'", variable.type()))
-                .toList());
+        states = new Terms(choices, types.contains(Type.MAP) ? Maps.draw(choices) : Maps.UNUSED, variables, 2)
+                .with(named);
+        steps = states.with(variables.stream().map(Name::primed).toList());
+        module = new Definitions(declarations.declared());
+    }
+
+    private List<Type> anyTypes() {
+        // Few types in one spec, so that its variables have something to do with each other.
+        List<Type> favourites = List.of(
+                choices.any(theme.mainTypes()),
+                choices.any(theme.mainTypes()),
+                choices.any(List.of(Type.INT, Type.BOOL)),
+                choices.any(List.of(Type.RECORD, Type.PHASES)));
+        int count = focus == Focus.CONTROL ? 2 : 1 + choices.any(List.of(0, 1, 1, 1, 2, 2, 2, 3));
+        List<Type> options = focus == Focus.CONTROL ? List.of(Type.BOOL, Type.PHASES) : favourites;
+        return Stream.generate(() -> choices.any(options)).limit(count).toList();
+    }
+
+    private List<Type> typesOfTheme() {
+        List<Type> types = new ArrayList<>(List.of(choices.any(theme.mainTypes())));
+        types.addAll(choices.some(1, theme == Theme.MAPS ? 80 : 100, () -> choices.any(theme.otherTypes())));
+        types.addAll(choices.some(1, theme.third, () -> choices.any(theme.otherTypes())));
+        Collections.rotate(types, choices.below(types.size()));
+        return types;
     }
 
     /** The text of each file, by its name. */
@@ -107,35 +117,51 @@ final class SpecGenerator {
         if (!choices.chance(15)) {
             configuration.add("CHECK_DEADLOCK FALSE");
         }
-        return write();
+        return module.files(configuration);
     }
 
     private void helpers() {
         boolean usesModule = choices.chance(10);
-        define("Largest(S)", "CHOOSE x \\in S \\cup {0} : \\A y \\in S : x >= y");
-        define("Copies(b, x)", usesModule ? "CopiesIn(x, b)" : "IF x \\in DOMAIN b THEN b[x] ELSE 0");
-        define("Put(b, x)", "IF Copies(b, x) < 2 THEN (x :> Copies(b, x) + 1) @@ b ELSE b");
-        define("Take(b, x)", "[y \\in DOMAIN b \\ {x} |-> b[y]]");
-        define("vars", tuple(variables));
+        module.define("Largest(S)", "CHOOSE x \\in S \\cup {0} : \\A y \\in S : x >= y");
+        module.define("Copies(b, x)", usesModule ? "CopiesIn(x, b)" : "IF x \\in DOMAIN b THEN b[x] ELSE 0");
+        module.define("Put(b, x)", "IF Copies(b, x) < 2 THEN (x :> Copies(b, x) + 1) @@ b ELSE b");
+        module.define("Take(b, x)", "[y \\in DOMAIN b \\ {x} |-> b[y]]");
+        states.maps().define(module);
+        declarations.define(module);
+        Tables.define(module);
+        Conjunctions.define(module);
     }
 
     private void behaviour() {
         variables.forEach(variable -> start.add(initial(variable)));
-        define("Init", bullets("/\\", start));
-        choices.numbered(focus == Focus.CONTROL ? 12 : 6, 75, this::action);
+        module.define("Init", bullets("/\\", start) + declarations.ifPadded("Padded"));
+        if (theme == Theme.GENERAL) {
+            choices.numbered(focus == Focus.CONTROL ? 12 : 6, 75, this::action);
+        } else {
+            variables.forEach(variable -> choices.some(1, 90, () -> growth(variable)));
+            choices.numbered(theme == Theme.CONJUNCTIONS ? 3 : 4, 75, this::action);
+        }
         List<String> next = new ArrayList<>(actions);
         if (next.isEmpty()) {
             next.add("UNCHANGED vars");
         }
-        define("Next", bullets("\\/", next));
+        module.define("Next", bullets("\\/", next));
         actions.add("Next");
-        define("Step", "[][Next]_vars");
-        define("Fair", conjunction(choices.some(3, 60, this::fairness)));
-        define("Spec", "Init /\\ Step /\\ Fair");
+        module.define("Step", "[][Next]_vars");
+        module.define("Fair", conjunction(choices.some(3, 60, this::fairness)));
+        module.define("Spec", "Init /\\ Step /\\ Fair");
     }
 
     private String initial(Name variable) {
         Type type = variable.type();
+        if (type == Type.TICKET) {
+            return variable.text() + choices.any(" = 0", " \\in 0..299");
+        }
+        if (theme == Theme.NESTED && choices.chance(40)) {
+            // Not a set, because TLC may be unable to compare the two.
+            return "(%1$s = %2$s \\/ %1$s = %3$s)"
+                    .formatted(variable.text(), states.literal(type), states.literal(type));
+        }
         return choices.chance(20)
                 ? "%s \\in {%s, %s}".formatted(variable.text(), states.literal(type), states.literal(type))
                 : "%s = %s".formatted(variable.text(), states.literal(type));
@@ -146,14 +172,54 @@ final class SpecGenerator {
         String name = "A" + (number + 1);
         // The actions take turns, so that most variables change somewhere.
         Name variable = variables.get(number % variables.size());
-        if (choices.chance(focus == Focus.CONTROL ? 10 : 60)) {
-            Name set = choices.chance(40) ? new Name("Node", Type.NODE) : states.set();
-            define(name + "(p)", body(states.with("p", set.type()), variable));
+        if (choices.chance(focus == Focus.CONTROL && theme == Theme.GENERAL ? 10 : 60)) {
+            Name set = choices.chance(40) ? parameters(variable) : states.set();
+            module.define(name + "(p)", definition(states.with("p", set.type()), variable));
             actions.add("(\\E q \\in %s : %s(q))".formatted(set.text(), name));
         } else {
-            define(name, body(states, variable));
+            module.define(name, definition(states, variable));
             actions.add(name);
         }
+        return name;
+    }
+
+    private Name parameters(Name variable) {
+        return variable.type() == Type.MAP
+                ? new Name(states.maps().keysOf(states, variable.text()), Type.KEY)
+                : new Name("Node", Type.NODE);
+    }
+
+    private String definition(Terms terms, Name variable) {
+        boolean isNested = theme == Theme.CONJUNCTIONS || (theme != Theme.GENERAL && choices.chance(10));
+        String conjuncts = isNested
+                ? bullets(
+                        "/\\",
+                        new Conjunctions(choices, module, states, this::guard, 2).conjuncts(terms.deep(1), variables))
+                : body(terms, variable);
+        return conjuncts + declarations.ifPadded("UNCHANGED padding");
+    }
+
+    /** Defines an action that leads to many values of a variable. Random actions alone reach only a few. */
+    private String growth(Name variable) {
+        String x = variable.text();
+        String change = switch (variable.type()) {
+            case MAP -> "(\\E k \\in Keys : $x' = With($x, k))";
+            case CHANNELS -> "(\\E i, j \\in Node : i # j /\\ $x' = [$x EXCEPT ![i][j] = Cycled(@)])";
+            case ROW -> "(\\E i \\in {1, 5, 12} : $x' = [$x EXCEPT ![i] = 1 - @])";
+            case SET -> "(\\E i \\in 0..2 : $x' = $x \\cup {i})";
+            case VOTES -> "(\\E i \\in Node : $x' = $x \\cup {i})";
+            case INT -> "$x' = ($x + 1) % 3";
+            case BOOL -> "$x' = ~$x";
+            case TICKET -> "$x = 0 /\\ $x' \\in 1..299";
+            default ->
+                "(\\E p \\in Node : $x' = %s)"
+                        .formatted(states.with("p", Type.NODE).deep(1).changed(variable.type(), x));
+        };
+        List<Name> others =
+                variables.stream().filter(other -> !other.equals(variable)).toList();
+        List<String> conjuncts = List.of(change.replace("$x", x), "UNCHANGED " + tuple(others));
+        String name = module.defineNew("", bullets("/\\", conjuncts) + declarations.ifPadded("UNCHANGED padding"));
+        actions.add(name);
         return name;
     }
 
@@ -174,7 +240,7 @@ final class SpecGenerator {
         } else {
             Set<Name> changed = new LinkedHashSet<>(List.of(first));
             changed.addAll(choices.some(2, 25, () -> choices.any(variables)));
-            changed.forEach(variable -> conjuncts.add(assignment(terms, variable)));
+            changed.forEach(variable -> conjuncts.add(terms.assignment(variable)));
             conjuncts.add("UNCHANGED "
                     + tuple(variables.stream()
                             .filter(each -> !changed.contains(each))
@@ -195,17 +261,6 @@ final class SpecGenerator {
         });
     }
 
-    private String assignment(Terms terms, Name variable) {
-        String x = variable.text();
-        Type type = variable.type();
-        return choices.oneOf(
-                () -> x + "' = " + terms.changed(type, x),
-                () -> x + "' = " + terms.changed(type, x),
-                () -> x + "' = " + terms.changed(type, x),
-                () -> x + "' = " + terms.of(type),
-                () -> "%s' \\in {%s, %s}".formatted(x, terms.changed(type, x), terms.of(type)));
-    }
-
     private String fairness() {
         return "%s_%s(%s)"
                 .formatted(
@@ -215,19 +270,35 @@ final class SpecGenerator {
     }
 
     private void properties(boolean isLive) {
-        define("Inv", invariant());
-        define("Rule", "[][%s]_%s".formatted(stepCondition(), choices.chance(25) ? someVariables() : "vars"));
-        define("Live", temporal());
-        define("Fairer", fairness());
-        define("Abs", instance(this::mapped));
-        define("Twin", instance(this::renamed));
+        module.define("Inv", invariant());
+        module.define("Rule", "[][%s]_%s".formatted(stepCondition(), choices.chance(25) ? someVariables() : "vars"));
+        module.define("Live", temporal());
+        module.define("Fairer", fairness());
+        module.define("Abs", instance(this::mapped));
+        module.define("Twin", instance(this::renamed));
 
-        define(
+        module.define(
                 "Root",
                 choices.chance(12)
                         ? "Init /\\ [][Next \\/ Twin!Next]_vars /\\ Fair" + choices.any("", " /\\ Twin!Fairer")
                         : "Spec");
         configuration.add("SPECIFICATION Root");
+        if (theme == Theme.WIDE) {
+            choices.some(4, 60, this::rareViolation);
+        } else {
+            safety();
+        }
+        if (isLive) {
+            module.define(
+                    TEMPORAL,
+                    focus == Focus.REFINEMENT
+                            ? choices.any("Abs!Fairer", "Abs!Fair", "Abs!Fair", "Abs!Live", "Abs!Spec")
+                            : choices.any("Live", "Live", "Live", "Fairer"));
+            configuration.add("PROPERTY " + TEMPORAL);
+        }
+    }
+
+    private void safety() {
         switch (focus) {
             case EVERYTHING -> {
                 choices.some(2, 40, () -> use("INVARIANT", choices.chance(15) ? "Abs!Inv" : invariant()));
@@ -240,14 +311,16 @@ final class SpecGenerator {
             case STEPS -> use("PROPERTY", stepProperty());
             case LIVENESS, REFINEMENT -> choices.some(1, 10, () -> use("CONSTRAINT", invariant()));
         }
-        if (isLive) {
-            define(
-                    TEMPORAL,
-                    focus == Focus.REFINEMENT
-                            ? choices.any("Abs!Fairer", "Abs!Fair", "Abs!Fair", "Abs!Live", "Abs!Spec")
-                            : choices.any("Live", "Live", "Live", "Fairer"));
-            configuration.add("PROPERTY " + TEMPORAL);
-        }
+    }
+
+    /** A property that only a few tickets can violate. Which one comes first depends on the order within a level. */
+    private String rareViolation() {
+        String ticket = states.named(Type.TICKET).get(0);
+        String others = "%s %% 97 # %d".formatted(ticket, 1 + choices.below(96));
+        Name other = variables.get(variables.get(0).type() == Type.TICKET ? variables.size() - 1 : 0);
+        return choices.chance(35)
+                ? use("PROPERTY", "[][%s \\/ %s]_vars".formatted(others, stepCondition()))
+                : use("INVARIANT", "%s \\/ %s".formatted(others, start.get(variables.indexOf(other))));
     }
 
     /** A disjunction about two variables. TLC reads the second only in some states. */
@@ -280,6 +353,11 @@ final class SpecGenerator {
         if (choices.chance(80)) {
             // True at the start, so that later states decide.
             cases.add(0, choices.any(start));
+        }
+        if (theme != Theme.GENERAL) {
+            // These need deeper searches, until a map has some keys or a level is wide.
+            start.forEach(each -> cases.addAll(choices.some(1, 60, () -> each)));
+            cases.addAll(choices.some(2, 60, () -> states.deep(0).about(choices.any(variables))));
         }
         return cases.isEmpty() ? "TRUE" : "(" + String.join(" \\/ ", cases) + ")";
     }
@@ -346,89 +424,8 @@ final class SpecGenerator {
     /** Defines something, and names it in the configuration. */
     private String use(String section, String definition) {
         String name = section.charAt(0) + section.substring(1, 4).toLowerCase(Locale.ROOT) + configuration.size();
-        define(name, definition);
+        module.define(name, definition);
         configuration.add(section + " " + name);
         return name;
-    }
-
-    private void define(String name, String body) {
-        definitions.put(name.replaceFirst("\\(.*", ""), name + " ==" + (body.startsWith("\n") ? "" : " ") + body);
-    }
-
-    private Map<String, String> write() {
-        String text = String.join("\n", configuration) + "\n";
-        Set<String> root = needed(words(text));
-        Set<String> abstracted = needed(root.stream()
-                .filter(word -> word.contains("!"))
-                .map(word -> word.substring(word.indexOf('!') + 1))
-                .toList());
-        Map<String, String> files = new LinkedHashMap<>();
-        files.put("Random.tla", module("Random", root));
-        if (!abstracted.isEmpty()) {
-            files.put("Abstract.tla", module("Abstract", abstracted));
-        }
-        files.put("Random.cfg", text);
-        return files;
-    }
-
-    /** These words, and all words in the definitions that they lead to. */
-    private Set<String> needed(List<String> words) {
-        Set<String> needed = new LinkedHashSet<>();
-        List<String> todo = new ArrayList<>(words);
-        while (!todo.isEmpty()) {
-            String word = todo.remove(todo.size() - 1);
-            if (needed.add(word)) {
-                todo.addAll(
-                        word.contains("!")
-                                ? List.of(word.substring(0, word.indexOf('!')))
-                                : words(definitions.getOrDefault(word, "")));
-            }
-        }
-        return needed;
-    }
-
-    private String module(String name, Set<String> needed) {
-        // Parsing the standard modules takes more time than the search.
-        List<String> modules = new ArrayList<>(List.of("Naturals"));
-        String text = definitions.entrySet().stream()
-                .filter(definition -> needed.contains(definition.getKey()))
-                .map(definition -> definition.getValue() + "\n")
-                .collect(Collectors.joining());
-        addIf(!Collections.disjoint(needed, Set.of("Len", "Tail", "SelectSeq", "o")), "Sequences", modules);
-        addIf(needed.contains("Cardinality"), "FiniteSets", modules);
-        addIf(needed.contains("CopiesIn"), "Bags", modules);
-        addIf(text.contains(":>") || needed.contains("Assert") || needed.contains("Permutations"), "TLC", modules);
-        return "---- MODULE %s ----\nEXTENDS %s\nCONSTANTS Node, Nil, N, Flag\nVARIABLES %s\n%s====\n"
-                .formatted(
-                        name,
-                        String.join(", ", modules),
-                        names(variables),
-                        text.replaceAll("\\s+/\\\\ UNCHANGED <<>>", ""));
-    }
-
-    private static void addIf(boolean isNeeded, String module, List<String> modules) {
-        if (isNeeded) {
-            modules.add(module);
-        }
-    }
-
-    private static List<String> words(String text) {
-        return WORD.matcher(text).results().map(MatchResult::group).toList();
-    }
-
-    private static String bullets(String bullet, List<String> items) {
-        return items.stream().map(item -> "\n    " + bullet + " " + item).collect(Collectors.joining());
-    }
-
-    private static String conjunction(List<String> conjuncts) {
-        return conjuncts.isEmpty() ? "TRUE" : String.join(" /\\ ", conjuncts);
-    }
-
-    private static String tuple(List<Name> names) {
-        return "<<" + names(names) + ">>";
-    }
-
-    private static String names(List<Name> names) {
-        return names.stream().map(Name::text).collect(Collectors.joining(", "));
     }
 }

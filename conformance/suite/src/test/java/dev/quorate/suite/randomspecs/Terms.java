@@ -1,6 +1,7 @@
 package dev.quorate.suite.randomspecs;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -11,14 +12,18 @@ import java.util.function.Supplier;
  * @param names the variables and bound names that an expression may use
  * @param depth how deeply expressions may still be nested
  */
-record Terms(Choices choices, List<Name> names, int depth) {
+record Terms(Choices choices, Maps maps, List<Name> names, int depth) {
     /** A variable, a primed variable or a bound name. */
-    record Name(String text, Type type) {}
+    record Name(String text, Type type) {
+        Name primed() {
+            return new Name(text + "'", type);
+        }
+    }
 
     Terms with(List<Name> more) {
         List<Name> all = new ArrayList<>(names);
         all.addAll(more);
-        return new Terms(choices, all, depth);
+        return new Terms(choices, maps, all, depth);
     }
 
     Terms with(String name, Type type) {
@@ -26,16 +31,32 @@ record Terms(Choices choices, List<Name> names, int depth) {
     }
 
     Terms deep(int levels) {
-        return new Terms(choices, names, levels);
+        return new Terms(choices, maps, names, levels);
     }
 
-    private Terms inner() {
+    Terms inner() {
         return deep(depth - 1);
     }
 
     /** A name that is not bound yet. */
     String fresh() {
         return "e" + names.size();
+    }
+
+    List<String> named(Type type) {
+        return names.stream().filter(name -> name.type == type).map(Name::text).toList();
+    }
+
+    /** The parameters, and the names that a quantifier or a LET has bound. */
+    List<String> bound() {
+        return names.stream()
+                .map(Name::text)
+                .filter(name -> name.matches("p|(e|late)\\d+"))
+                .toList();
+    }
+
+    private Tables tables() {
+        return new Tables(this, choices);
     }
 
     /** A formula. */
@@ -88,6 +109,11 @@ record Terms(Choices choices, List<Name> names, int depth) {
                 names.stream().filter(name -> !name.text.matches("\\d")).toList());
     }
 
+    /** A formula that reads the name that was bound last. */
+    String aboutNewest() {
+        return about(names.get(names.size() - 1));
+    }
+
     /** A formula that reads this name. */
     String about(Name name) {
         String x = name.text;
@@ -128,6 +154,8 @@ record Terms(Choices choices, List<Name> names, int depth) {
                                         "%s[%s] %s %s".formatted(x, node, choices.any("#", "="), literal(Type.PHASE)));
                             case NODES -> inner.ofNode(node -> compare("%s[%s].%s".formatted(x, node, field())));
                             case SHAPELESS -> x + choices.any(" = ", " # ") + choices.any("Nil", "Nil", shapeless());
+                            case MAP -> maps.about(this, x);
+                            case KEY -> maps.aboutKey(this, name);
                             default -> compared(name);
                         });
     }
@@ -151,7 +179,7 @@ record Terms(Choices choices, List<Name> names, int depth) {
                 : formula.apply(choices.any(bound));
     }
 
-    private List<String> nodes() {
+    List<String> nodes() {
         return names.stream()
                 .filter(name -> name.type == Type.NODE || name.type == Type.MESSAGE)
                 .map(name -> name.type == Type.NODE ? name.text : name.text + ".to")
@@ -174,6 +202,7 @@ record Terms(Choices choices, List<Name> names, int depth) {
                 case NETWORK -> sets.add(new Name(name.text, Type.MESSAGE));
                 case BAG, SEQUENCE -> sets.add(new Name("DOMAIN " + name.text, Type.INT));
                 case FUNCTION, PHASES, NODES -> sets.add(new Name("DOMAIN " + name.text, Type.NODE));
+                case MAP -> sets.addAll(Collections.nCopies(3, new Name(maps.keysOf(this, name.text), Type.KEY)));
                 default -> {}
             }
         }
@@ -187,9 +216,8 @@ record Terms(Choices choices, List<Name> names, int depth) {
 
     /** An expression of a type. */
     String of(Type type) {
-        List<String> same =
-                names.stream().filter(name -> name.type == type).map(Name::text).toList();
-        if (type == Type.NODE || type == Type.MESSAGE) {
+        List<String> same = named(type);
+        if (type.name == null) {
             return choices.any(same);
         }
         Supplier<String> plain = () -> same.isEmpty() ? literal(type) : choices.any(same);
@@ -218,6 +246,8 @@ record Terms(Choices choices, List<Name> names, int depth) {
             case SEQUENCE -> choices.any("<<>>", "<<1>>", "[i \\in 1..2 |-> 0]");
             case BAG -> choices.any("<<>>", "(0 :> 1)");
             case SHAPELESS -> shapeless();
+            case MAP -> maps.literal(this);
+            case ROW, CHANNELS, RECORDER -> tables().literal(type);
             default -> type.zero;
         };
     }
@@ -225,6 +255,18 @@ record Terms(Choices choices, List<Name> names, int depth) {
     private String shapeless() {
         return choices.any(
                 "[a |-> 0]", "Nil", "[a |-> 1]", "[a |-> 0, b |-> 1]", "[b |-> 1]", "[n \\in Node |-> 0]", "{1}", "1");
+    }
+
+    /** Gives a variable its next value. */
+    String assignment(Name variable) {
+        String x = variable.text();
+        Type type = variable.type();
+        return choices.oneOf(
+                () -> x + "' = " + changed(type, x),
+                () -> x + "' = " + changed(type, x),
+                () -> x + "' = " + changed(type, x),
+                () -> x + "' = " + of(type),
+                () -> "%s' \\in {%s, %s}".formatted(x, changed(type, x), of(type)));
     }
 
     /** A value that is computed from another one of its type. */
@@ -287,6 +329,11 @@ record Terms(Choices choices, List<Name> names, int depth) {
                                                 .formatted(x, 9 - depth, 9 - depth, number.get()),
                                         () -> "[%s EXCEPT ![1] = %s]".formatted(x, update.get()));
                             case BAG -> "%s(%s, %s)".formatted(choices.any("Put", "Put", "Take"), x, number.get());
+                            case MAP -> maps.changed(this, x);
+                            case ROW, CHANNELS, RECORDER -> tables().changed(type, x);
+                            case TICKET ->
+                                choices.any("%s \\div 8", "(%s * 7) %% 300", "299 - %s")
+                                        .formatted(x);
                             default -> literal(type);
                         });
     }
@@ -332,6 +379,9 @@ record Terms(Choices choices, List<Name> names, int depth) {
             case SEQUENCE ->
                 choices.any("Len(%s)", "Len(%s)", "(%s \\o <<0>>)[1]").formatted(x);
             case BAG -> "Copies(%s, %s)".formatted(x, literal(Type.INT));
+            case MAP -> maps.numberIn(this, x);
+            case ROW, CHANNELS, RECORDER -> tables().numberIn(name.type, x);
+            case TICKET -> choices.any("(%s %% 3)", "((%s \\div 7) %% 3)").formatted(x);
             default -> "1";
         };
     }

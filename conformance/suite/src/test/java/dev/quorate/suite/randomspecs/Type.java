@@ -1,6 +1,6 @@
 package dev.quorate.suite.randomspecs;
 
-/** The types of random expressions. Each has only a few values, so that state graphs stay small. */
+/** The types of random expressions. Nearly all have only a few values, so that state graphs stay small. */
 enum Type {
     /** 0, 1 or 2. */
     INT("count", "0"),
@@ -28,9 +28,21 @@ enum Type {
     BAG("bag", "<<>>"),
     /** A value that changes its shape, which the engine does not expect. TLC cannot compare some of them. */
     SHAPELESS("thing", null),
-    /** An element of {@code Node}. Only bound names have this type, and the next one. */
+    /** A function whose domain changes. See {@link Maps}. */
+    MAP("map", "<<>>"),
+    /** A function with twelve arguments. Only a few of its results change. */
+    ROW("row", "[m \\in 1..12 |-> 0]"),
+    /** A sequence for each pair of nodes, or only for some. */
+    CHANNELS("chan", "[n \\in Node |-> [m \\in Node |-> <<>>]]"),
+    /** A record that is also used as a function, and may gain a field. */
+    RECORDER("recorder", "[a |-> 0, b |-> 0]"),
+    /** A number below 300. */
+    TICKET("ticket", "0"),
+    /** An element of {@code Node}. Only bound names have this type, and the next ones. */
     NODE(null, null),
-    MESSAGE(null, null);
+    MESSAGE(null, null),
+    /** A key of a map. */
+    KEY(null, null);
 
     /** What a variable of this type is called. */
     final String name;

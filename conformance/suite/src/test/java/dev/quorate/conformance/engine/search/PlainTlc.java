@@ -5,6 +5,7 @@ import dev.quorate.conformance.tlc.Specs;
 import dev.quorate.conformance.tlc.TlcLoader;
 import dev.quorate.conformance.tlc.TlcResult;
 import dev.quorate.conformance.tlc.TlcResult.Verdict;
+import dev.quorate.conformance.tlc.TlcValues;
 import dev.quorate.conformance.value.Value;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import javax.management.JMException;
@@ -30,6 +32,7 @@ import tlc2.output.OutputCollector;
 import tlc2.tool.AbstractChecker;
 import tlc2.tool.ModelChecker;
 import tlc2.tool.TLCState;
+import tlc2.tool.TLCStateInfo;
 import tlc2.tool.fp.FPSet;
 import tlc2.tool.fp.FPSetConfiguration;
 import tlc2.tool.fp.MemFPSet;
@@ -59,7 +62,7 @@ public final class PlainTlc {
 
     private PlainTlc() {}
 
-    /** Checks a model. The states of a counterexample are empty; only their number is right. */
+    /** Checks a model. The states of a counterexample are empty if it has a loop, or if TLC does not print them. */
     public static TlcResult check(Model model) {
         return COPY.get().apply(model);
     }
@@ -88,7 +91,7 @@ public final class PlainTlc {
             try {
                 return search(model);
             } catch (Exception e) {
-                return result(Verdict.INVALID, String.valueOf(e), 0, 0, 0, false);
+                return result(Verdict.INVALID, String.valueOf(e), 0, 0, List.of(), false);
             }
         }
 
@@ -134,13 +137,18 @@ public final class PlainTlc {
             boolean isViolated = VIOLATED_AT_START.contains(first) || VIOLATED_LATER.contains(first);
             Verdict verdict = first == EC.NO_ERROR ? Verdict.VERIFIED : isViolated ? Verdict.VIOLATED : Verdict.INVALID;
             String message = first == EC.TLC_LIVE_FORMULA_TAUTOLOGY ? TAUTOLOGY : "";
-            return result(
-                    verdict,
-                    message,
-                    checker.getStatesGenerated(),
-                    states.size(),
-                    length,
-                    first == EC.TLC_TEMPORAL_PROPERTY_VIOLATED);
+            boolean hasLoop = first == EC.TLC_TEMPORAL_PROPERTY_VIOLATED;
+            List<TLCStateInfo> printed = OutputCollector.getTrace();
+            List<Map<String, Value>> trace = !hasLoop && printed.size() == length
+                    ? printed.stream().map(each -> values(each.state)).toList()
+                    : Collections.nCopies(length, Map.of());
+            return result(verdict, message, checker.getStatesGenerated(), states.size(), trace, hasLoop);
+        }
+
+        private static Map<String, Value> values(TLCState state) {
+            Map<String, Value> values = new TreeMap<>();
+            state.getVals().forEach((name, value) -> values.put(name.toString(), TlcValues.toValue(value)));
+            return values;
         }
 
         private static Field field(Class<?> type, String name) throws ReflectiveOperationException {
@@ -150,7 +158,12 @@ public final class PlainTlc {
         }
 
         private static TlcResult result(
-                Verdict verdict, String message, long generated, long distinct, int length, boolean hasLoop) {
+                Verdict verdict,
+                String message,
+                long generated,
+                long distinct,
+                List<Map<String, Value>> trace,
+                boolean hasLoop) {
             return new TlcResult(
                     verdict,
                     0,
@@ -160,7 +173,7 @@ public final class PlainTlc {
                     distinct,
                     0,
                     Duration.ZERO,
-                    Collections.nCopies(length, Map.<String, Value>of()),
+                    trace,
                     hasLoop ? OptionalInt.of(0) : OptionalInt.empty());
         }
     }
