@@ -28,10 +28,20 @@ import java.util.stream.Collectors;
  */
 public interface SpecGraph extends AutoCloseable {
     /** An action of the spec, with the names of its parameters. */
-    record Action(String name, List<String> parameters) {}
+    record Action(String name, List<String> parameters) {
+        /** The name without the instance: {@code Up} for {@code A!Up}. */
+        public String simpleName() {
+            return name.substring(name.lastIndexOf('!') + 1);
+        }
+    }
 
     /** An action with its arguments, such as {@code RMPrepare(r1)}. */
     record Call(Action action, List<Value> arguments) {
+        /** This call with only its first arguments. */
+        public Call first(int count) {
+            return new Call(new Action(action.name, action.parameters.subList(0, count)), arguments.subList(0, count));
+        }
+
         @Override
         public String toString() {
             return action.name
@@ -127,6 +137,25 @@ public interface SpecGraph extends AutoCloseable {
      * only messages that are in {@code msgs}.
      */
     List<List<Call>> disabled(State state);
+
+    /**
+     * The choices within an action, as further arguments. For {@code Receive(n) == \E m \in msgs : …}, it returns
+     * {@code Receive(n, m)} for each {@code m}. A choice is a name that {@code \E} binds around a formula with primes, or the
+     * new value in {@code x' \in S}.
+     *
+     * @param call a call of one of the steps or disabled actions of the state
+     * @param to the state that the choices must lead to; empty for all that are possible, even if they are disabled
+     */
+    List<Call> choices(State from, Call call, Optional<State> to);
+
+    /** The names of the actions that consist of no other actions. */
+    List<String> actions();
+
+    /** The number of parameters of a definition in the root module; empty if there is no such definition. */
+    Optional<Integer> arity(String definition);
+
+    /** The value of a definition for a step. A primed variable has its value after the step. */
+    Value value(String definition, List<Value> arguments, State from, State to);
 
     /** The value of a constant, or of a constant definition such as {@code Majority == N \div 2 + 1}. */
     Optional<Value> constant(String name);

@@ -59,8 +59,10 @@ public final class SpecActions {
      * @param name the name of the definition. In an instance {@code A}, it begins with {@code A!}
      * @param parameters the names of its parameters
      * @param arguments TLC's values
+     * @param context gives the parameters in the body their values
      */
-    public record Call(String name, List<String> parameters, List<Object> arguments) {
+    public record Call(
+            String name, List<String> parameters, List<Object> arguments, SemanticNode body, Context context) {
         @Override
         public String toString() {
             return arguments.isEmpty()
@@ -107,9 +109,10 @@ public final class SpecActions {
         OpDefNode definition = relation.getOpDef();
         // If the configuration file names the relation under NEXT, TLC keeps only the body of its definition.
         boolean isBody = definition != null && relation.pred.equals(definition.getBody());
+        String name = isBody ? definition.getName().toString() : "Next";
         List<Call> calls = !isBody && definition(relation.pred) != null
                 ? List.of()
-                : List.of(new Call(isBody ? definition.getName().toString() : "Next", List.of(), List.of()));
+                : List.of(new Call(name, List.of(), List.of(), relation.pred, relation.con));
         next = new Branch(relation.pred, relation.con, calls, null, null);
         calls.forEach(call -> names.put(call.name, call.parameters));
         collect(next.formula, next.path(), names, outer);
@@ -239,7 +242,8 @@ public final class SpecActions {
             arguments.add(value);
             inside = inside.cons(definition.getParams()[i], value);
         }
-        Call call = new Call(name(application, branch.path()), parameters(application), arguments);
+        Call call = new Call(
+                name(application, branch.path()), parameters(application), arguments, definition.getBody(), inside);
         if (wanted.test(call)) {
             List<Call> calls =
                     Stream.concat(branch.calls.stream(), Stream.of(call)).toList();

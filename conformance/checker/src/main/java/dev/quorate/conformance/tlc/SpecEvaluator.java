@@ -20,6 +20,7 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.output.EC;
 import tlc2.tool.Action;
+import tlc2.tool.EvalControl;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
@@ -91,6 +92,14 @@ public final class SpecEvaluator {
          */
         public Object value(GraphState state, List<Object> arguments) {
             return TlcMaker.whole(tool.eval(definition.getBody(), context(arguments), (TLCState) state.state()), null);
+        }
+
+        /** The same for a step. A primed variable has its value after the step. */
+        public Object value(GraphState from, GraphState to, List<Object> arguments) {
+            TLCState before = (TLCState) from.state();
+            TLCState after = (TLCState) to.state();
+            return TlcMaker.whole(
+                    tool.eval(definition.getBody(), context(arguments), before, after, EvalControl.Clear), null);
         }
 
         private Context context(List<Object> arguments) {
@@ -237,6 +246,18 @@ public final class SpecEvaluator {
      */
     public SpecActions actions(boolean splitsActions) {
         return new SpecActions(tool, splitsActions);
+    }
+
+    /**
+     * The choices that actions make in a state.
+     *
+     * @param to the state that the choices must lead to; empty for all choices, including the disabled ones
+     */
+    public SpecChoices choices(GraphState from, Optional<GraphState> to) {
+        return new SpecChoices(
+                tool,
+                (TLCState) from.state(),
+                to.map(state -> (TLCState) state.state()).orElse(TLCState.Empty));
     }
 
     /** All initial states. */

@@ -5,6 +5,8 @@ import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.tlc.GraphState;
 import dev.quorate.conformance.tlc.SpecActions;
 import dev.quorate.conformance.tlc.SpecActions.Branch;
+import dev.quorate.conformance.tlc.SpecChoices;
+import dev.quorate.conformance.tlc.SpecChoices.Choice;
 import dev.quorate.conformance.tlc.SpecEvaluator;
 import dev.quorate.conformance.tlc.TlcLoader;
 import dev.quorate.conformance.tlc.TlcMaker;
@@ -12,17 +14,21 @@ import dev.quorate.conformance.tlc.TlcValues;
 import dev.quorate.conformance.value.Fingerprint;
 import dev.quorate.conformance.value.Value;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tla2sany.semantic.OpDeclNode;
+import tla2sany.semantic.OpDefNode;
 import tlc2.tool.TLCState;
 import tlc2.util.IdThread;
 import tlc2.value.IValue;
@@ -40,7 +46,13 @@ final class GraphEvaluator implements SpecGraph {
     /** The answer to the last question, because the disabled actions are usually asked for next. */
     private Found last;
 
-    private record Found(State state, List<Step> steps, List<List<Call>> disabled) {}
+    /**
+     * What the spec allows in a state.
+     *
+     * @param formulas the formulas of each call. An action that is defined in a LET may have several
+     */
+    private record Found(
+            State state, List<Step> steps, List<List<Call>> disabled, Map<Call, List<SpecActions.Call>> formulas) {}
 
     private record Known(Object tlc, Value value) {}
 
@@ -123,9 +135,16 @@ final class GraphEvaluator implements SpecGraph {
             Set<Step> steps = new LinkedHashSet<>();
             Set<List<Call>> disabled = new LinkedHashSet<>();
             GraphState before = new GraphState(from);
-            for (Branch branch : actions.branches(before)) {
-                List<Call> calls =
-                        branch.calls().stream().map(GraphEvaluator::call).toList();
+            Map<SpecActions.Call, Call> known = new IdentityHashMap<>();
+            Map<Call, List<SpecActions.Call>> formulas = new HashMap<>();
+            Function<SpecActions.Call, Call> named = formula -> known.computeIfAbsent(formula, unknown -> {
+                Call call = call(formula);
+                formulas.computeIfAbsent(call, first -> new ArrayList<>()).add(formula);
+                return call;
+            });
+            Set<List<Call>> entered = new LinkedHashSet<>();
+            for (Branch branch : branches(before, named, entered)) {
+                List<Call> calls = branch.calls().stream().map(named).toList();
                 List<GraphState> successors = actions.successors(branch, before);
                 if (successors.isEmpty()) {
                     disabled.add(calls);
@@ -136,8 +155,79 @@ final class GraphEvaluator implements SpecGraph {
                 }
             }
             steps.forEach(step -> disabled.remove(step.calls()));
-            return new Found(state, List.copyOf(steps), List.copyOf(disabled));
+            entered.removeIf(calls ->
+                    steps.stream().anyMatch(step -> step.calls().contains(calls.get(calls.size() - 1))));
+            disabled.addAll(entered);
+            return new Found(state, List.copyOf(steps), List.copyOf(disabled), formulas);
         });
+    }
+
+    /**
+     * The branches in a state.
+     *
+     * @param entered receives the actions that may have no branch, because a guard is false or a set is empty
+     */
+    private List<Branch> branches(GraphState state, Function<SpecActions.Call, Call> named, Set<List<Call>> entered) {
+        List<Branch> found = new ArrayList<>();
+        for (Branch open : actions.branches()) {
+            Set<SpecActions.Call> unused = Collections.newSetFromMap(new IdentityHashMap<>());
+            List<SpecActions.Call> inner = new ArrayList<>();
+            List<Branch> branches = actions.branches(open, state, inner::add);
+            unused.addAll(inner);
+            branches.forEach(branch -> branch.calls().forEach(unused::remove));
+            if (branches.isEmpty() && open.calls().size() > 1) {
+                entered.add(open.calls().stream().map(named).toList());
+            }
+            inner.stream()
+                    .filter(unused::contains)
+                    .forEach(call -> entered.add(Stream.concat(open.calls().stream(), Stream.of(call))
+                            .map(named)
+                            .toList()));
+            found.addAll(branches);
+        }
+        return found;
+    }
+
+    @Override
+    public List<Call> choices(State from, Call call, Optional<State> to) {
+        SpecChoices choices = spec.choices(new GraphState(from.tlc()), to.map(state -> new GraphState(state.tlc())));
+        List<SpecActions.Call> formulas = found(from).formulas.get(call);
+        return evaluated(
+                () -> "the choices of " + call,
+                () -> formulas.stream()
+                        .flatMap(formula -> choices.of(formula).stream())
+                        .distinct()
+                        .map(way -> with(call, way))
+                        .toList());
+    }
+
+    private static Call with(Call call, List<Choice> choices) {
+        List<String> parameters = new ArrayList<>(call.action().parameters());
+        List<Value> arguments = new ArrayList<>(call.arguments());
+        for (Choice choice : choices) {
+            parameters.add(choice.name());
+            arguments.add(choice.value());
+        }
+        return new Call(new SpecGraph.Action(call.action().name(), parameters), arguments);
+    }
+
+    @Override
+    public List<String> actions() {
+        return actions.innermost();
+    }
+
+    @Override
+    public Optional<Integer> arity(String definition) {
+        return Optional.ofNullable(spec.root().getOpDef(definition)).map(OpDefNode::getArity);
+    }
+
+    @Override
+    public Value value(String definition, List<Value> arguments, State from, State to) {
+        List<Object> values = arguments.stream().map(TlcMaker::of).toList();
+        return evaluated(
+                () -> definition + " in " + from.values(),
+                () -> TlcValues.toValue(spec.definition(definition)
+                        .value(new GraphState(from.tlc()), new GraphState(to.tlc()), values)));
     }
 
     private static Call call(SpecActions.Call call) {
