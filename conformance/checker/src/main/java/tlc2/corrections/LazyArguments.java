@@ -1,8 +1,9 @@
 package tlc2.corrections;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpDeclNode;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateMut;
 import tlc2.tool.impl.EngineMode;
@@ -16,6 +17,18 @@ import tlc2.value.impl.Value;
  * together with its two states, and only used in states that agree with them.
  */
 public final class LazyArguments {
+    /** The values of a {@code TLCStateMut}. Looking them up by their names takes several times as long. */
+    private static final VarHandle VALUES;
+
+    static {
+        try {
+            VALUES = MethodHandles.privateLookupIn(TLCStateMut.class, MethodHandles.lookup())
+                    .findVarHandle(TLCStateMut.class, "values", IValue[].class);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("unsupported version of TLC: cannot read its states", e);
+        }
+    }
+
     private LazyArguments() {}
 
     /** A value and its states. It is a {@code LazyValue} so that it fits the field in which TLC keeps the value. */
@@ -78,9 +91,10 @@ public final class LazyArguments {
         } else if (!(part instanceof TLCStateMut && whole instanceof TLCStateMut)) {
             return false;
         }
-        for (OpDeclNode variable : TLCState.vars) {
-            IValue value = part.lookup(variable.getName());
-            if (value != null && value != whole.lookup(variable.getName())) {
+        IValue[] some = (IValue[]) VALUES.get((TLCStateMut) part);
+        IValue[] all = (IValue[]) VALUES.get((TLCStateMut) whole);
+        for (int i = 0; i < some.length; i++) {
+            if (some[i] != null && some[i] != all[i]) {
                 return false;
             }
         }

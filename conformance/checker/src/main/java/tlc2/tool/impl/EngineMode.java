@@ -29,6 +29,10 @@ public final class EngineMode {
         isOn = value;
     }
 
+    static boolean isOn() {
+        return isOn;
+    }
+
     /** A definition of a LET around an action. Only its value is remembered; as an action, TLC evaluates it again. */
     public static final class Definition extends LazyValue {
         private static final long serialVersionUID = 1L;

@@ -53,6 +53,9 @@ public final class TlcLoader extends URLClassLoader {
     /** Copies that have no work, by their jars. They are used again, because the JVM has compiled them. */
     private static final Map<List<Path>, Deque<TlcLoader>> IDLE = new ConcurrentHashMap<>();
 
+    /** The files on the class path. For each spec, TLC asks again for dozens that none of the many jars has. */
+    private static final Map<String, Optional<URL>> INHERITED = new ConcurrentHashMap<>();
+
     private final List<Path> jars;
     private volatile boolean hasOverrides;
 
@@ -156,7 +159,11 @@ public final class TlcLoader extends URLClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (OWN.stream().noneMatch(name::startsWith) || SHARED.stream().anyMatch(name::startsWith)) {
+        // TLC tries the name of each module as a class, in no package and in its own.
+        boolean isModule = !name.contains(".") || name.startsWith("tlc2.module.");
+        if (isModule && getResource(name.replace('.', '/') + ".class") == null) {
+            throw new ClassNotFoundException(name);
+        } else if (OWN.stream().noneMatch(name::startsWith) || SHARED.stream().anyMatch(name::startsWith)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
@@ -169,14 +176,20 @@ public final class TlcLoader extends URLClassLoader {
     @Override
     public URL getResource(String name) {
         URL own = findResource(name);
-        return own == null ? getParent().getResource(name) : own;
+        return own != null
+                ? own
+                : INHERITED
+                        .computeIfAbsent(
+                                name, any -> Optional.ofNullable(getParent().getResource(name)))
+                        .orElse(null);
     }
 
     private Class<?> define(String name) throws ClassNotFoundException {
         String type = name.replace('.', '/');
         Optional<byte[]> patched = jars.isEmpty() ? TlcPatches.code(type) : Optional.empty();
         byte[] code = patched.isPresent() ? patched.get() : read(type);
-        return defineClass(name, code, 0, code.length);
+        // The JVM puts only classes with a known source into its archive, which makes the start faster.
+        return defineClass(name, code, 0, code.length, TlcLoader.class.getProtectionDomain());
     }
 
     private byte[] read(String type) throws ClassNotFoundException {

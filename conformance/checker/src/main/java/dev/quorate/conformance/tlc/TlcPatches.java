@@ -27,6 +27,8 @@ final class TlcPatches {
     private static final String INTERVALS = "tlc2/corrections/Intervals.";
     private static final String SETS = "tlc2/corrections/EmptySets.";
     private static final String LIVENESS = "tlc2/tool/liveness/LivenessCorrections.";
+    private static final String TREES = "tla2sany/parser/SyntaxTrees.";
+    private static final String SAVINGS = "tlc2/tool/impl/Savings.";
 
     private static final String VALUE = "tlc2/value/impl/";
     private static final String TOOL = "tlc2/tool/impl/Tool.";
@@ -89,6 +91,16 @@ final class TlcPatches {
                     "pred"),
             before("tlc2/module/TLC.ToString(", "tlc2/tool/impl/EngineMode.checkToString", "v"),
             before(VALUE + "Value.<init>(", "dev/quorate/conformance/tlc/TimeLimit.check"),
+            // No bugs: these only save time.
+            call(
+                    "tla2sany/modanalyzer/ParseUnit.parseFile(",
+                    "tla2sany/st/ParseTree.parse",
+                    TREES + "parse",
+                    "this.nis"),
+            before("util/InternTable.put(Ljava/lang/String;", TREES + "note", "str"),
+            call(VALUE + "MethodValue.<init>(", "java/lang/invoke/MethodHandle.asSpreader", SAVINGS + "spreader", "md"),
+            call(VALUE + "MethodValue.apply([", "java/lang/Throwable.getMessage", SAVINGS + "message"),
+            body("util/TLAFlightRecorder.message(", SAVINGS + "unrecorded", "message"),
             // No bugs: these two classes would not notice the engine's hidden values.
             result(VALUE + "ModelValue.equals(", "tlc2/value/impl/Hidden.equalsModelValue", "this", "obj"),
             result(VALUE + "ModelValue.compareTo(", "tlc2/value/impl/Hidden.compareToModelValue", "this", "obj"),

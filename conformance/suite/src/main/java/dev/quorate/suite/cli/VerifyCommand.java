@@ -91,7 +91,7 @@ final class VerifyCommand implements Callable<Integer> {
         tasks.addAll(
                 Math.min(FIRST_MODELS, tasks.size()),
                 new SimulationTasks(checks, cache, inputs.size(), console).of(protocols(models)));
-        tasks.addAll(Math.min(FIRST_MODELS, tasks.size()), proofs(catalog, models, cache));
+        tasks.add(Math.min(FIRST_MODELS, tasks.size()), () -> proofs(catalog, models, cache));
         Traces traces = inputs.traces();
         traces.files().stream()
                 .collect(Collectors.groupingBy(traces::specOf, TreeMap::new, Collectors.toList()))
@@ -105,16 +105,18 @@ final class VerifyCommand implements Callable<Integer> {
         return results.status().exitStatus();
     }
 
-    private static List<Supplier<List<Result>>> proofs(Catalog catalog, List<Model> models, ResultCache cache) {
+    /** One proof after the other. Each uses all cores, and a second one would spin while it waits for them. */
+    private static List<Result> proofs(Catalog catalog, List<Model> models, ResultCache cache) {
         return Prover.proofsAmong(models).stream()
-                .<Supplier<List<Result>>>map(model -> () -> Prover.solver()
+                .flatMap(model -> Prover.solver()
                         .map(solver -> cache.proof(model, Prover.class, solver))
                         .map(stored -> stored.results().orElseGet(() -> {
                             List<Result> found = List.of(new Prover(catalog, 0).prove(model, any -> {}));
                             stored.store(found);
                             return found;
                         }))
-                        .orElse(List.of()))
+                        .orElse(List.of())
+                        .stream())
                 .toList();
     }
 

@@ -1,0 +1,37 @@
+package tlc2.tool.impl;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Spares TLC some work that has no effect on a result. */
+public final class Savings {
+    private static final Map<Method, MethodHandle> SPREADERS = new ConcurrentHashMap<>();
+
+    private Savings() {}
+
+    /**
+     * Replaces {@code MethodHandle.asSpreader} for an operator that is written in Java, such as {@code +}. TLC makes new
+     * handles for each spec, and the JVM would generate and compile code for each. A handle depends only on its method.
+     */
+    public static MethodHandle spreader(MethodHandle handle, Class<?> array, int length, Method method) {
+        return SPREADERS.computeIfAbsent(method, any -> handle.asSpreader(array, length));
+    }
+
+    /**
+     * Replaces {@code Throwable.getMessage} where TLC describes why such an operator failed. The engine ends an evaluation with an
+     * exception that has no stack trace. That one passes unchanged, because nobody would read the description.
+     */
+    public static String message(Throwable failure) {
+        if (EngineMode.isOn() && failure instanceof RuntimeException end && end.getStackTrace().length == 0) {
+            throw end;
+        }
+        return failure.getMessage();
+    }
+
+    /** Replaces TLC's copy of each message to the JVM's flight recorder, which takes a tenth of a second to load. */
+    public static String unrecorded(String message) {
+        return message;
+    }
+}
