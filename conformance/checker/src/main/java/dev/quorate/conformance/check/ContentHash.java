@@ -44,12 +44,8 @@ final class ContentHash {
     private static final List<String> STANDARD =
             List.of("Naturals", "Integers", "Sequences", "FiniteSets", "Bags", "TLC", "Strings");
 
-    private static final Pattern CLASS = Pattern.compile("(dev/quorate|tlc2)/[\\w/$]+");
-    private static final String TLC = ContentHash.class
-            .getResource("/tlc2/TLC.class")
-            .toString()
-            .replaceFirst("^jar:", "")
-            .replaceFirst("!?/tlc2/TLC.class$", "");
+    private static final Pattern CLASS = Pattern.compile("(dev/quorate|tlc2|tla2sany)/[\\w/$]+");
+    private static final String TLC = placeOf("tlc2.TLC");
 
     private final List<Path> library;
     private final Map<String, String> known = new ConcurrentHashMap<>();
@@ -111,6 +107,12 @@ final class ContentHash {
                 parts.append(tlc()).append(once("class " + type.getName(), () -> classes(type)));
             }
             return this;
+        }
+
+        /** Adds the jar of a class. If the class is in no jar, this is the same as {@link #addClasses}. */
+        Growing addJarOf(Class<?> type) {
+            Path place = Path.of(URI.create(placeOf(type.getName())));
+            return Files.isRegularFile(place) ? add(place).add(Path.of(URI.create(TLC))) : addClasses(type);
         }
 
         String value() {
@@ -274,6 +276,16 @@ final class ContentHash {
             }
         }
         return hash(found.toString().getBytes(StandardCharsets.UTF_8)) + "\n";
+    }
+
+    /** The URL of the jar or the folder that contains a class. */
+    private static String placeOf(String name) {
+        String file = "/" + name.replace('.', '/') + ".class";
+        return ContentHash.class
+                .getResource(file)
+                .toString()
+                .replaceFirst("^jar:", "")
+                .replaceFirst("!?" + Pattern.quote(file) + "$", "");
     }
 
     private static Code codeOf(String name) {

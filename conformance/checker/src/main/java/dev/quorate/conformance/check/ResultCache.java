@@ -76,15 +76,25 @@ public final class ResultCache {
      * @param judge the class that compares the result with it
      */
     public ModelOutcome of(Model model, String expected, Class<?> judge, Supplier<ModelOutcome> check) {
-        String key = hash.add(expected + " " + search + " "
+        ContentHash.Growing code = hash.add(expected)
+                .addClasses(judge)
+                .addClasses(ResultCache.class)
+                .addClasses(StepChecker.bindingOf(model.spec()).orElse(null));
+        return of(model, code, check);
+    }
+
+    /** The same for a user's own model. Any change of Quorate's jars counts, because that is faster to find out. */
+    public ModelOutcome ofPlain(Model model, Class<?> judge, Supplier<ModelOutcome> check) {
+        return of(model, hash.add("").addJarOf(judge).addJarOf(ResultCache.class), check);
+    }
+
+    private ModelOutcome of(Model model, ContentHash.Growing code, Supplier<ModelOutcome> check) {
+        String key = hash.add(code.value() + " " + search + " "
                         + model.configuration().derived().orElse(""))
                 .add(jars)
                 .add(model.file())
                 .addModules(model.module())
                 .add(traces.fileOf(model))
-                .addClasses(judge)
-                .addClasses(ResultCache.class)
-                .addClasses(StepChecker.bindingOf(model.spec()).orElse(null))
                 .value();
         Path file = folder.resolve(model.spec()).resolve(model.name() + ".json");
         return read(file, key).map(found -> outcome(model, found)).orElseGet(() -> {

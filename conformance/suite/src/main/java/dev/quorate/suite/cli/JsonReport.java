@@ -15,11 +15,6 @@ import picocli.CommandLine.Option;
 
 /** The option {@code --json}, and the report that a command writes because of it. */
 public final class JsonReport {
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .addModule(new Jdk8Module())
-            .defaultPropertyInclusion(JsonInclude.Value.construct(Include.NON_ABSENT, Include.NON_ABSENT))
-            .build();
-
     @Option(names = "--json", paramLabel = "FILE", description = "Write a JSON report to this file.")
     private Path file;
 
@@ -43,9 +38,14 @@ public final class JsonReport {
         if (file == null) {
             return;
         }
-        ObjectNode root = JSON.createObjectNode().put("command", command).put("status", status.name());
+        // Not a constant, because creating it would delay the start of every command.
+        JsonMapper json = JsonMapper.builder()
+                .addModule(new Jdk8Module())
+                .defaultPropertyInclusion(JsonInclude.Value.construct(Include.NON_ABSENT, Include.NON_ABSENT))
+                .build();
+        ObjectNode root = json.createObjectNode().put("command", command).put("status", status.name());
         for (Object part : parts) {
-            root.setAll(JSON.<ObjectNode>valueToTree(part));
+            root.setAll(json.<ObjectNode>valueToTree(part));
         }
         AtomicFile.write(file, root.toPrettyString());
     }

@@ -19,7 +19,15 @@ import picocli.CommandLine.Model.OptionSpec;
         name = "quorate",
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "",
-        subcommands = {
+        footer = {
+            "",
+            "Run `quorate COMMAND --help` for the options of a command.",
+            "A clone also has `torture`, `bench` and `mutants`, which test Quorate itself.",
+            "Exit status: 0 as expected; 1 a check failed; 2 bad usage or bad input;",
+            "3 undecided, because time or memory ran out."
+        })
+public final class Quorate {
+    private static final List<Class<?>> COMMANDS = List.of(
             DemoCommand.class,
             ShowCommand.class,
             ClaimsCommand.class,
@@ -33,16 +41,8 @@ import picocli.CommandLine.Model.OptionSpec;
             HistoryCommand.class,
             JudgeCommand.class,
             InitCommand.class,
-            SpreadCommand.class
-        },
-        footer = {
-            "",
-            "Run `quorate COMMAND --help` for the options of a command.",
-            "A clone also has `torture`, `bench` and `mutants`, which test Quorate itself.",
-            "Exit status: 0 as expected; 1 a check failed; 2 bad usage or bad input;",
-            "3 undecided, because time or memory ran out."
-        })
-public final class Quorate {
+            SpreadCommand.class);
+
     /** The commands, grouped by what a person wants to do. */
     private static final List<Map.Entry<String, List<String>>> GROUPS = List.of(
             Map.entry("Learn", List.of("demo", "show", "claims", "bugs", "exercise", "spread")),
@@ -78,11 +78,16 @@ public final class Quorate {
     }
 
     /**
-     * Creates the command line with the usual commands, and with {@code more}. The server's commands take long to
-     * create, so they are left out if the arguments begin with another command.
+     * Creates the command line with the usual commands, and with {@code more}. Commands take long to create, so the other
+     * usual ones are left out if the arguments begin with one.
      */
     public static CommandLine commandLine(List<String> arguments, Object... more) {
         CommandLine all = new CommandLine(new Quorate());
+        List<Class<?>> named = COMMANDS.stream()
+                .filter(type ->
+                        arguments.indexOf(type.getAnnotation(Command.class).name()) == 0)
+                .toList();
+        (named.isEmpty() ? COMMANDS : named).forEach(all::addSubcommand);
         List.of(more).forEach(all::addSubcommand);
         all.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler(EXPLAIN);
         if (arguments.isEmpty() || !all.getSubcommands().containsKey(arguments.get(0))) {

@@ -147,7 +147,7 @@ public final class FolderChecks {
         Supplier<ModelOutcome> search =
                 () -> checks.limited(model, () -> judged(new PlainSearch(checks, model, progress).run()));
         ModelOutcome outcome =
-                recording ? search.get() : settings.get(model).cache().of(model, "", getClass(), search);
+                recording ? search.get() : settings.get(model).cache().ofPlain(model, getClass(), search);
         if (!recorded.isEmpty() && !recorded.contains(model)) {
             outcome = outcome.with(model.file() + " has no recorded result; add it with --record");
         }

@@ -38,6 +38,7 @@ class ClassArchiveTest {
         Files.copy(Path.of("../../quorate"), folder.resolve("quorate"));
         jar = Files.createFile(
                 Files.createDirectories(folder.resolve("lib/server")).resolve("server.jar"));
+        Files.createFile(folder.resolve("lib/checker.jar"));
         Path java = Files.createDirectory(folder.resolve("bin")).resolve("java");
         assertTrue(Files.writeString(java, JAVA).toFile().setExecutable(true));
     }
@@ -47,6 +48,7 @@ class ClassArchiveTest {
                 new ProcessBuilder("bash", folder.resolve("quorate").toString(), command);
         script.environment().put("JAVA_HOME", folder.toString());
         script.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+        script.environment().remove("CI");
         Process process = script.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), output);
@@ -61,6 +63,15 @@ class ClassArchiveTest {
         check("admin", false, false);
         check("serve", true, true);
         check("client", false, true);
+    }
+
+    @Test
+    void checksHaveAnArchiveOfTheirOwn() throws Exception {
+        check("serve", true, true);
+        check("verify", false, false);
+        check("check", true, true);
+        check("verify", false, true);
+        check("serve", false, true);
     }
 
     /** Unpacked jars have the time of their release, whatever the clock of this machine says. */
