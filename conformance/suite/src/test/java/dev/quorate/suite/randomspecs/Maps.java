@@ -11,16 +11,23 @@ record Maps(Keys keys, Entries entries, Bags bags) {
     /** For specs without a map. */
     static final Maps UNUSED = new Maps(Keys.POSITIONS, Entries.COUNTS, Bags.ABSENT);
 
-    /** The set {@code Keys}, and {@code Key(i)} for i in 0..2. The two often write the same key differently. */
+    /**
+     * The set {@code Keys}, and {@code Key(i)} for i in 0..2. The two often write the same key differently.
+     *
+     * <p>No set is a union with {@code [to : Node]} or the like. TLC sorts such a constant only when some expression
+     * needs that, so the order of its steps depends on what it has evaluated before. The engine does not follow that.
+     */
     enum Keys {
         /** The map is a sequence in some states. */
         POSITIONS("1..3", "i + 1"),
         NUMBERS("{2, 0, 1}", "i"),
         /** The map is a record. */
         STRINGS("{\"c\", \"a\", \"b\"}", "<<\"a\", \"b\", \"c\">>[i + 1]"),
-        RECORDS("{[a |-> 0]} \\cup [b : 1..2, a : {0}]", "IF i = 0 THEN [a |-> 0] ELSE [a |-> 0, b |-> i]"),
+        RECORDS(
+                "{[b |-> j, a |-> 0] : j \\in 1..2} \\cup {[a |-> 0]}",
+                "IF i = 0 THEN [a |-> 0] ELSE [a |-> 0, b |-> i]"),
         NODES("Node \\cup {Nil}", "Nil"),
-        MESSAGES("[to : Node] \\cup {[to |-> Nil, v |-> 0]}", "[v |-> 0, to |-> Nil]"),
+        MESSAGES("{[to |-> n] : n \\in Node} \\cup {[to |-> Nil, v |-> 0]}", "[v |-> 0, to |-> Nil]"),
         SETS("{1..j : j \\in 0..2}", "{j \\in {2, 1} : j <= i}"),
         /** TLC cannot compare the last key with the first. */
         MIXED("{1, Nil}", "<<1, Nil, \"a\">>[i + 1]");

@@ -30,7 +30,7 @@ class SpecGeneratorTest {
                     MAPS; CHOOSE over the domain; CHOOSE \\w+ \\\\in DOMAIN map
                     MAPS; a map as a sequence; Len\\(map
                     MAPS; keys that TLC cannot compare; <<1, Nil, "a">>
-                    MAPS; symmetric keys; (?s)Keys == \\S*( : )?Node.*SYMMETRY
+                    MAPS; symmetric keys; (?s)Keys == [^\\n]*Node.*SYMMETRY
                     MAPS; two maps; VARIABLES.*map.*map
                     MAPS; a VIEW; VIEW
                     MAPS; operators of Bags; \\([+-]\\)
