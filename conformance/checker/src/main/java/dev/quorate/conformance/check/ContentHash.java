@@ -1,6 +1,7 @@
 package dev.quorate.conformance.check;
 
 import dev.quorate.conformance.model.Library;
+import dev.quorate.conformance.model.ModelFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -187,8 +188,10 @@ final class ContentHash {
     }
 
     private Module moduleOf(Path file) {
-        Set<String> words =
-                WORD.matcher(read(file)).results().map(MatchResult::group).collect(Collectors.toSet());
+        Set<String> words = WORD.matcher(ModelFile.readModule(file))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
         boolean isPure = Collections.disjoint(words, IMPURE) && !hasJavaCode(file);
         List<Path> places = new ArrayList<>(List.of(file.getParent()));
         places.addAll(library);
@@ -242,14 +245,6 @@ final class ContentHash {
                 throw new UncheckedIOException(folder + ": cannot list the folder", e);
             }
         });
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(file + ": cannot read the file", e);
-        }
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -65,6 +66,11 @@ public record ModelOutcome(
         };
     }
 
+    /** The outcome of a model that is not searched, because its PlusCal algorithm has changed since its translation. */
+    public static ModelOutcome stale(Model model, String message) {
+        return of(model, TlcResult.invalid(message), List.of(message), Status.FAILED);
+    }
+
     /** The outcome if the engine and TLC differ. */
     static ModelOutcome of(Model model, EngineError error) {
         String message = error.getMessage()
@@ -99,6 +105,12 @@ public record ModelOutcome(
         List<String> more = new ArrayList<>(problems);
         more.add(note);
         return new ModelOutcome(model, result, report, more, status, byTlc, checkedOn);
+    }
+
+    /** This outcome with other words for each problem. */
+    public ModelOutcome reworded(UnaryOperator<String> change) {
+        return new ModelOutcome(
+                model, result, report, problems.stream().map(change).toList(), status, byTlc, checkedOn);
     }
 
     /** This outcome, marked as a cached result. */

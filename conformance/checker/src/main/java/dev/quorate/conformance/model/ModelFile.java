@@ -3,6 +3,7 @@ package dev.quorate.conformance.model;
 import dev.quorate.conformance.value.Value;
 import dev.quorate.conformance.value.ValueParser;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -156,6 +157,20 @@ public final class ModelFile {
         }
     }
 
+    /** Reads a module. Old ones have comments in other encodings than UTF-8, which TLC accepts. */
+    public static String readModule(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new BadInputException(file + ": cannot read the file: " + e, e);
+        }
+    }
+
+    /** Replaces comments and strings by spaces. Everything else keeps its place. */
+    public static String code(String text) {
+        return withoutStrings(withoutComments(text));
+    }
+
     /** Replaces comments, which may be nested, by spaces. Everything else keeps its place. */
     static String withoutComments(String text) {
         StringBuilder code = new StringBuilder(text);
@@ -164,10 +179,10 @@ public final class ModelFile {
     }
 
     /** Where a comment is, from its first character to the one after its last. */
-    record Comment(int start, int end) {}
+    public record Comment(int start, int end) {}
 
     /** The outermost comments of both kinds, in their order. */
-    static List<Comment> comments(String text) {
+    public static List<Comment> comments(String text) {
         List<Comment> comments = new ArrayList<>();
         Matcher mark = MARK.matcher(text);
         int depth = 0;

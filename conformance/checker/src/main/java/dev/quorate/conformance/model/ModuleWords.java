@@ -65,7 +65,7 @@ final class ModuleWords {
     }
 
     private Words read(Path module) {
-        Set<String> words = WORD.matcher(ModelFile.withoutComments(ModelFile.readText(module)))
+        Set<String> words = WORD.matcher(ModelFile.withoutComments(ModelFile.readModule(module)))
                 .results()
                 .map(MatchResult::group)
                 .collect(Collectors.toSet());

@@ -3,6 +3,7 @@ package dev.quorate.conformance.tlc;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -13,10 +14,15 @@ final class ParserMessages {
     private static final Pattern FILE = Pattern.compile("Parsing file .*?([^/\\\\]+\\.tla)");
     private static final Pattern SYNTAX = Pattern.compile(".* at line (\\d+), col(?:umn)? (\\d+).*");
     private static final Pattern PLACE = Pattern.compile("line (\\d+), col (\\d+) to line .* of module (\\w+)");
+    private static final Pattern NOT_ASCII =
+            Pattern.compile("Lexical error at line (\\d+), .*Encountered: \"\\\\u(\\p{XDigit}{4})\".*");
     private static final Pattern MISSING =
             Pattern.compile("Cannot find source file for module (\\w+) imported in module (\\w+).*");
 
-    /** The modules that published specs often use, by the project that they belong to. */
+    static final String GET_TLAPS = "get github.com/tlaplus/tlapm and github.com/tlaplus/CommunityModules, and add"
+            + "  --library tlapm/library --library CommunityModules/modules";
+
+    /** The modules that published specs often use, by the way to get them. */
     private static final Map<String, Set<String>> LIBRARIES = libraries();
 
     private ParserMessages() {}
@@ -24,7 +30,7 @@ final class ParserMessages {
     private static Map<String, Set<String>> libraries() {
         Map<String, Set<String>> libraries = new LinkedHashMap<>();
         libraries.put(
-                "github.com/tlaplus/CommunityModules",
+                "get github.com/tlaplus/CommunityModules, and add  --library CommunityModules/modules",
                 Set.of(
                         "BagsExt",
                         "Bitwise",
@@ -33,30 +39,28 @@ final class ParserMessages {
                         "DifferentialEquations",
                         "DyadicRationals",
                         "FiniteSetsExt",
+                        "FiniteSetsExtTheorems",
                         "Folds",
+                        "FoldsTheorems",
                         "Functions",
                         "Graphs",
+                        "GraphTheorems",
+                        "GraphViz",
                         "HTML",
                         "IOUtils",
                         "Json",
                         "Relation",
                         "SequencesExt",
+                        "SequencesExtTheorems",
                         "ShiViz",
                         "Statistics",
                         "SVG",
                         "UndirectedGraphs",
                         "VectorClocks"));
         libraries.put(
-                "github.com/tlaplus/tlapm, in the folder library",
-                Set.of(
-                        "BagsTheorems",
-                        "FiniteSetTheorems",
-                        "FunctionTheorems",
-                        "NaturalsInduction",
-                        "SequenceTheorems",
-                        "WellFoundedInduction"));
-        libraries.put("github.com/apalache-mc/apalache, in src/tla", Set.of("Apalache", "Option", "Variants"));
-        libraries.put("tla2tools.jar 1.8 or later, for the option --tla2tools", Set.of("TLCExt"));
+                "get github.com/apalache-mc/apalache, and add  --library apalache/src/tla",
+                Set.of("Apalache", "Option", "Variants"));
+        libraries.put("it is part of TLC 1.8 and later, which --tla2tools selects", Set.of("TLCExt"));
         return libraries;
     }
 
@@ -70,6 +74,7 @@ final class ParserMessages {
             Matcher parsed = FILE.matcher(line);
             Matcher place = PLACE.matcher(line);
             Matcher missing = MISSING.matcher(line);
+            Matcher character = NOT_ASCII.matcher(line);
             if (parsed.matches()) {
                 file = parsed.group(1);
             } else if (line.startsWith("***Parse Error***")) {
@@ -81,6 +86,13 @@ final class ParserMessages {
                 Matcher at = SYNTAX.matcher(text);
                 errors.add(
                         file + (at.matches() ? ":" + at.group(1) + ":" + at.group(2) : "") + ": Parse Error:" + text);
+            } else if (character.matches()) {
+                errors.add(
+                        "%s:%s: TLC cannot read the character U+%s here. TLC 1.8 reads more of Unicode; --tla2tools selects it"
+                                .formatted(
+                                        file,
+                                        character.group(1),
+                                        character.group(2).toUpperCase(Locale.ROOT)));
             } else if (place.matches()) {
                 errors.add("%s.tla:%s:%s: %s".formatted(place.group(3), place.group(1), place.group(2), next));
             } else if (missing.matches()) {
@@ -94,8 +106,8 @@ final class ParserMessages {
     private static String origin(String module) {
         return LIBRARIES.entrySet().stream()
                 .filter(library -> library.getValue().contains(module))
-                .map(library -> "; get it from " + library.getKey() + ", and put it beside the spec")
+                .map(library -> "; " + library.getKey())
                 .findFirst()
-                .orElse("; put " + module + ".tla beside the spec");
+                .orElse("; put " + module + ".tla beside the spec, or name its folder or jar with --library");
     }
 }

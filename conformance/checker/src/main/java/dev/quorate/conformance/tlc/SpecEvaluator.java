@@ -54,15 +54,15 @@ public final class SpecEvaluator {
      * @throws BadInputException with TLC's message
      */
     public static SpecEvaluator read(Path module, Path configuration, List<Path> library) {
-        return read(() -> Specs.read(module, configuration, library));
+        return read(module, library, () -> Specs.read(module, configuration, library));
     }
 
     /** The same for a model. */
     public static SpecEvaluator read(Model model, List<Path> library) {
-        return read(() -> Specs.read(model, library));
+        return read(model.module(), library, () -> Specs.read(model, library));
     }
 
-    private static SpecEvaluator read(Supplier<Tool> spec) {
+    private static SpecEvaluator read(Path module, List<Path> library, Supplier<Tool> spec) {
         try {
             FP64.Init(0);
             return new SpecEvaluator(spec.get());
@@ -72,7 +72,9 @@ public final class SpecEvaluator {
                     .filter(line -> !line.isBlank())
                     .toList());
             String message = e instanceof StackOverflowError ? "the spec is nested too deeply for TLC" : e.getMessage();
-            throw new BadInputException(errors.isEmpty() ? message : String.join("\n", errors), e);
+            String all = errors.isEmpty() ? String.valueOf(message) : String.join("\n", errors);
+            ModuleTexts modules = new ModuleTexts(module, library);
+            throw new BadInputException(modules.algorithmError().orElseGet(() -> modules.explained(all)), e);
         }
     }
 

@@ -5,11 +5,13 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import util.FilenameToStream;
@@ -28,15 +30,18 @@ final class SpecResolver implements FilenameToStream {
     private static final String STANDARD_FOLDER = "/tla2sany/StandardModules/";
     private static final String OVERRIDES = "tlc2.overrides.TLCOverrides.class";
 
+    private final Path copies;
     private final Path home;
     private final List<Path> library;
 
     /**
      * A resolver for one spec.
      *
+     * @param copies the folder of the modules that {@link ModuleTexts} has prepared
      * @param home the folder of the root module
      */
-    SpecResolver(Path home, List<Path> library) {
+    SpecResolver(Path copies, Path home, List<Path> library) {
+        this.copies = copies;
         this.home = home;
         this.library = library;
     }
@@ -49,24 +54,34 @@ final class SpecResolver implements FilenameToStream {
             return null;
         } else if (new File(file).isAbsolute()) {
             return new File(file);
+        } else if (Files.exists(copies.resolve(file))) {
+            return new TLAFile(copies.resolve(file).toString(), this);
         }
-        for (Path entry : isBuiltIn(file) ? List.of(home) : entries().toList()) {
-            Path found = Library.folderOf(entry).resolve(file);
-            if (Files.exists(found)) {
-                if (file.endsWith(".class") && getClass().getClassLoader() instanceof TlcLoader copy) {
-                    // The same holds for the class that overrides a module.
-                    copy.addOverrides(entry);
-                    return null;
-                }
-                return new TLAFile(found.toString(), this);
-            }
+        Optional<Path> entry = entryWith(file, home, library);
+        if (entry.isEmpty()) {
+            File standard = STANDARD.computeIfAbsent(file, this::extract);
+            return standard == null ? home.resolve(file).toFile() : standard;
+        } else if (file.endsWith(".class") && getClass().getClassLoader() instanceof TlcLoader copy) {
+            // The same holds for the class that overrides a module.
+            copy.addOverrides(entry.get());
+            return null;
         }
-        File standard = STANDARD.computeIfAbsent(file, this::extract);
-        return standard == null ? home.resolve(file).toFile() : standard;
+        return new TLAFile(Library.folderOf(entry.get()).resolve(file).toString(), this);
     }
 
-    private Stream<Path> entries() {
-        return Stream.concat(Stream.of(home), library.stream());
+    /** The user's folder or jar that a file is taken from. */
+    static Optional<Path> entryWith(String file, Path home, List<Path> library) {
+        return Stream.concat(Stream.of(home), isBuiltIn(file) ? Stream.empty() : library.stream())
+                .filter(entry -> Files.exists(Library.folderOf(entry).resolve(file)))
+                .findFirst();
+    }
+
+    /** A file among TLC's standard modules, on the class path, or among our own modules. */
+    static Optional<URL> inJars(String file) {
+        return Stream.of(STANDARD_FOLDER, "/", "")
+                .map(folder -> SpecResolver.class.getResource(folder + file))
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     private static boolean isBuiltIn(String file) {
@@ -76,7 +91,7 @@ final class SpecResolver implements FilenameToStream {
 
     @Override
     public String getFullPath() {
-        return Library.join(entries());
+        return Library.join(Stream.concat(Stream.of(home), library.stream()));
     }
 
     @Override
@@ -86,14 +101,11 @@ final class SpecResolver implements FilenameToStream {
 
     /** Null if no jar has the file. */
     private File extract(String name) {
-        try (InputStream module = Stream.of(STANDARD_FOLDER, "/", "")
-                .map(folder -> SpecResolver.class.getResourceAsStream(folder + name))
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(null)) {
-            if (module == null) {
-                return null;
-            }
+        Optional<URL> source = inJars(name);
+        if (source.isEmpty()) {
+            return null;
+        }
+        try (InputStream module = source.get().openStream()) {
             Path folder = Files.createTempDirectory("quorate-modules-");
             Path file = folder.resolve(name);
             folder.toFile().deleteOnExit();

@@ -1,5 +1,6 @@
 package dev.quorate.conformance.tlc;
 
+import dev.quorate.conformance.model.Folders;
 import dev.quorate.conformance.model.Model;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,7 +52,19 @@ public final class Specs {
         TlcNames.reset();
         String module = root.getFileName().toString().replaceFirst("\\.tla$", "");
         String configuration = file.toAbsolutePath().toString().replaceFirst("\\.cfg$", "");
-        return new FastTool(
-                module, configuration, new SpecResolver(root.toAbsolutePath().getParent(), library));
+        try {
+            Path copies = Files.createTempDirectory("quorate-modules-");
+            try {
+                new ModuleTexts(root, library).write(copies);
+                return new FastTool(
+                        module,
+                        configuration,
+                        new SpecResolver(copies, root.toAbsolutePath().getParent(), library));
+            } finally {
+                Folders.delete(copies);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("no temporary folder for the modules of " + root, e);
+        }
     }
 }

@@ -38,6 +38,9 @@ public final class TlcProcess {
 
     static final String REPORT = "report.json";
 
+    /** The folder of the prepared modules, in the temporary folder. */
+    static final String COPIES = "modules";
+
     /** The property with the folder of the root module, followed by the library. */
     static final String PATH = "TLA-Library";
 
@@ -75,7 +78,7 @@ public final class TlcProcess {
             Runtime.getRuntime().halt(EC.ExitStatus.ERROR);
         }
         List<Path> path = Library.split(System.getProperty(PATH));
-        tlc.setResolver(new SpecResolver(path.get(0), path.subList(1, path.size())));
+        tlc.setResolver(new SpecResolver(temporary(COPIES), path.get(0), path.subList(1, path.size())));
         if (watch != null) {
             watch.attach(tlc);
         }

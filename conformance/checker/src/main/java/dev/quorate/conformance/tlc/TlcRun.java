@@ -104,6 +104,8 @@ public final class TlcRun {
 
     private TlcResult run(Workspace workspace, String job) throws IOException {
         long start = System.nanoTime();
+        new ModuleTexts(model.module(), library)
+                .write(Files.createDirectory(workspace.folder.resolve(TlcProcess.COPIES)));
         Process process = workspace.start(command(workspace.folder, job), home());
         TlcOutput output = new TlcOutput(progress);
         AtomicBoolean timedOut = new AtomicBoolean();

@@ -38,12 +38,19 @@ class ParserMessagesTest {
     @Test
     void aMissingModuleIsNamedWithItsLibrary() {
         assertShown(
-                "Clock.tla: cannot find the module SequencesExt; get it from github.com/tlaplus/CommunityModules, and"
-                        + " put it beside the spec",
+                "Clock.tla: cannot find the module SequencesExt; get github.com/tlaplus/CommunityModules, and"
+                        + " add  --library CommunityModules/modules",
                 "Cannot find source file for module SequencesExt imported in module Clock.");
         assertShown(
-                "Clock.tla: cannot find the module Hours; put Hours.tla beside the spec",
+                "Clock.tla: cannot find the module Hours; put Hours.tla beside the spec, or name its folder or jar with --library",
                 "Cannot find source file for module Hours imported in module Clock.");
+    }
+
+    @Test
+    void aCharacterThatTlcCannotReadComesWithAHint() {
+        assertShown(
+                "Clock.tla:7: TLC cannot read the character U+231A here. TLC 1.8 reads more of Unicode; --tla2tools selects it",
+                "Parsing file /specs/Clock.tla\nLexical error at line 7, column 8.  Encountered: \"\\u231a\" (8986), after");
     }
 
     private static void assertShown(String message, String printed) {

@@ -9,6 +9,7 @@ import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.ModelFile;
 import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.model.Tags;
+import dev.quorate.conformance.tlc.ModuleTexts;
 import dev.quorate.conformance.tlc.TlcResult;
 import dev.quorate.conformance.tlc.TlcResult.Verdict;
 import dev.quorate.conformance.trace.Trace;
@@ -143,6 +144,27 @@ public final class FolderChecks {
         if (invalid.containsKey(model)) {
             return ModelOutcome.of(model, TlcResult.invalid(invalid.get(model)));
         }
+        ModuleTexts modules;
+        try {
+            modules = new ModuleTexts(model.module(), checksOf(model).library());
+        } catch (BadInputException e) {
+            return ModelOutcome.of(model, TlcResult.invalid(e.getMessage()));
+        }
+        if (modules.stale().isPresent()) {
+            return ModelOutcome.stale(model, modules.stale().get());
+        }
+        ModelOutcome outcome = searched(model, progress).reworded(modules::explained);
+        if (outcome.status() == Status.BAD_INPUT && modules.algorithmError().isPresent()) {
+            return ModelOutcome.of(
+                    model, TlcResult.invalid(modules.algorithmError().get()));
+        }
+        for (String warning : modules.warnings()) {
+            outcome = outcome.withNote(warning);
+        }
+        return outcome;
+    }
+
+    private ModelOutcome searched(Model model, Consumer<String> progress) {
         Checks checks = checksOf(model);
         Supplier<ModelOutcome> search =
                 () -> checks.limited(model, () -> judged(new PlainSearch(checks, model, progress).run()));

@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /** The exit status and the output of a {@code quorate} command that was run in this JVM. */
 public record Run(int status, String text) {
@@ -36,10 +37,12 @@ public record Run(int status, String text) {
         }
     }
 
-    public void assertEnds(int expected, String message) {
+    public void assertEnds(int expected, String... messages) {
         assertAll(
                 () -> assertEquals(expected, status, text),
-                () -> assertTrue(text.contains(message), () -> "expected \"" + message + "\" in: " + text),
+                () -> Stream.of(messages)
+                        .forEach(message ->
+                                assertTrue(text.contains(message), () -> "expected \"" + message + "\" in: " + text)),
                 () -> assertFalse(text.contains("\tat "), () -> "expected no stack trace: " + text),
                 this::assertReadable);
     }
