@@ -33,12 +33,15 @@ public final class ModelFile {
     private static final Pattern LINE_END = Pattern.compile("[\r\n]");
     private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
     private static final Pattern ALIAS = Pattern.compile("\\bALIAS\\b\\s*(\\w*)\\s*(\\S*)");
+    private static final Pattern NEWER = Pattern.compile("\\b_(PERIODIC|POSSIBLE|RL_REWARD)\\b");
 
-    private static final List<String> KEYWORDS =
+    /** The words that begin a section, in any version of TLC. */
+    public static final List<String> KEYWORDS =
             List.of(("CONSTANT CONSTANTS INIT NEXT SPECIFICATION INVARIANT INVARIANTS PROPERTY"
                             + " PROPERTIES CONSTRAINT CONSTRAINTS ACTION_CONSTRAINT ACTION_CONSTRAINTS SYMMETRY VIEW CHECK_DEADLOCK ALIAS"
-                            + " POSTCONDITION TYPE TYPE_CONSTRAINT _PERIODIC")
+                            + " POSTCONDITION POSTCONDITIONS TYPE TYPE_CONSTRAINT _PERIODIC _POSSIBLE _RL_REWARD")
                     .split(" "));
+
     private static final Pattern SECTION = Pattern.compile("(?=[A-Z_])\\b(" + String.join("|", KEYWORDS) + ")\\b");
 
     /** With a name in brackets, a constant gets the value only in that module. */
@@ -224,30 +227,32 @@ public final class ModelFile {
     }
 
     /**
-     * The text of a configuration without ALIAS and the one name behind it. Everything else keeps its place.
+     * The name after ALIAS in a configuration for the bundled TLC.
      *
-     * @return empty if it has no ALIAS
-     * @throws BadInputException if something else than a keyword follows that name
+     * @throws BadInputException if anything but a keyword follows that name, or if only a newer TLC knows a keyword
      */
-    public static Optional<String> withoutAlias(Path file) {
-        StringBuilder text = new StringBuilder(readText(file));
-        Matcher alias = ALIAS.matcher(withoutStrings(withoutComments(text.toString())));
-        boolean isFound = false;
-        for (int at = 0; alias.find(at); at = alias.end(1)) {
-            String next = alias.group(2);
-            boolean hasName = !alias.group(1).isEmpty()
-                    && !SECTION.matcher(alias.group(1)).matches();
-            if (!hasName || !(next.isEmpty() || SECTION.matcher(next).lookingAt())) {
-                long line = text.substring(0, alias.end()).lines().count();
-                String problem = hasName
-                        ? "expected a keyword, found " + next + Similar.to(next, KEYWORDS)
-                        : "expected a name after ALIAS";
-                throw new BadInputException("%s:%d: %s".formatted(file, line, problem));
-            }
-            blank(text, alias.start(), alias.end(1));
-            isFound = true;
+    public static Optional<String> alias(Path file) {
+        String code = withoutStrings(withoutComments(readText(file)));
+        Matcher newer = NEWER.matcher(code);
+        if (newer.find()) {
+            throw wrongAt(file, code, newer, newer.group() + " needs a newer TLC; choose it with --tla2tools");
         }
-        return isFound ? Optional.of(text.toString()) : Optional.empty();
+        Matcher alias = ALIAS.matcher(code);
+        if (!alias.find()) {
+            return Optional.empty();
+        }
+        String next = alias.group(2);
+        if (alias.group(1).isEmpty() || KEYWORDS.contains(alias.group(1))) {
+            throw wrongAt(file, code, alias, "expected a name after ALIAS");
+        } else if (!next.isEmpty() && !SECTION.matcher(next).lookingAt()) {
+            throw wrongAt(file, code, alias, "expected a keyword, found " + next + Similar.to(next, KEYWORDS));
+        }
+        return Optional.of(alias.group(1));
+    }
+
+    private static BadInputException wrongAt(Path file, String code, MatchResult place, String problem) {
+        long line = code.substring(0, place.end()).lines().count();
+        return new BadInputException("%s:%d: %s".formatted(file, line, problem));
     }
 
     private void readSections(String text) {
@@ -271,7 +276,7 @@ public final class ModelFile {
             }
             return;
         }
-        String singular = name.endsWith("TS") ? name.substring(0, name.length() - 1) : name;
+        String singular = name.endsWith("TS") || name.endsWith("NS") ? name.substring(0, name.length() - 1) : name;
         String key = name.equals("PROPERTIES") ? "PROPERTY" : singular;
         sections.merge(key, body, (one, other) -> one + " " + other);
     }

@@ -48,7 +48,6 @@ final class ParserMessages {
                         "GraphViz",
                         "HTML",
                         "IOUtils",
-                        "Json",
                         "Relation",
                         "SequencesExt",
                         "SequencesExtTheorems",
@@ -60,7 +59,6 @@ final class ParserMessages {
         libraries.put(
                 "get github.com/apalache-mc/apalache, and add  --library apalache/src/tla",
                 Set.of("Apalache", "Option", "Variants"));
-        libraries.put("it is part of TLC 1.8 and later, which --tla2tools selects", Set.of("TLCExt"));
         return libraries;
     }
 

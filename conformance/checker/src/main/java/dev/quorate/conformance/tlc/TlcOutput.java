@@ -38,6 +38,8 @@ final class TlcOutput {
             "^at |^Parsing file|^Semantic processing|starting at line|^Residual stack trace|Exception$|^\\*\\*\\* Abort|^In module"
                     + "|^TLC threw an unexpected|^This was probably caused|^See the User Output|^: @!@!@");
 
+    private static final Pattern POSTCONDITION = Pattern.compile("Postcondition (\\w+) .*is false");
+    private static final Pattern QUEUE = Pattern.compile(" [1-9][\\d,]* states left on queue");
     private static final Pattern BACK = Pattern.compile("^(\\d+):");
 
     private static final int STATE = 2217;
@@ -68,6 +70,10 @@ final class TlcOutput {
     private long distinct;
     private int depth;
     private boolean isCompleted;
+
+    /** Whether states were still waiting. After {@code TLCSet("exit", TRUE)}, TLC reports success all the same. */
+    private boolean isCutShort;
+
     private Optional<String> visitorFailure = Optional.empty();
 
     /** The messages that have started but not ended. They can be nested: an error may contain the reason for it. */
@@ -123,6 +129,7 @@ final class TlcOutput {
                 }
             }
             case FINAL_STATISTICS, PROGRESS -> {
+                isCutShort = code == FINAL_STATISTICS && QUEUE.matcher(text).find();
                 Matcher statistics = STATISTICS.matcher(text);
                 if (statistics.find()) {
                     generated = number(statistics.group(1));
@@ -164,7 +171,9 @@ final class TlcOutput {
         Verdict verdict = errors.stream().anyMatch(error -> error.contains(" in the configuration file at line "))
                 ? Verdict.INVALID
                 : verdict(exitStatus);
-        if (verdict == Verdict.VERIFIED
+        if (verdict == Verdict.VERIFIED && isCutShort) {
+            return stopped("the spec has ended the search early, with TLCSet(\"exit\", TRUE)", time);
+        } else if (verdict == Verdict.VERIFIED
                 && checksLiveness
                 && model.configuration().mergesStates()) {
             return stopped(
@@ -221,7 +230,8 @@ final class TlcOutput {
      */
     private String property(Model model, int exitStatus) {
         if (exitStatus == 10) {
-            return "assumption";
+            Matcher postcondition = POSTCONDITION.matcher(String.join("\n", errors));
+            return postcondition.find() ? postcondition.group(1) : "assumption";
         } else if (exitStatus == 11) {
             return "deadlock";
         }

@@ -29,9 +29,14 @@ final class TlcPatches {
     private static final String LIVENESS = "tlc2/tool/liveness/LivenessCorrections.";
     private static final String TREES = "tla2sany/parser/SyntaxTrees.";
     private static final String SAVINGS = "tlc2/tool/impl/Savings.";
+    private static final String KEYWORDS = "tlc2/additions/NewKeywords.";
+    private static final String COMPOSITION = "tlc2/tool/impl/ActionComposition.";
 
     private static final String VALUE = "tlc2/value/impl/";
     private static final String TOOL = "tlc2/tool/impl/Tool.";
+    private static final String CONFIGURATION = "tlc2/tool/impl/ModelConfig.";
+    private static final String PROCESSOR = "tlc2/tool/impl/SpecProcessor.";
+    private static final String SEARCH = "tlc2/tool/ModelChecker.";
     private static final String LIVE = "tlc2/tool/liveness/";
     private static final String LAZY = VALUE + "LazyValue.";
     private static final String LAMBDA = VALUE + "FcnLambdaValue";
@@ -83,6 +88,31 @@ final class TlcPatches {
             before(LIVE + "LNConj.toDNF(", LIVENESS + "refuseTooManyCases", "this"),
             result(LIVE + "TBPar.isLocallyConsistent(", LIVENESS + "isConsistent", "this"),
             call(LIVE + "TableauDiskGraph.recordNode(", LIVE + "TableauNodePtrTable.put", LIVENESS + "record"),
+            // No bugs: what newer versions have.
+            call(
+                    PROCESSOR + "processSpec(",
+                    "tlc2/tool/impl/TLAClass.loadClass",
+                    "tlc2/additions/Overrides.loadClass",
+                    "this.moduleTbl",
+                    "this.defns",
+                    "this.toolId",
+                    "this.resolver"),
+            before(CONFIGURATION + "parse(", KEYWORDS + "forget"),
+            call(
+                    CONFIGURATION + "getNextToken(",
+                    "tla2sany/parser/TLAplusParserTokenManager.getNextToken",
+                    KEYWORDS + "nextToken"),
+            before(PROCESSOR + "processConfig(", KEYWORDS + "checkNames", "this.defns"),
+            result(SEARCH + "modelCheckImpl(", KEYWORDS + "checkPostconditions", "this"),
+            call(
+                    "tlc2/tool/impl/FastTool.getNextStatesAppl(",
+                    "tlc2/tool/impl/FastTool.getNextStatesApplImpl",
+                    COMPOSITION + "getNextStates"),
+            call(
+                    "tlc2/tool/impl/CallStackTool.getNextStatesAppl(",
+                    "tlc2/tool/impl/CallStackTool.getNextStatesApplImpl",
+                    COMPOSITION + "getNextStates"),
+            result(SEARCH + "getStatesGenerated(", COMPOSITION + "generated"),
             // No bugs: what the engine needs, and the time limit. Nearly every long evaluation creates values.
             call(
                     TOOL + "getNextStatesImpl(",

@@ -44,6 +44,9 @@ public final class TlcProcess {
     /** The property with the folder of the root module, followed by the library. */
     static final String PATH = "TLA-Library";
 
+    /** The property with the working directory of the parent process. */
+    public static final String STARTED_IN = "quorate.startedIn";
+
     /** The exit status if the visitor is done before the search. */
     private static final int VISITOR_DONE = 98;
 

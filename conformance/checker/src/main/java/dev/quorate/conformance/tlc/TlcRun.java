@@ -132,6 +132,7 @@ public final class TlcRun {
             command.add("--sun-misc-unsafe-memory-access=allow");
         }
         options.properties().forEach((name, value) -> command.add("-D" + name + "=" + value));
+        command.add("-D" + TlcProcess.STARTED_IN + "=" + Path.of("").toAbsolutePath());
         command.add("-Djava.io.tmpdir=" + folder);
         command.add("-XX:ErrorFile=" + folder.resolve("crash.log"));
         command.add("-Dtlc2.TLC.progressInterval=2000");

@@ -9,6 +9,7 @@ import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.ModelFile;
 import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.model.Tags;
+import dev.quorate.conformance.tlc.Alias;
 import dev.quorate.conformance.tlc.ModuleTexts;
 import dev.quorate.conformance.tlc.TlcResult;
 import dev.quorate.conformance.tlc.TlcResult.Verdict;
@@ -120,13 +121,11 @@ public final class FolderChecks {
 
     private static Optional<String> problemForBundledTlc(Path file) {
         try {
-            ModelFile.withoutAlias(file);
+            ModelFile.alias(file);
+            return Optional.empty();
         } catch (BadInputException e) {
             return Optional.of(e.getMessage());
         }
-        return ModelFile.changed(file, Map.of()).lines().anyMatch(line -> line.startsWith("POSTCONDITION "))
-                ? Optional.of(file + ": POSTCONDITION needs TLC 1.8 or later; choose it with --tla2tools")
-                : Optional.empty();
     }
 
     /** The models to check. */
@@ -208,7 +207,7 @@ public final class FolderChecks {
         } else if (result.property().isPresent() && result.trace().isEmpty()) {
             outcome = found.with("violates " + result.property().get());
         }
-        return result.trace().isEmpty() ? outcome : withStory(outcome);
+        return result.trace().isEmpty() ? outcome : withAlias(withStory(outcome));
     }
 
     /**
@@ -233,6 +232,13 @@ public final class FolderChecks {
     private boolean isShortest(ModelOutcome outcome) {
         return outcome.byTlc().isEmpty()
                 || checksOf(outcome.model()).tlc().workers().equals(OptionalInt.of(1));
+    }
+
+    private ModelOutcome withAlias(ModelOutcome outcome) {
+        Checks checks = checksOf(outcome.model());
+        return Alias.show(outcome.model(), checks.library(), outcome.result(), checks.tlc())
+                .map(outcome::with)
+                .orElse(outcome);
     }
 
     private ModelOutcome withStory(ModelOutcome outcome) {

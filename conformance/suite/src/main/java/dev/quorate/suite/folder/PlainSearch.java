@@ -20,13 +20,11 @@ import java.util.function.Consumer;
  */
 record PlainSearch(Checks checks, Model model, Consumer<String> progress) {
     ModelOutcome run() {
+        ModelOutcome outcome = of(model);
         if (!checks.tlc().jars().isEmpty()) {
-            // An official TLC gets the user's own files. It knows ALIAS, and names temporal properties.
-            return of(model);
+            // An official TLC gets the user's own files. It names temporal properties.
+            return outcome;
         }
-        // The bundled TLC lacks ALIAS, which only changes how TLC prints a trace.
-        ModelOutcome outcome =
-                ModelFile.withoutAlias(model.file()).map(this::with).orElseGet(() -> of(model));
         List<String> properties = model.configuration().properties();
         boolean isNamed = outcome.result().loop().isEmpty()
                 || properties.contains(outcome.result().property().orElse(""));
@@ -35,7 +33,7 @@ record PlainSearch(Checks checks, Model model, Consumer<String> progress) {
                 ? outcome
                 : properties.stream()
                         .map(property -> with(ModelFile.changed(
-                                model.file(), Map.of("ALIAS", "", "INVARIANT", "", "PROPERTY", property))))
+                                model.file(), Map.of("POSTCONDITION", "", "INVARIANT", "", "PROPERTY", property))))
                         .filter(each -> each.result().verdict() == Verdict.VIOLATED)
                         .findFirst()
                         .orElse(outcome);

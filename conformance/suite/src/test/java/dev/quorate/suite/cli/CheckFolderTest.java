@@ -186,11 +186,11 @@ class CheckFolderTest {
 
     @Test
     void whatIsWrongWithAConfigurationIsSaid() throws IOException {
-        write("Clock.cfg", "CONSTANTS Hours = 12 Hour = 1\nSPECIFICATION Spec\nPOSTCONDITION Noon\n");
+        write("Clock.cfg", "CONSTANTS Hours = 12 Hour = 1\nSPECIFICATION Spec\n_PERIODIC Noon\n");
         write("Sun.cfg", "SPECIFICATION Spec\n");
         Run run = check();
         run.assertEnds(2, "Sun.cfg: there is no module for this configuration");
-        run.assertEnds(2, "POSTCONDITION needs TLC 1.8 or later");
+        run.assertEnds(2, "_PERIODIC needs a newer TLC");
         write("Clock.cfg", "CONSTANTS Hours = 12 Hour = 1\nSPECIFICATION Spec\n");
         check(specs.resolve("Clock.cfg"))
                 .assertEnds(

@@ -33,7 +33,9 @@ final class Definitions {
             "tlc2.module.Sequences",
             "tlc2.module.FiniteSets",
             "tlc2.module.Strings",
-            "tlc2.module.TLC");
+            "tlc2.module.TLC",
+            "tlc2.additions.CollectionOperators",
+            "tlc2.additions.GraphOperators");
 
     /** The operators among them whose value depends on more than their arguments. */
     private static final Set<String> IMPURE = Set.of("TLCGet", "TLCSet", "RandomElement", "JavaTime");
@@ -70,6 +72,8 @@ final class Definitions {
             if (meaning instanceof EvaluatingValue
                     || (meaning instanceof MethodValue java && !isAllowed.test(methodOf(java)))) {
                 throw new EngineRefusal("it uses " + symbol.getName() + ", which is written in Java");
+            } else if (symbol.getName().equals("\\cdot")) {
+                throw new EngineRefusal("it composes actions");
             }
         }
     }

@@ -25,6 +25,7 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tlc2.additions.NewKeywords;
 import tlc2.output.EC;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -90,6 +91,8 @@ public final class ModelSearch implements StepEngine.Searcher {
     private static void refuseWhatTlcMustCheck(Tool tool) {
         if (tool.getActions().length == 0) {
             throw new EngineRefusal("it has no action");
+        } else if (NewKeywords.hasPostcondition()) {
+            throw new EngineRefusal("it has a POSTCONDITION");
         }
         Definitions.refuseWhatIsNotPure(tool);
         if (!tool.livenessIsTrue() && mergesStates(tool)) {

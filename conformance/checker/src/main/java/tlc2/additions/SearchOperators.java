@@ -1,0 +1,142 @@
+package tlc2.additions;
+
+import static tlc2.additions.CollectionOperators.tuple;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tlc2.TLCGlobals;
+import tlc2.module.TLC;
+import tlc2.output.EC;
+import tlc2.tool.EvalException;
+import tlc2.tool.ModelChecker;
+import tlc2.tool.TLCState;
+import tlc2.tool.TLCStateInfo;
+import tlc2.tool.coverage.CostModel;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.util.IdThread;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.Value;
+
+/** The operators that ask TLC about its search. The engine leaves them to TLC. */
+public final class SearchOperators {
+    /** Switches on action composition in a newer TLC. Here it is always on. */
+    private static final String COMPOSITION = "-Dtlc2.tool.impl.Tool.cdot";
+
+    private SearchOperators() {}
+
+    /** TLC's own TLCGet, and more keys. */
+    @Replaces(operator = "TLC!TLCGet", isConstant = false)
+    public static Value get(Value key) {
+        if (!(key instanceof StringValue string)) {
+            return register(key);
+        }
+        String name = string.val.toString();
+        return switch (name) {
+            case "level", "diameter", "distinct", "duration", "queue" -> TLC.TLCGet(key);
+            case "generated" -> IntValue.gen(Math.toIntExact(search().getStatesGenerated()));
+            case "stats" -> statistics();
+            case "config" -> configuration();
+            case COMPOSITION -> new StringValue("true");
+            default -> {
+                if (!name.startsWith("-D")) {
+                    throw Overrides.unsupported("TLCGet(" + key + ")");
+                }
+                yield new StringValue(System.getProperty(name.substring(2), name));
+            }
+        };
+    }
+
+    /** Each worker has its own registers. After the search, TLC would silently show those of the first. */
+    private static Value register(Value key) {
+        if (NewKeywords.isAfterSearch() && TLCGlobals.getNumWorkers() > 1) {
+            throw new IllegalStateException("a postcondition can read registers only with --workers 1");
+        }
+        return TLC.TLCGet(key);
+    }
+
+    private static Value statistics() {
+        Map<String, Value> fields = new TreeMap<>(Map.of("worker", IntValue.gen(IdThread.GetId(0))));
+        for (String name : List.of("generated", "diameter", "distinct", "duration", "queue")) {
+            fields.put(name, get(new StringValue(name)));
+        }
+        return FileOperators.record(fields);
+    }
+
+    private static Value configuration() {
+        boolean checksDeadlock = search().tool.getModelConfig().getCheckDeadlock();
+        return FileOperators.record(new TreeMap<>(Map.of(
+                "mode",
+                new StringValue("bfs"),
+                "worker",
+                IntValue.gen(TLCGlobals.getNumWorkers()),
+                "deadlock",
+                checksDeadlock ? BoolValue.ValTrue : BoolValue.ValFalse)));
+    }
+
+    /** The value of a register, or a default if nobody has set it. */
+    @Replaces(operator = "TLCExt!TLCGetOrDefault", isConstant = false)
+    public static Value getOrDefault(Value key, Value otherwise) {
+        if (!(key instanceof IntValue)) {
+            throw Overrides.unsupported("TLCGetOrDefault(" + key + ", ...)");
+        }
+        try {
+            return register(key);
+        } catch (EvalException e) {
+            if (e.getErrorCode() != EC.TLC_MODULE_TLCGET_UNDEFINED) {
+                throw e;
+            }
+            return otherwise;
+        }
+    }
+
+    /** The states from an initial one to the current one, as records. TLC prescribes the parameters. */
+    @Replaces(operator = "TLCExt!Trace", definition = "TRUE", isConstant = false)
+    public static synchronized Value trace(
+            Tool tool,
+            ExprOrOpArgNode[] arguments,
+            Context context,
+            TLCState now,
+            TLCState next,
+            int control,
+            CostModel costs)
+            throws IOException {
+        if (!now.allAssigned()) {
+            throw new IllegalArgumentException("Trace needs a state in which every variable has a value");
+        }
+        // TLC has not stored an initial state or a successor while it checks it. It has stored the one that it
+        // explores.
+        TLCState explored = IdThread.getCurrentState();
+        List<Value> states = new ArrayList<>();
+        if (explored == null) {
+            // Outside a search, nobody knows how a state was reached.
+            search();
+        } else {
+            if (!explored.isInitial()) {
+                for (TLCStateInfo earlier : search().trace.getTrace(explored)) {
+                    states.add(new RecordValue(earlier.state));
+                }
+                IdThread.setCurrentState(explored);
+            }
+            if (now != explored) {
+                states.add(new RecordValue(explored));
+            }
+        }
+        states.add(new RecordValue(now));
+        return tuple(states);
+    }
+
+    private static ModelChecker search() {
+        if (TLCGlobals.mainChecker instanceof ModelChecker search) {
+            return search;
+        }
+        throw new IllegalStateException("this has a value only while TLC searches a model");
+    }
+}
