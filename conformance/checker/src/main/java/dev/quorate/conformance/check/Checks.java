@@ -19,7 +19,6 @@ import dev.quorate.conformance.transition.Paths;
 import dev.quorate.conformance.transition.Search;
 import dev.quorate.conformance.transition.SpecSteps;
 import dev.quorate.conformance.transition.StepChecker;
-import dev.quorate.conformance.value.Differences;
 import dev.quorate.conformance.value.Failure;
 import dev.quorate.conformance.value.Status;
 import dev.quorate.conformance.value.Value;
@@ -132,7 +131,22 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
         Optional<SpecSteps.Kind> kind = code.map(StepChecker::kind);
         Answer answer = ask(model, kind, progress);
         ModelOutcome outcome = judge.apply(searched(model, answer, kind, progress));
-        return isFinal(answer) ? outcome : agreed(outcome.byTlc(answer.refusal()), answer, code, progress);
+        return isFinal(answer) ? outcome : agreed(outcome.byTlc(why(answer, outcome)), answer, code, progress);
+    }
+
+    /**
+     * Why TLC has searched. An error needs no such note. If TLC finds none, then the message of a failed evaluation is not
+     * about the spec, but about a part that the engine has evaluated on its own.
+     */
+    private static String why(Answer answer, ModelOutcome outcome) {
+        TlcResult result = outcome.result();
+        if (result.verdict() == TlcResult.Verdict.ERROR
+                || !result.details().places().isEmpty()) {
+            return "";
+        }
+        return answer.refusal().startsWith(Answer.FAILED)
+                ? "the engine could not evaluate a part of it"
+                : answer.refusal();
     }
 
     /** Asks the engine to check a model, unless the user chose TLC. */
@@ -153,9 +167,14 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
 
     /** The search of the engine if its answer is final, and otherwise one of TLC. */
     private Search searched(Model model, Answer answer, Optional<SpecSteps.Kind> kind, Consumer<String> progress) {
-        return isFinal(answer)
-                ? new Search(answer.result().orElseThrow(), answer.steps(), StepEngine.paths(model, library))
-                : Search.byTlc(new TlcRun(model, library, tlc).reporting(progress), kind);
+        try (Printout printout = new Printout(fileOf(model, ".printed.txt"))) {
+            Search found = isFinal(answer)
+                    ? new Search(answer.result().orElseThrow(), answer.steps(), StepEngine.paths(model, library))
+                    : Search.byTlc(
+                            new TlcRun(model, library, tlc).reporting(progress).printing(printout::add), kind);
+            found.result().details().printed().forEach(printout::add);
+            return new Search(found.result().withPrinted(printout.lines()), found.steps(), found.paths());
+        }
     }
 
     private ModelOutcome expected(Model model, Search found) {
@@ -203,6 +222,7 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
             ModelOutcome outcome, Answer answer, Optional<StepChecker> code, Consumer<String> progress) {
         TlcResult byTlc = outcome.result();
         if (answer.result().isEmpty()
+                || byTlc.verdict() == TlcResult.Verdict.ERROR
                 || byTlc.verdict() == TlcResult.Verdict.INVALID
                 || byTlc.verdict() == TlcResult.Verdict.UNDECIDED) {
             return outcome;
@@ -231,7 +251,7 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
      */
     public static Trace traceOf(Model model, TlcResult result) {
         Trace trace = Trace.of(headerOf(model, result, OptionalInt.empty()), result.trace(), result.loop());
-        return Binding.of(model.spec()).isEmpty()
+        return Binding.of(model.spec()).isEmpty() || result.verdict() == TlcResult.Verdict.ERROR
                 ? trace
                 : trace.with(
                         headerOf(model, result, Replay.of(trace, model.id()).divergedAt()));
@@ -254,12 +274,10 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
     private ModelOutcome withTrace(ModelOutcome outcome) {
         Model model = outcome.model();
         TlcResult result = outcome.result();
-        if (result.trace().isEmpty()) {
-            return outcome;
-        } else if (outcome.status() == Status.FAILED) {
-            return withStory(outcome, traceOf(model, result), "quorate check " + model.id(), "quorate show");
+        if (outcome.status() == Status.FAILED && result.verdict() != TlcResult.Verdict.VERIFIED) {
+            return withStory(outcome, () -> traceOf(model, result), "quorate check " + model.id(), "quorate show");
         }
-        if (Binding.of(model.spec()).isEmpty()) {
+        if (result.trace().isEmpty() || Binding.of(model.spec()).isEmpty()) {
             // Committed traces exist only to be replayed on code.
             return outcome;
         }
@@ -284,46 +302,33 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
     }
 
     /**
-     * Saves a counterexample, and adds its last step to the outcome.
+     * Explains a violation or an error, and saves the trace to it.
      *
+     * @param trace is asked only if the result has states
      * @param repeat the command that repeats the check
      * @param show the command that shows the trace
      */
-    public ModelOutcome withStory(ModelOutcome outcome, Trace trace, String repeat, String show) {
-        Failure story = counterexample(outcome.model(), outcome.result()).repeat(repeat);
+    public ModelOutcome withStory(ModelOutcome outcome, Supplier<Trace> trace, String repeat, String show) {
+        Failure story = new Story(outcome.model(), outcome.result()).tell().repeat(repeat);
+        if (outcome.result().trace().isEmpty()) {
+            return outcome.with(story.toString());
+        }
         try {
-            return outcome.with(story.trace(save(outcome.model(), trace), show).toString());
+            return outcome.with(
+                    story.trace(save(outcome.model(), trace.get()), show).toString());
         } catch (IllegalArgumentException e) {
-            // ITF cannot express every value.
-            return outcome.with(story + "\ntrace     not saved: " + e.getMessage());
+            // With an ALIAS, the states need not have the same variables.
+            return outcome.with(story.trace("not saved: " + e.getMessage()).toString());
         }
-    }
-
-    /** The last step of a counterexample. For a liveness property, this is the last one before the loop. */
-    private static Failure counterexample(Model model, TlcResult result) {
-        List<Map<String, Value>> states = result.trace();
-        int last = states.size() - 1;
-        Map<String, Value> after = states.get(last);
-        Map<String, Value> before = states.get(Math.max(0, last - 1));
-        Failure failure = Failure.of(result.property().orElse("nothing")
-                + (model.expectation().violates().isEmpty() ? "" : ", expected " + model.expectation())
-                + ", after %,d steps".formatted(last));
-        Value event = after.get("event");
-        if (event != null) {
-            failure.event(event).state(Failure.state(event, before, states.get(0)));
-        }
-        List<String> changes = new ArrayList<>();
-        after.forEach((name, value) -> {
-            if (!name.equals("event") && before.containsKey(name)) {
-                changes.addAll(Differences.between(name, before.get(name), value, "before", "after"));
-            }
-        });
-        return failure.differs(changes);
     }
 
     private Path save(Model model, Trace trace) {
-        Path file = output.resolve(model.id().replace('/', '-') + Traces.SUFFIX);
+        Path file = fileOf(model, Traces.SUFFIX);
         Itf.write(trace, file);
         return file;
+    }
+
+    private Path fileOf(Model model, String suffix) {
+        return output.resolve(model.id().replace('/', '-') + suffix);
     }
 }

@@ -57,11 +57,12 @@ public record ModelOutcome(
         return outcome.status == Status.OK ? outcome.compared(sameTlc, true) : outcome;
     }
 
-    /** The outcome of a model that may have any verdict. */
+    /** The outcome of a model that may have any verdict. {@link Checks#withStory} explains an error. */
     public static ModelOutcome of(Model model, TlcResult result) {
         return switch (result.verdict()) {
             case INVALID -> of(model, result, List.of(result.message()), Status.BAD_INPUT);
             case UNDECIDED -> of(model, result, List.of(result.message()), Status.UNDECIDED);
+            case ERROR -> of(model, result, List.of(), Status.FAILED);
             case VERIFIED, VIOLATED -> of(model, result, List.of(), Status.OK);
         };
     }

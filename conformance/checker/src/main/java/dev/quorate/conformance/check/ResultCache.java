@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -192,6 +193,7 @@ public final class ResultCache {
         node.put("depth", outcome.result().depth());
         node.put("millis", outcome.result().time().toMillis());
         outcome.report().ifPresent(report -> node.set("conformance", Mappers.JSON.valueToTree(report)));
+        outcome.result().details().printed().forEach(node.putArray("printed")::add);
         outcome.byTlc().ifPresent(why -> node.put("byTlc", why));
         return node;
     }
@@ -212,7 +214,9 @@ public final class ResultCache {
         Optional<ConformanceReport> report = Optional.ofNullable(found.get("conformance"))
                 .map(conformance -> Mappers.JSON.convertValue(conformance, ConformanceReport.class));
         Optional<String> byTlc = Optional.ofNullable(found.get("byTlc")).map(JsonNode::asText);
-        return new ModelOutcome(model, result, report, List.of(), Status.OK, byTlc)
+        List<String> printed = new ArrayList<>();
+        found.path("printed").forEach(line -> printed.add(line.asText()));
+        return new ModelOutcome(model, result.withPrinted(printed), report, List.of(), Status.OK, byTlc)
                 .checkedOn(found.path("date").asText());
     }
 }

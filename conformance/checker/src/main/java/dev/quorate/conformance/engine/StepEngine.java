@@ -63,6 +63,9 @@ public final class StepEngine {
      * @param steps the local steps of the spec, if they were asked for and the model is verified
      */
     public record Answer(Optional<TlcResult> result, String refusal, Optional<SpecSteps> steps) {
+        /** The beginning of a refusal because an evaluation has failed. TLC's message follows. */
+        public static final String FAILED = "an evaluation has failed: ";
+
         /** A result without steps. */
         public static Answer of(TlcResult result) {
             return new Answer(Optional.of(result), "", Optional.empty());

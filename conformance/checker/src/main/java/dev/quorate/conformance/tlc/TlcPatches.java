@@ -31,6 +31,7 @@ final class TlcPatches {
     private static final String SAVINGS = "tlc2/tool/impl/Savings.";
     private static final String KEYWORDS = "tlc2/additions/NewKeywords.";
     private static final String COMPOSITION = "tlc2/tool/impl/ActionComposition.";
+    private static final String ERRORS = "tlc2/tool/ErrorReplay.";
 
     private static final String VALUE = "tlc2/value/impl/";
     private static final String TOOL = "tlc2/tool/impl/Tool.";
@@ -113,6 +114,9 @@ final class TlcPatches {
                     "tlc2/tool/impl/CallStackTool.getNextStatesApplImpl",
                     COMPOSITION + "getNextStates"),
             result(SEARCH + "getStatesGenerated(", COMPOSITION + "generated"),
+            // No wrong results: an error gets its trace and its place.
+            call("tlc2/tool/Worker.run(", "tlc2/output/MP.printError", ERRORS + "printWithTrace", "curState"),
+            before("tlc2/tool/FingerprintException.getNewHead(", ERRORS + "keepCalls"),
             // No bugs: what the engine needs, and the time limit. Nearly every long evaluation creates values.
             call(
                     TOOL + "getNextStatesImpl(",

@@ -17,6 +17,7 @@ import tlc2.TLC;
 import tlc2.TLCGlobals;
 import tlc2.output.EC;
 import tlc2.tool.Action;
+import tlc2.tool.ErrorReplay;
 import tlc2.tool.impl.Tool;
 import tlc2.util.IStateWriter;
 
@@ -85,7 +86,9 @@ public final class TlcProcess {
         if (watch != null) {
             watch.attach(tlc);
         }
-        int status = EC.ExitStatus.errorConstantToExitStatus(tlc.process());
+        int code = tlc.process();
+        ErrorReplay.after(code);
+        int status = EC.ExitStatus.errorConstantToExitStatus(code);
         if (watch != null && watch.visitor != null && status == EC.ExitStatus.SUCCESS) {
             try {
                 watch.report();

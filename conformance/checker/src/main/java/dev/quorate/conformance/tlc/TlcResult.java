@@ -12,14 +12,16 @@ import java.util.OptionalInt;
  *
  * @param verdict the verdict
  * @param exitStatus TLC's exit status; -1 if the run was stopped
- * @param property the violated property: its name, {@code deadlock} or {@code assumption}; otherwise empty
- * @param message why there is no verdict, or TLC's message about a violation; empty if the model is verified
+ * @param property the violated property: its name, {@code deadlock}, {@code assumption} or {@code assertion}; otherwise
+ *     empty
+ * @param message why there is no verdict, or TLC's message about a violation or error; empty if the model is verified
  * @param generated the number of generated states, including duplicates
  * @param distinct the number of distinct states
  * @param depth the depth of the search; 0 if it did not finish
  * @param time the wall-clock time, including the start of the JVM
  * @param trace the states of the counterexample, in order; empty if there is none
  * @param loop the index in {@code trace} of the state that follows the last one, if the counterexample ends in a loop
+ * @param details what else the user is told
  */
 public record TlcResult(
         Verdict verdict,
@@ -31,9 +33,55 @@ public record TlcResult(
         int depth,
         Duration time,
         List<Map<String, Value>> trace,
-        OptionalInt loop) {
+        OptionalInt loop,
+        Details details) {
     /** TLC's exit status for an invalid configuration. */
     private static final int CONFIGURATION_ERROR = 151;
+
+    /**
+     * What else a search has found.
+     *
+     * @param places where an error happens, or which assertion or assumption is false: the innermost place in the user's
+     *     files. If that is in a library, the innermost place beside the root module follows.
+     * @param actions the name of the step to each state of the trace, as far as they are known. One more closes a loop.
+     * @param printed the lines that the spec has printed, and TLC's warnings, in order
+     */
+    public record Details(List<SourceLine> places, List<String> actions, List<String> printed) {
+        /** The name of a step whose action is not known. */
+        public static final String UNKNOWN = "?";
+
+        public Details {
+            places = List.copyOf(places);
+            actions = List.copyOf(actions);
+            printed = List.copyOf(printed);
+        }
+    }
+
+    /** A result without details. */
+    public TlcResult(
+            Verdict verdict,
+            int exitStatus,
+            Optional<String> property,
+            String message,
+            long generated,
+            long distinct,
+            int depth,
+            Duration time,
+            List<Map<String, Value>> trace,
+            OptionalInt loop) {
+        this(
+                verdict,
+                exitStatus,
+                property,
+                message,
+                generated,
+                distinct,
+                depth,
+                time,
+                trace,
+                loop,
+                new Details(List.of(), List.of(), List.of()));
+    }
 
     /** The result for a model that TLC does not get to see, because its configuration is invalid. */
     public static TlcResult invalid(String message) {
@@ -62,8 +110,18 @@ public record TlcResult(
     }
 
     /** The same result with more words for its trace: the states may have gained the variable {@code event}. */
-    public TlcResult withTrace(List<Map<String, Value>> states) {
-        return new TlcResult(verdict, exitStatus, property, message, generated, distinct, depth, time, states, loop);
+    public TlcResult withTrace(List<Map<String, Value>> states, List<String> actions) {
+        return with(states, new Details(details.places, actions, details.printed));
+    }
+
+    /** The same result with other printed lines. */
+    public TlcResult withPrinted(List<String> lines) {
+        return with(trace, new Details(details.places, details.actions, lines));
+    }
+
+    private TlcResult with(List<Map<String, Value>> states, Details more) {
+        return new TlcResult(
+                verdict, exitStatus, property, message, generated, distinct, depth, time, states, loop, more);
     }
 
     /** The verdict of a run. */
@@ -72,6 +130,8 @@ public record TlcResult(
         VERIFIED,
         /** A property is violated. */
         VIOLATED,
+        /** An expression of the spec cannot be evaluated, such as {@code Head(<<>>)}. */
+        ERROR,
         /** TLC cannot check the spec or the model, because the input is invalid. */
         INVALID,
         /** Time, memory or disk space ran out, or TLC failed. This never counts as verified. */

@@ -39,6 +39,7 @@ public final class TlcRun {
     private final List<Path> library;
     private final TlcOptions options;
     private Consumer<String> progress = line -> {};
+    private Consumer<String> printed = line -> {};
     private boolean isShort;
 
     /**
@@ -55,6 +56,12 @@ public final class TlcRun {
     /** Sets the listener for TLC's progress messages, which receives one line at a time. */
     public TlcRun reporting(Consumer<String> listener) {
         progress = listener;
+        return this;
+    }
+
+    /** Sets the listener for the lines that the spec prints, and for TLC's warnings. */
+    public TlcRun printing(Consumer<String> listener) {
+        printed = listener;
         return this;
     }
 
@@ -107,7 +114,7 @@ public final class TlcRun {
         new ModuleTexts(model.module(), library)
                 .write(Files.createDirectory(workspace.folder.resolve(TlcProcess.COPIES)));
         Process process = workspace.start(command(workspace.folder, job), home());
-        TlcOutput output = new TlcOutput(progress);
+        TlcOutput output = new TlcOutput(progress, printed, workspace.folder);
         AtomicBoolean timedOut = new AtomicBoolean();
         watch(process, start, timedOut);
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Describes a trace in words. For each step it shows the event, the changes at each node, and the messages that are
+ * Describes a trace in words. After the initial state, it shows for each step the event, the changes at each node, and the messages that are
  * sent.
  */
 public final class Narrative {
@@ -32,10 +32,16 @@ public final class Narrative {
     private final List<String> lines = new ArrayList<>();
     private final String indent;
 
+    /** Whether steps have only names, as those of plain TLC. Then variables have no special meaning, and are shown in full, in TLA+. */
+    private final boolean isPlain;
+
     private Narrative(String name, Trace trace) {
         this.trace = trace;
         lines.add(name + ": " + trace.header().description());
         indent = " ".repeat(String.valueOf(trace.states().size()).length() + 2);
+        isPlain = trace.states().stream()
+                .flatMap(state -> state.event().stream())
+                .allMatch(event -> Words.fields(event).size() <= 1);
     }
 
     /** Returns the description of a trace with a name, line by line. */
@@ -46,14 +52,49 @@ public final class Narrative {
     }
 
     private void tell() {
+        lines.add(number(0) + "the initial state");
+        trace.states().get(0).values().forEach((name, value) -> lines.add(indent + "  " + name + " = " + shown(value)));
         for (int i = 1; i < trace.states().size(); i++) {
             step(i);
         }
-        trace.loop()
-                .ifPresent(state -> lines.add(
-                        state == trace.states().size() - 1
-                                ? "and nothing more ever happens"
-                                : "and so on for ever, from after step " + state));
+        trace.loop().ifPresent(this::loop);
+    }
+
+    private void loop(int start) {
+        int last = trace.states().size() - 1;
+        if (start == last) {
+            lines.add("and nothing more ever happens (stuttering)");
+            return;
+        } else if (isPlain) {
+            lines.add(indent + "the loop: back to the state after step " + start);
+            changes(trace.states().get(last).values(), trace.states().get(start).values());
+        }
+        lines.add("and so on for ever, from after step " + start);
+    }
+
+    private String number(int step) {
+        String number = String.valueOf(step);
+        return " ".repeat(indent.length() - 2 - number.length()) + number + "  ";
+    }
+
+    private String shown(Value value) {
+        return isPlain ? value.toString() : Words.cut(Words.text(value), LONGEST_VALUE);
+    }
+
+    /** Shows each variable that changes. Of a function that keeps its domain, it shows only the new results. */
+    private void changes(Map<String, Value> before, Map<String, Value> after) {
+        after.forEach((name, value) -> {
+            Map<Value, Value> old = mappings(before.get(name));
+            if (!old.isEmpty() && old.keySet().equals(mappings(value).keySet())) {
+                mappings(value).entrySet().stream()
+                        .filter(mapping -> !mapping.getValue().equals(old.get(mapping.getKey())))
+                        .map(mapping -> indent + "  " + name + "[" + mapping.getKey() + "] = " + mapping.getValue())
+                        .sorted()
+                        .forEach(lines::add);
+            } else if (!value.equals(before.get(name))) {
+                lines.add(indent + "  " + name + " = " + value);
+            }
+        });
     }
 
     private void step(int i) {
@@ -64,8 +105,11 @@ public final class Narrative {
         }
         Value happening = trace.states().get(i).event().orElse(Value.of("?"));
         Map<String, Value> event = Words.fields(happening);
-        String number = String.valueOf(i);
-        lines.add(" ".repeat(indent.length() - 2 - number.length()) + number + "  " + Words.event(happening));
+        lines.add(number(i) + Words.event(happening));
+        if (isPlain) {
+            changes(before, after);
+            return;
+        }
         Map<Value, Value> nodes = new TreeMap<>(Comparator.comparing(Value::toString));
         nodes.putAll(mappings(after.get("nodes")));
         nodes.forEach((node, state) -> {

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Finds the differences between two values, field by field. */
@@ -46,7 +47,10 @@ public final class Differences {
                 || (wanted.isFunction() && found.isFunction() && sameArguments(wanted, found))) {
             functions(path, wanted.asMappings(), found.asMappings());
         } else {
-            lines.add(path + ": " + wantedBy + " " + shown(wanted) + ", " + foundIn + " " + shown(found));
+            // Without quotes, the string "a" looks like the model value a.
+            Function<Value, String> text =
+                    Words.text(wanted).equals(Words.text(found)) ? Value::toString : Differences::shown;
+            lines.add(path + ": " + wantedBy + " " + text.apply(wanted) + ", " + foundIn + " " + text.apply(found));
         }
     }
 

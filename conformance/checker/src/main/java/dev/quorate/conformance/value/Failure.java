@@ -38,13 +38,18 @@ public final class Failure {
     private final List<String> lines = new ArrayList<>();
     private int nodes;
 
-    private Failure(String violated) {
-        add("violated", violated, 2);
+    private Failure(String label, String text) {
+        add(label, text, 2);
     }
 
     /** Begins with what is violated: a property, or a rule in a few words. */
     public static Failure of(String violated) {
-        return new Failure(violated);
+        return new Failure("violated", violated);
+    }
+
+    /** Begins with an error in a spec. */
+    public static Failure error(String error) {
+        return new Failure("error", error);
     }
 
     /** The failure of an object of a history that does not pass the check. */
@@ -57,6 +62,36 @@ public final class Failure {
                                 consistency.adjective()))
                 .event(story.get(0))
                 .because(story.subList(1, story.size()));
+    }
+
+    /** Adds a place in a file, which is never broken into lines, and the text there. */
+    public Failure at(String place, String text) {
+        lines.add(label("at") + place);
+        return add("", text, 2);
+    }
+
+    /** Adds the message of another tool. Nothing is cut off, however long it is. */
+    public Failure quote(String message) {
+        List<String> quoted = message.lines().toList();
+        for (int i = 0; i < quoted.size(); i++) {
+            add(i == 0 ? "because" : "", quoted.get(i), Integer.MAX_VALUE);
+        }
+        return this;
+    }
+
+    /** Adds the variables of a state, one line each. */
+    public Failure variables(Map<String, Value> state) {
+        List<String> texts = state.entrySet().stream()
+                .filter(variable -> !variable.getKey().equals("event"))
+                .map(variable -> variable.getKey() + " = " + variable.getValue())
+                .sorted()
+                .toList();
+        return list(texts, "state", "", DIFFERENCES);
+    }
+
+    /** Adds how an endless behavior goes on. */
+    public Failure loop(String loop) {
+        return add("loop", loop, 4);
     }
 
     /** Adds the event that violated it. */

@@ -21,8 +21,8 @@ public final class ItfValuePrinter {
      * Creates a printer.
      *
      * @param space the text after a comma or colon: one space or nothing
-     * @param modelValues the names of all model values. No string may have such a name, because ITF could not tell them
-     *     apart.
+     * @param modelValues the names of all model values. ITF writes them as strings. So a string with such a name is
+     *     written as {@code #unserializable}, in the notation of TLA+.
      */
     public ItfValuePrinter(String space, Set<String> modelValues) {
         comma = "," + space;
@@ -41,22 +41,25 @@ public final class ItfValuePrinter {
     public void append(StringBuilder out, Value value) {
         if (value instanceof Value.Str string) {
             if (modelValues.contains(string.value())) {
-                throw new IllegalArgumentException(
-                        value + " is a string and a model value in this trace; ITF cannot tell them apart");
+                tag(out, "#unserializable");
+                appendQuoted(out, string.toString());
+                out.append('}');
+            } else {
+                appendQuoted(out, string.value());
             }
-            appendQuoted(out, string.value());
         } else if (value instanceof Value.ModelValue model) {
             appendQuoted(out, model.name());
         } else if (value instanceof Value.Seq sequence) {
             appendArray(out, sequence.elements());
-        } else if (value instanceof Value.Rec record) {
+        } else if (value instanceof Value.Rec record
+                && record.fields().keySet().stream().noneMatch(name -> name.startsWith("#"))) {
             appendObject(out, record.fields());
         } else if (value instanceof Value.SetValue set) {
             tag(out, "#set");
             out.append('[').append(String.join(comma, sorted(set.elements()))).append("]}");
-        } else if (value instanceof Value.Fun function) {
+        } else if (value.isFunction()) {
             tag(out, "#map");
-            out.append('[').append(String.join(comma, mappings(function))).append("]}");
+            out.append('[').append(String.join(comma, mappings(value))).append("]}");
         } else if (value instanceof Value.Int integer
                 && (integer.value() > MAX_EXACT || integer.value() < -MAX_EXACT)) {
             tag(out, "#bigint");
@@ -108,8 +111,8 @@ public final class ItfValuePrinter {
     }
 
     /** The mappings of a function as text, in the order in which they are printed. */
-    public List<String> mappings(Value.Fun function) {
-        return function.mappings().entrySet().stream()
+    public List<String> mappings(Value function) {
+        return function.asMappings().entrySet().stream()
                 .sorted(Comparator.comparing(mapping -> mapping.getKey().toString()))
                 .map(mapping -> "[" + print(mapping.getKey()) + comma + print(mapping.getValue()) + "]")
                 .toList();

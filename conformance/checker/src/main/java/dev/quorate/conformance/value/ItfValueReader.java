@@ -100,6 +100,12 @@ public final class ItfValueReader {
                 }
                 yield integer(content.textValue(), where);
             }
+            case "#unserializable" -> {
+                if (!content.isTextual()) {
+                    throw mismatch(where, "a string", content);
+                }
+                yield ValueParser.parseOrKeep(content.textValue());
+            }
             case "#map" -> function(content, where);
             default -> throw mismatch(where, "#set, #tup, #map or #bigint", node);
         };

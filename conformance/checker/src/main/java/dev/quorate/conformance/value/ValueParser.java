@@ -39,6 +39,18 @@ public final class ValueParser {
     }
 
     /**
+     * Parses a value. A text that is none of ours, such as {@code Seq(Nat)} or {@code 1..2000000}, is kept as the name of
+     * a model value, and so is shown as it was written.
+     */
+    public static Value parseOrKeep(String text) {
+        try {
+            return parse(text);
+        } catch (IllegalArgumentException e) {
+            return Value.model(text.strip().replaceAll("\\s*\\n\\s*", " "));
+        }
+    }
+
+    /**
      * Parses a state, such as {@code /\ x = 1 /\ y = {}}. The first {@code /\} may be missing, as TLC prints a single
      * variable.
      *

@@ -13,6 +13,9 @@ public final class Words {
     /** Describes an event. */
     public static String event(Value event) {
         Map<String, Value> fields = fields(event);
+        if (fields.isEmpty()) {
+            return text(event);
+        }
         Value node = fields.get("node");
         String type = fields.containsKey("type") ? text(fields.get("type")) : "?";
         Value message = fields.get("message");

@@ -61,7 +61,7 @@ class BundledTlcTest {
 
         @Test
         void anErrorWithExitStatusZeroIsNoSuccess1440() {
-            assertEquals(Verdict.INVALID, check(model(CASES, "Bug1440Tlc")).verdict());
+            assertEquals(Verdict.ERROR, check(model(CASES, "Bug1440Tlc")).verdict());
         }
 
         @Test
@@ -74,7 +74,7 @@ class BundledTlcTest {
             TlcOptions other = new TlcOptions(List.of(jar), Optional.empty(), Optional.empty(), OptionalInt.of(1));
             assertEquals(Verdict.VERIFIED, run(model(CASES, "Bug1145"), other).verdict());
             TlcResult failed = run(model(CASES, "Bug1440Tlc"), other);
-            assertEquals(Verdict.INVALID, failed.verdict());
+            assertEquals(Verdict.ERROR, failed.verdict());
             assertNotEquals(0, failed.exitStatus());
         }
 

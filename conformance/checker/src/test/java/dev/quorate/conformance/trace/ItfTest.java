@@ -90,11 +90,14 @@ class ItfTest {
     }
 
     @Test
-    void aStringThatLooksLikeAModelValueCannotBeWritten() {
-        Trace trace = trace("x", Value.of("n1"));
-        String message = assertThrows(IllegalArgumentException.class, () -> Itf.print(trace))
-                .getMessage();
-        assertEquals("\"n1\" is a string and a model value in this trace; ITF cannot tell them apart", message);
+    void everyValueThatTlcPrintsIsReadAsItWasWritten() {
+        for (Value value : List.of(
+                Value.set(List.of(Value.of("n1"), Value.model("n1"))),
+                Value.record(Map.of("#set", Value.sequence(List.of()), "a b", Value.of("\"\\\n"))),
+                ValueParser.parseOrKeep("[a : Seq(Nat)]"))) {
+            Trace trace = trace("x", value);
+            assertEquals(trace, Itf.parse(Itf.print(trace), "the trace"));
+        }
     }
 
     @Test
@@ -112,8 +115,6 @@ class ItfTest {
     @Test
     void aNameThatItfReservesCannotBeWritten() {
         for (Trace trace : List.of(
-                trace("x", Value.record(Map.of("#set", Value.sequence(List.of())))),
-                trace("x", Value.record(Map.of("y", Value.of(1), "#z", Value.of(1)))),
                 trace("#meta", Value.of(1)),
                 trace("x", Value.of(1))
                         .with(new Trace.Header("raft", "m", "", Map.of("#c", Value.of(1)), OptionalInt.empty())))) {

@@ -167,7 +167,7 @@ public final class BugStory {
         List<Map<String, Value>> path =
                 StepEngine.paths(model, catalog.library()).to(found.place());
         return Narrative.of(model.id(), Trace.of(model, "", path)).stream()
-                .filter(line -> line.matches(" *\\d+  .*") && !line.contains("  the network: Lose"))
+                .filter(line -> line.matches(" *[1-9]\\d*  .*") && !line.contains("  the network: Lose"))
                 .map(line -> line.replaceFirst(" *\\d+  ", "").replaceFirst("(receives [^:]*):.*", "$1"))
                 .toList();
     }

@@ -187,7 +187,10 @@ public final class FolderChecks {
     private ModelOutcome judged(ModelOutcome found) {
         Model model = found.model();
         TlcResult result = found.result();
-        if (found.status() != Status.OK) {
+        if (result.verdict() == Verdict.ERROR) {
+            ModelOutcome told = withStory(found);
+            return recording ? told.with("not recorded: an error is never the expected result") : told;
+        } else if (found.status() != Status.OK) {
             return found;
         } else if (recording) {
             Tags.record(model.file(), expectation(found));
@@ -204,10 +207,8 @@ public final class FolderChecks {
             }
         } else if (result.property().equals(Optional.of("deadlock"))) {
             outcome = found.with("If the spec may end here, add this line to the configuration:  CHECK_DEADLOCK FALSE");
-        } else if (result.property().isPresent() && result.trace().isEmpty()) {
-            outcome = found.with("violates " + result.property().get());
         }
-        return result.trace().isEmpty() ? outcome : withAlias(withStory(outcome));
+        return result.verdict() == Verdict.VERIFIED ? outcome : withAlias(withStory(outcome));
     }
 
     /**
@@ -246,14 +247,14 @@ public final class FolderChecks {
         Trace.Header header = new Trace.Header(
                 model.spec(),
                 model.name(),
-                "violates " + outcome.result().property().orElseThrow(),
+                outcome.result().property().map(name -> "violates " + name).orElse("ends in an error"),
                 model.configuration().constants(),
                 outcome.result().property(),
                 OptionalInt.empty());
         return checksOf(model)
                 .withStory(
                         outcome,
-                        Trace.of(
+                        () -> Trace.of(
                                 header,
                                 outcome.result().trace(),
                                 outcome.result().loop()),

@@ -3,6 +3,9 @@ package dev.quorate.suite.folder;
 import dev.quorate.conformance.engine.SpecGraph;
 import dev.quorate.conformance.engine.SpecGraph.State;
 import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.conformance.model.Model;
+import dev.quorate.conformance.tlc.TlcResult;
+import dev.quorate.conformance.tlc.TlcResult.Details;
 import dev.quorate.conformance.trace.Trace;
 import dev.quorate.conformance.value.Value;
 import java.nio.file.Path;
@@ -11,42 +14,59 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Finds the action and the arguments of each step of a counterexample, for specs that have no variable for it. */
 final class NamedSteps {
     private NamedSteps() {}
 
-    private static final String UNKNOWN = "?";
-
     /** Adds the variable {@code event} to the states of a trace, unless the spec has it. */
-    static List<Map<String, Value>> of(
-            List<Map<String, Value>> trace, Path module, Path configuration, List<Path> library) {
+    static TlcResult of(TlcResult result, Model model, List<Path> library) {
+        List<Map<String, Value>> trace = result.trace();
         if (trace.isEmpty() || trace.get(0).containsKey(Trace.EVENT)) {
-            return trace;
+            return result;
         }
-        try (SpecGraph graph = SpecGraph.open(module, configuration, library)) {
-            List<Map<String, Value>> named = new ArrayList<>(List.of(with("Init", trace.get(0))));
+        List<Map<String, Value>> path = new ArrayList<>(trace);
+        result.loop().ifPresent(start -> path.add(trace.get(start)));
+        List<String> names = names(path, model, library);
+        // TLC's own names may lack the arguments.
+        List<String> others = result.details().actions();
+        for (int i = names.size(); i < path.size(); i++) {
+            names.add(i < others.size() ? others.get(i) : Details.UNKNOWN);
+        }
+        return result.withTrace(
+                IntStream.range(0, trace.size())
+                        .mapToObj(i -> with(names.get(i), trace.get(i)))
+                        .toList(),
+                names);
+    }
+
+    /** The name of the step to each state, as far as the bundled TLC can follow the path. */
+    private static List<String> names(List<Map<String, Value>> path, Model model, List<Path> library) {
+        List<String> names = new ArrayList<>(List.of("Init"));
+        if (path.size() == 1) {
+            return names;
+        }
+        try (SpecGraph graph = SpecGraph.open(model.module(), model.file(), library)) {
             Optional<State> at = graph.initial().stream()
-                    .filter(state -> state.values().equals(trace.get(0)))
+                    .filter(state -> state.values().equals(path.get(0)))
                     .findFirst();
-            for (Map<String, Value> next : trace.subList(1, trace.size())) {
-                Optional<SpecGraph.Step> step = at.flatMap(state -> graph.steps(state).stream()
+            while (at.isPresent() && names.size() < path.size()) {
+                Map<String, Value> next = path.get(names.size());
+                Optional<SpecGraph.Step> step = graph.steps(at.get()).stream()
                         .filter(each -> each.to().values().equals(next))
-                        .findFirst());
-                boolean isStuttering = step.isEmpty()
-                        && at.filter(state -> state.values().equals(next)).isPresent();
-                named.add(with(
-                        isStuttering
-                                ? "stuttering"
-                                : step.map(each -> each.call().toString()).orElse(UNKNOWN),
-                        next));
-                at = isStuttering ? at : step.map(SpecGraph.Step::to);
+                        .findFirst();
+                if (step.isEmpty() && at.get().values().equals(next)) {
+                    names.add("stuttering");
+                } else {
+                    step.ifPresent(each -> names.add(each.call().toString()));
+                    at = step.map(SpecGraph.Step::to);
+                }
             }
-            return named;
-        } catch (BadInputException e) {
-            // TLC could check the model, so the trace is right. Only the names are missing.
-            return trace.stream().map(state -> with(UNKNOWN, state)).toList();
+        } catch (BadInputException | IllegalArgumentException e) {
+            // The spec needs a newer TLC, has an error, or has a value that we cannot read. The trace is still right.
         }
+        return names;
     }
 
     private static Map<String, Value> with(String step, Map<String, Value> state) {

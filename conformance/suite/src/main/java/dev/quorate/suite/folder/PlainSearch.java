@@ -2,6 +2,7 @@ package dev.quorate.suite.folder;
 
 import dev.quorate.conformance.check.Checks;
 import dev.quorate.conformance.check.ModelOutcome;
+import dev.quorate.conformance.model.Folders;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.ModelFile;
 import dev.quorate.conformance.tlc.TlcResult;
@@ -42,14 +43,17 @@ record PlainSearch(Checks checks, Model model, Consumer<String> progress) {
     /** Searches with another text of the configuration. */
     private ModelOutcome with(String configuration) {
         try {
-            Path file = Files.createTempFile("quorate-", ".cfg");
+            // The name of the file is the name of the model.
+            Path folder = Files.createTempDirectory("quorate-");
+            Path file = folder.resolve(model.file().getFileName());
             // After the time limit, the JVM does not wait for this thread.
+            folder.toFile().deleteOnExit();
             file.toFile().deleteOnExit();
             try {
                 Files.writeString(file, configuration);
                 return of(ModelFile.readPlain(file, model.spec(), model.module(), model.expectation()));
             } finally {
-                Files.delete(file);
+                Folders.delete(folder);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write a temporary file: " + e.getMessage(), e);
@@ -58,8 +62,7 @@ record PlainSearch(Checks checks, Model model, Consumer<String> progress) {
 
     private ModelOutcome of(Model changed) {
         ModelOutcome outcome = checks.search(changed, progress);
-        TlcResult result = outcome.result()
-                .withTrace(NamedSteps.of(outcome.result().trace(), changed.module(), changed.file(), checks.library()));
+        TlcResult result = NamedSteps.of(outcome.result(), changed, checks.library());
         return new ModelOutcome(
                 model,
                 result,

@@ -65,6 +65,10 @@ final class JUnitReport {
         xml.writeAttribute("classname", "quorate." + suite(check));
         xml.writeAttribute("name", check.kind() == Result.Kind.MODEL ? check.name() : check.id());
         xml.writeAttribute("time", time(seconds(check)));
+        if (!check.fact("errorFile").isEmpty()) {
+            xml.writeAttribute("file", check.fact("errorFile"));
+            xml.writeAttribute("line", check.fact("errorLine"));
+        }
         if (!check.passed()) {
             String problem = String.join("\n", check.problems())
                     .replaceAll("[^\\t\\n\\r\\x{20}-\\x{D7FF}\\x{E000}-\\x{FFFD}]", "?");

@@ -61,6 +61,9 @@ record Place(Path file, int line) {
      * else the configuration file.
      */
     private static Place ofModel(Result result) {
+        if (!result.fact("errorFile").isEmpty()) {
+            return new Place(Path.of(result.fact("errorFile")), Integer.parseInt(result.fact("errorLine")));
+        }
         Path module = Path.of(result.fact("module"));
         Map<String, Path> modules = Catalog.modulesAround(module);
         Matcher error = ERROR.matcher(String.join("\n", result.problems()));

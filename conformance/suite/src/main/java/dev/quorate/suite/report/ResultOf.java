@@ -60,6 +60,7 @@ public final class ResultOf {
                 "module",
                 model.module().toString()));
         found.property().ifPresent(property -> facts.put("property", property));
+        facts.putAll(details(found));
         model.trace().ifPresent(name -> facts.put("trace", name));
         outcome.checkedOn().ifPresent(date -> facts.put(Result.UNCHANGED_SINCE, date));
         outcome.byTlc()
@@ -84,6 +85,21 @@ public final class ResultOf {
                 Kind.MODEL, model.spec(), model.name(), outcome.status(), seconds, counts, facts, outcome.problems());
     }
 
+    private static Map<String, Object> details(TlcResult found) {
+        Map<String, Object> facts = new HashMap<>();
+        found.details().places().stream().findFirst().ifPresent(place -> {
+            facts.put("errorFile", place.file().toString());
+            facts.put("errorLine", place.line());
+            facts.put("errorColumn", place.column());
+            facts.put("errorMessage", found.message());
+        });
+        found.loop().ifPresent(start -> facts.put("loop", start));
+        if (!found.details().printed().isEmpty()) {
+            facts.put("printed", String.join("\n", found.details().printed()));
+        }
+        return facts;
+    }
+
     /** The Java class of a protocol or a state machine. */
     private static Class<?> code(Model model) {
         return Binding.of(model.spec())
@@ -96,6 +112,7 @@ public final class ResultOf {
         return switch (result.verdict()) {
             case VERIFIED -> "verified";
             case VIOLATED -> "violates " + result.property().orElseThrow();
+            case ERROR -> "error in the spec";
             case INVALID, UNDECIDED -> "no verdict";
         };
     }

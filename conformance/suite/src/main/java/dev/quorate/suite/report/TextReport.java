@@ -81,6 +81,7 @@ public final class TextReport {
         if (!result.fact("byTlc").isEmpty()) {
             lines.add("    checked by TLC: " + result.fact("byTlc"));
         }
+        result.fact("printed").lines().forEach(line -> lines.add("    | " + line));
     }
 
     /** Says how much of the state graph was compared with the Java code. */

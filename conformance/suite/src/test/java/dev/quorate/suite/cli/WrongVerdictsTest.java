@@ -37,9 +37,9 @@ class WrongVerdictsTest {
             EnabledArg   | 1 | violates Inv
             Repeated     | 0 | verified
             Guarded      | 0 | verified
-            Hash         | 1 | trace     not saved
+            Hash         | 1 | trace     quorate show
             AliasTypo    | 2 | AliasTypo.cfg:4: expected a keyword, found INVARAINT
-            LostAssert   | 2 | x is too large
+            LostAssert   | 1 | x is too large
             ViewLive     | 1 | violates Reaches
             """)
     void theVerdictIsRight(String name, int status, String message) {
@@ -49,9 +49,9 @@ class WrongVerdictsTest {
     @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            MixedMember | 2 | Attempted to compare
-            MixedChange | 2 | Attempted to check equality
-            Infinite    | 2 | no verdict
+            MixedMember | 1 | Attempted to compare
+            MixedChange | 1 | Attempted to check equality
+            Infinite    | 1 | error in the spec
             Text        | 1 | violates Inv
             OldMac      | 3 | in a model without VIEW and SYMMETRY
             Level       | 1 | checked by TLC: it uses T!TLCGet

@@ -8,6 +8,7 @@ import dev.quorate.conformance.engine.search.StateSearch.Violation;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.tlc.Specs;
 import dev.quorate.conformance.tlc.TimeLimit;
+import dev.quorate.conformance.tlc.TlcMessages;
 import dev.quorate.conformance.tlc.TlcResult;
 import dev.quorate.conformance.tlc.TlcResult.Verdict;
 import dev.quorate.conformance.transition.Place;
@@ -45,19 +46,21 @@ public final class ModelSearch implements StepEngine.Searcher {
     /** The current search. */
     private StateSearch current;
 
+    private final EngineOutput output = new EngineOutput();
+
     @Override
     public Answer search(Task task, boolean comparesEverything) {
         long start = System.nanoTime();
         try {
 
             double share = comparesEverything ? SelfCheck.EVERYTHING : SelfCheck.SAMPLES;
-            return inLayout(task, share, start, search -> answer(task, search, search.run(), start));
+            return output.of(() -> inLayout(task, share, start, search -> answer(task, search, search.run(), start)));
         } catch (TimeLimit.Over e) {
             return undecided(TimeLimit.message(task.limit()), start);
         } catch (OutOfMemoryError e) {
             return undecided("memory ran out (--memory gives it more)", start);
         } catch (StackOverflowError e) {
-            return Answer.refused("TLC's evaluation of it goes too deep");
+            return Answer.refused(Answer.FAILED + TlcMessages.of(e));
         } catch (BadInputException | EngineError e) {
             throw e;
         } catch (RuntimeException e) {
@@ -67,9 +70,9 @@ public final class ModelSearch implements StepEngine.Searcher {
             }
             // Let TLC report an error: it knows the location in the spec, and prints the states that lead there.
             return Answer.refused(
-                    e instanceof EngineRefusal
-                            ? e.getMessage().replaceAll("\\s+", " ")
-                            : "TLC does not accept it as it is: " + firstLine(e));
+                    e instanceof EngineRefusal && e.getCause() == null
+                            ? TlcMessages.of(e).replaceAll("\\s+", " ")
+                            : Answer.FAILED + TlcMessages.of(e));
         } finally {
             EngineMode.set(false);
         }
@@ -84,13 +87,10 @@ public final class ModelSearch implements StepEngine.Searcher {
         }
     }
 
-    private static String firstLine(RuntimeException e) {
-        return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-    }
-
     private static void refuseWhatTlcMustCheck(Tool tool) {
         if (tool.getActions().length == 0) {
-            throw new EngineRefusal("it has no action");
+            // There is nothing to search, so the user needs no reason.
+            throw new EngineRefusal("");
         } else if (NewKeywords.hasPostcondition()) {
             throw new EngineRefusal("it has a POSTCONDITION");
         }
@@ -98,7 +98,7 @@ public final class ModelSearch implements StepEngine.Searcher {
         if (!tool.livenessIsTrue() && mergesStates(tool)) {
             throw new EngineRefusal("it has a liveness property, and a VIEW or a SYMMETRY");
         } else if (tool.checkAssumptions() != EC.NO_ERROR) {
-            throw new EngineRefusal("an assumption does not hold");
+            throw new EngineRefusal(Answer.FAILED + "an assumption does not hold");
         }
     }
 
@@ -120,6 +120,7 @@ public final class ModelSearch implements StepEngine.Searcher {
         if (initials.size() == 0) {
             throw new EngineRefusal("it has no initial state");
         }
+        output.beginSearch(tool);
         TLCState initial = initials.elementAt(0);
         while (true) {
             try {

@@ -1,0 +1,18 @@
+package dev.quorate.conformance.tlc;
+
+import java.nio.file.Path;
+
+/**
+ * A place in a spec.
+ *
+ * @param file relative to the current folder, if it is in there
+ * @param line counted from 1
+ * @param column counted from 1
+ * @param text the whole line, without its indentation
+ */
+public record SourceLine(Path file, int line, int column, String text) {
+    @Override
+    public String toString() {
+        return file + ":" + line + ":" + column;
+    }
+}
