@@ -198,7 +198,7 @@ class ItfTest {
                 "null",
                 "1.5",
                 "1e3",
-                "{\"#unserializable\": \"x\"}",
+                "{\"#unserializable\": 1}",
                 "{\"#map\": [[1]]}",
                 "{\"#map\": [[1, 2], [1, 3]]}",
                 "{\"#set\": 1}",

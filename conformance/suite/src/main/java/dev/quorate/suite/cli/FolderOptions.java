@@ -30,7 +30,7 @@ final class FolderOptions {
             names = "--tlc-exit",
             hidden = true,
             description = "Exit with the highest status that TLC has for any of the models: 0 verified, 10 assumption,"
-                    + " 11 deadlock, 12 safety, 13 liveness, 75 or more invalid.")
+                    + " 11 deadlock, 12 safety, 13 liveness, 14 Assert, 75 or more other errors.")
     private boolean tlcExit;
 
     /** Reports these options if there is no folder. Quorate's own models state their results in comments. */

@@ -11,8 +11,16 @@ import org.junit.jupiter.api.Test;
 class NarrativeTest {
     @Test
     void eachStepShowsChangesAndMessages() {
-        assertEquals("""
-                fast-leader-election/half-quorum: Planted fault: half of the servers form a quorum, so a server elects itself.
+        List<String> lines = narrative("fast-leader-election/half-quorum");
+        assertEquals(
+                List.of(
+                        "fast-leader-election/half-quorum: Planted fault: half of the servers form a quorum, so a"
+                                + " server elects itself.",
+                        "0  the initial state",
+                        "     allLeaders = {}"),
+                lines.subList(0, 3));
+        assertEquals(
+                """
                 1  n1: LookForLeader epoch 1 zxid [counter 1, epoch 1]
                      epoch = 1
                      round = 1
@@ -23,7 +31,8 @@ class NarrativeTest {
                    the code without the fault does not do this:
                 2  n1: Decide
                      state = Leading
-                     (new in allLeaders: [round 1, server n1, vote [epoch 1, leader n1, zxid [counter 1, epoch 1]]])""".lines().toList(), narrative("fast-leader-election/half-quorum"));
+                     (new in allLeaders: [round 1, server n1, vote [epoch 1, leader n1, zxid [counter 1, epoch 1]]])""".lines().toList(),
+                lines.stream().dropWhile(line -> !line.startsWith("1")).toList());
     }
 
     @Test
