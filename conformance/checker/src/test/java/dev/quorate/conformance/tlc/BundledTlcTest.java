@@ -133,7 +133,9 @@ class BundledTlcTest {
 
         @Test
         void anErrorInATemporalPropertyIsNoSuccess1440() throws IOException {
-            assertVerdict(Verdict.INVALID, temporal("<>(<<TRUE>>[x])"));
+            TlcResult result = temporal("<>(<<TRUE>>[x])");
+            assertTrue(Set.of(Verdict.INVALID, Verdict.ERROR).contains(result.verdict()));
+            assertTrue(result.message().contains("out of domain"), result.message());
         }
 
         @ParameterizedTest

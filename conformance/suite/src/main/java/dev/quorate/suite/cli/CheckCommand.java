@@ -30,8 +30,9 @@ import picocli.CommandLine.Spec;
             "`quorate check DIR` checks all TLC configurations in a folder of your own",
             "specs, `quorate check SPEC.tla ...` those of some modules, and",
             "`quorate check FILE.cfg ...` single ones. Exit status: 0 if all results are as",
-            "recorded, or if nothing is recorded and no property is violated; 1 otherwise;",
-            "2 bad input; 3 undecided, because time or memory ran out."
+            "recorded, or if nothing is recorded and no property is violated; 1 otherwise,",
+            "also for an error in evaluating a spec; 2 bad input, such as a spec that does",
+            "not parse; 3 undecided, because time or memory ran out."
         })
 final class CheckCommand implements Callable<Integer>, ClaimDecider {
     @Mixin

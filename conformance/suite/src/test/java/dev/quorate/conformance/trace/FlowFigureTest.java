@@ -90,7 +90,8 @@ class FlowFigureTest {
                 List.of(Map.of("x", Value.of(0), "event", event), Map.of("x", Value.of(1), "event", event));
         Trace trace = Trace.of(header, states, OptionalInt.empty());
         assertEquals(
-                List.of("counter/model: Counts.", "1  Count", "     (x = 1)"), FlowFigure.of("counter/model", trace));
+                List.of("counter/model: Counts.", "0  the initial state", "     x = 0", "1  Count", "     x = 1"),
+                FlowFigure.of("counter/model", trace));
     }
 
     private static List<String> rows(String trace) {
