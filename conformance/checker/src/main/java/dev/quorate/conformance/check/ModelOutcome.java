@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -106,12 +105,6 @@ public record ModelOutcome(
         List<String> more = new ArrayList<>(problems);
         more.add(note);
         return new ModelOutcome(model, result, report, more, status, byTlc, checkedOn);
-    }
-
-    /** This outcome with other words for each problem. */
-    public ModelOutcome reworded(UnaryOperator<String> change) {
-        return new ModelOutcome(
-                model, result, report, problems.stream().map(change).toList(), status, byTlc, checkedOn);
     }
 
     /** This outcome, marked as a cached result. */

@@ -18,6 +18,7 @@ final class ModuleText {
     private static final Pattern IMPORT = Pattern.compile("EXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*+)|INSTANCE\\s+(\\w+)");
     private static final Pattern BEHAVIOR = Pattern.compile("\\bVARIABLES?\\b|\\bInit\\s*(==|≜)");
     private static final Pattern PLACE = Pattern.compile("\\s*(?:at )?line (\\d+), col(?:umn)? \\d+");
+    private static final Pattern ASSUME = Pattern.compile("\\bASSUM(?:E|PTION)\\b(?:\\s+(\\w+)\\s*==)?");
 
     final String name;
     final Path file;
@@ -204,6 +205,27 @@ final class ModuleText {
         text = String.join("\n", lines) + "\n";
     }
 
+    /** The author's line for a place that TLC names. */
+    SourceLine lineAt(int line, int column) {
+        Path here = Path.of("").toAbsolutePath();
+        Path absolute = file.toAbsolutePath().normalize();
+        Path shown = absolute.startsWith(here) ? here.relativize(absolute) : absolute;
+        String words = text.lines().skip(line - 1L).findFirst().orElse("").strip();
+        if (line <= before || line > before + inserted) {
+            return new SourceLine(shown, line <= before ? line : line - inserted, column, words);
+        }
+        return new SourceLine(shown, lineOf(written, algorithm().orElseThrow().start()), 1, words);
+    }
+
+    /** The name of the assumption whose formula begins at a place; empty if it has none. */
+    Optional<String> nameOfAssumption(int line, int column) {
+        List<String> lines = text.lines().limit(line).toList();
+        String last = lines.get(lines.size() - 1);
+        String upTo = String.join("\n", lines.subList(0, lines.size() - 1)) + "\n"
+                + last.substring(0, Math.min(last.length(), column));
+        return ASSUME.matcher(upTo).results().reduce((one, next) -> next).map(found -> found.group(1));
+    }
+
     /** Rewrites the places in a message of TLC, so that they are those in the author's file. */
     String located(String message) {
         boolean isMoved = inserted != 0 || !file.endsWith(name + ".tla");
@@ -220,12 +242,9 @@ final class ModuleText {
     }
 
     private String located(int line, String column) {
-        if (line <= before || line > before + inserted) {
-            return (line <= before ? line : line - inserted) + column;
-        }
-        return "%d (in its translation, at `%s`)"
-                .formatted(
-                        lineOf(written, algorithm().orElseThrow().start()),
-                        text.lines().skip(line - 1L).findFirst().orElse("").strip());
+        SourceLine own = lineAt(line, 1);
+        return line <= before || line > before + inserted
+                ? own.line() + column
+                : "%d (in its translation, at `%s`)".formatted(own.line(), own.text());
     }
 }

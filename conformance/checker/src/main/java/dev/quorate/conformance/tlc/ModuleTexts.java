@@ -141,6 +141,24 @@ public final class ModuleTexts {
                 .findFirst();
     }
 
+    /** A module that is in one of the user's files, and not in a jar. */
+    Optional<ModuleText> own(String name) {
+        return Optional.ofNullable(modules.get(name))
+                .filter(module -> isBesideRoot(module) || library.stream().anyMatch(folder -> isIn(module, folder)));
+    }
+
+    boolean isBesideRoot(ModuleText module) {
+        return isIn(module, home);
+    }
+
+    private static boolean isIn(ModuleText module, Path folder) {
+        return module.file
+                .toAbsolutePath()
+                .normalize()
+                .getParent()
+                .equals(folder.toAbsolutePath().normalize());
+    }
+
     /** A message of TLC about these modules, in the terms of the author's files. */
     public String explained(String message) {
         String located = message;

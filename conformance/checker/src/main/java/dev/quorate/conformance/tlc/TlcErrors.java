@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +34,10 @@ final class TlcErrors {
     /** Initial states without an action, and temporal formulas that TLC does not support. */
     private static final Set<Integer> UNSUPPORTED = Set.of(2115, 2213, 2214, 2249, 2253);
 
+    /** The same for operators: the spec may be right. */
+    private static final Pattern MISSING = Pattern.compile(
+            "The bundled TLC cannot evaluate|does not support action composition|only with --workers 1");
+
     /** Memory, the disk, and bugs of TLC. */
     private static final Set<Integer> SYSTEM =
             Set.of(1001, 1002, 1003, 2125, 2126, 2127, 2128, 2129, 2161, 2162, 2163, 2167, 2174, 2175, 2254);
@@ -47,6 +50,8 @@ final class TlcErrors {
             "^(?:Invariant|Postcondition|(?:Action p|Temporal p|P)ropert(?:y|ies)) (?!line \\d)(.+?) (?:is|was|were|at) ");
 
     private record Printed(int code, String text) {}
+
+    private record Place(String module, int line, int column) {}
 
     /** An error that {@link ErrorReplay} has found, with its call stack and perhaps a state. */
     private record Replayed(String message, StringBuilder calls, StringBuilder state) {}
@@ -83,7 +88,10 @@ final class TlcErrors {
         Printed first = first();
         if (TlcMessages.isViolation(first.code)) {
             return Verdict.VIOLATED;
-        } else if (exitStatus == 150 || exitStatus == 151 || UNSUPPORTED.contains(first.code)) {
+        } else if (exitStatus == 150
+                || exitStatus == 151
+                || UNSUPPORTED.contains(first.code)
+                || MISSING.matcher(first.text).find()) {
             return Verdict.INVALID;
         } else if (first.text.contains(ASSERT)) {
             return Verdict.VIOLATED;
@@ -122,7 +130,7 @@ final class TlcErrors {
     }
 
     /** The whole text of the first error. An assumption gets its name. */
-    String message(SpecSources sources) {
+    String message(ModuleTexts modules) {
         Printed first = first();
         String message = TlcMessages.whole(first.text);
         if (first.code != FALSE_ASSUMPTION && first.code != FAILED_ASSUMPTION) {
@@ -130,7 +138,8 @@ final class TlcErrors {
         }
         String name = placesIn(first.text)
                 .findFirst()
-                .flatMap(sources::nameOfAssumption)
+                .flatMap(place ->
+                        modules.own(place.module).flatMap(module -> module.nameOfAssumption(place.line, place.column)))
                 .map(found -> found + " ")
                 .orElse("");
         return message.replaceFirst("ssumption ", "ssumption " + name + "at ");
@@ -146,11 +155,27 @@ final class TlcErrors {
     }
 
     /**
-     * The places of the first error, the innermost first; none for a violated property.
+     * The lines of the first error, as in {@link TlcResult.Details}; none for a violated property.
      *
      * @param lastStep TLC's heading of the last state of the trace, which has the place of the action
      */
-    List<MatchResult> places(String lastStep) {
+    List<SourceLine> lines(ModuleTexts modules, String lastStep) {
+        List<SourceLine> lines = new ArrayList<>();
+        for (Place place : places(lastStep)) {
+            Optional<ModuleText> module = modules.own(place.module);
+            boolean isBesideRoot = module.filter(modules::isBesideRoot).isPresent();
+            if (isBesideRoot || (module.isPresent() && lines.isEmpty())) {
+                lines.add(module.orElseThrow().lineAt(place.line, place.column));
+            }
+            if (isBesideRoot) {
+                break;
+            }
+        }
+        return lines;
+    }
+
+    /** The places of the first error, the innermost first. */
+    private List<Place> places(String lastStep) {
         Printed first = first();
         if (first.code == FALSE_ASSUMPTION || first.code == INCOMPLETE_STEP) {
             return placesIn(first.text + lastStep).toList();
@@ -160,7 +185,7 @@ final class TlcErrors {
         Stream<String> own = printed.stream()
                 .filter(error -> error.code == NESTED_EXPRESSIONS && !WITHOUT_STACK.contains(first.code))
                 .map(Printed::text);
-        List<MatchResult> places = new ArrayList<>();
+        List<Place> places = new ArrayList<>();
         replay().map(found -> Stream.of(found.calls.toString()))
                 .orElse(own)
                 .flatMap(TlcErrors::placesIn)
@@ -188,7 +213,12 @@ final class TlcErrors {
                 .or(() -> replayed.stream().filter(beginsAlike).findFirst());
     }
 
-    private static Stream<MatchResult> placesIn(String text) {
-        return TlcMessages.PLACE.matcher(text).results();
+    private static Stream<Place> placesIn(String text) {
+        return TlcMessages.PLACE
+                .matcher(text)
+                .results()
+                .map(found ->
+                        new Place(found.group(3), Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2))))
+                .filter(place -> place.line > 0);
     }
 }

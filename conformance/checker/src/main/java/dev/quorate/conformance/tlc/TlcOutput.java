@@ -5,7 +5,6 @@ import dev.quorate.conformance.tlc.TlcResult.Details;
 import dev.quorate.conformance.tlc.TlcResult.Verdict;
 import dev.quorate.conformance.value.Value;
 import dev.quorate.conformance.value.ValueParser;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -70,7 +69,6 @@ public final class TlcOutput {
 
     private final Consumer<String> progress;
     private final Consumer<String> printed;
-    private final Path temporary;
     private final TlcErrors errors = new TlcErrors();
 
     /** The parser prints without marker lines. After it, only the spec does. */
@@ -104,17 +102,10 @@ public final class TlcOutput {
      *
      * @param progress receives TLC's progress messages, one line at a time
      * @param printed receives the lines that the spec prints, and TLC's warnings
-     * @param temporary TLC's temporary folder
      */
-    TlcOutput(Consumer<String> progress, Consumer<String> printed, Path temporary) {
+    public TlcOutput(Consumer<String> progress, Consumer<String> printed) {
         this.progress = progress;
         this.printed = printed;
-        this.temporary = temporary;
-    }
-
-    /** A parser that only passes on the lines that the spec prints, and TLC's warnings. */
-    public TlcOutput(Consumer<String> printed) {
-        this(line -> {}, printed, Path.of(""));
     }
 
     /** Reads the next line. */
@@ -240,7 +231,7 @@ public final class TlcOutput {
     }
 
     /** The result of a run that has ended. */
-    TlcResult result(Model model, int exitStatus, Duration time) {
+    TlcResult result(Model model, ModuleTexts modules, int exitStatus, Duration time) {
         Verdict verdict = verdict(exitStatus);
         if (verdict == Verdict.VERIFIED && isCutShort) {
             return stopped("the spec has ended the search early, with TLCSet(\"exit\", TRUE)", time);
@@ -253,10 +244,8 @@ public final class TlcOutput {
                     time);
         }
         boolean isFound = verdict == Verdict.VIOLATED || verdict == Verdict.ERROR;
-        SpecSources sources =
-                new SpecSources(parser, model.module().toAbsolutePath().getParent(), temporary);
         List<SourceLine> places = isFound
-                ? sources.innermost(errors.places(headings.isEmpty() ? "" : headings.get(headings.size() - 1)))
+                ? errors.lines(modules, headings.isEmpty() ? "" : headings.get(headings.size() - 1))
                 : List.of();
         if (isFound) {
             errors.state().ifPresent(this::addLastState);
@@ -265,7 +254,9 @@ public final class TlcOutput {
                 verdict,
                 exitStatus == 0 && verdict != Verdict.VERIFIED ? GENERAL_ERROR : exitStatus,
                 verdict == Verdict.VIOLATED ? Optional.of(errors.property(model)) : Optional.empty(),
-                isFound ? errors.message(sources) : verdict == Verdict.VERIFIED ? "" : explanation(exitStatus),
+                verdict == Verdict.VERIFIED
+                        ? ""
+                        : modules.explained(isFound ? errors.message(modules) : explanation(exitStatus)),
                 generated,
                 distinct,
                 depth,

@@ -111,10 +111,10 @@ public final class TlcRun {
 
     private TlcResult run(Workspace workspace, String job) throws IOException {
         long start = System.nanoTime();
-        new ModuleTexts(model.module(), library)
-                .write(Files.createDirectory(workspace.folder.resolve(TlcProcess.COPIES)));
+        ModuleTexts modules = new ModuleTexts(model.module(), library);
+        modules.write(Files.createDirectory(workspace.folder.resolve(TlcProcess.COPIES)));
         Process process = workspace.start(command(workspace.folder, job), home());
-        TlcOutput output = new TlcOutput(progress, printed, workspace.folder);
+        TlcOutput output = new TlcOutput(progress, printed);
         AtomicBoolean timedOut = new AtomicBoolean();
         watch(process, start, timedOut);
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
@@ -126,7 +126,7 @@ public final class TlcRun {
         Duration time = Duration.ofNanos(System.nanoTime() - start);
         return timedOut.get()
                 ? output.stopped(TimeLimit.message(options.timeout()), time)
-                : output.result(model, status, time);
+                : output.result(model, modules, status, time);
     }
 
     private List<String> command(Path folder, String job) throws IOException {

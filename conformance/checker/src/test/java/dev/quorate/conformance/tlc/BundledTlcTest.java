@@ -59,6 +59,12 @@ class BundledTlcTest {
             return run(model, TlcOptions.DEFAULT.withWorkers(4));
         }
 
+        /** The engine leaves a model that prints to TLC. */
+        @Test
+        void printingAFunctionLeavesItAlone726() throws IOException {
+            assertFacts("TRUE = LET f == (2 :> x) @@ (1 :> 7) IN PrintT(f) /\\ f[1] = 7");
+        }
+
         @Test
         void anErrorWithExitStatusZeroIsNoSuccess1440() {
             assertEquals(Verdict.ERROR, check(model(CASES, "Bug1440Tlc")).verdict());
@@ -223,11 +229,6 @@ class BundledTlcTest {
         }
 
         @Test
-        void printingAFunctionLeavesItAlone726() throws IOException {
-            assertFacts("TRUE = LET f == (2 :> x) @@ (1 :> 7) IN PrintT(f) /\\ f[1] = 7");
-        }
-
-        @Test
         void emptyPartsDecideAboutSets1407() throws IOException {
             assertFacts("""
                     [1..x -> {1}] = [1..x -> {2}]
@@ -295,7 +296,7 @@ class BundledTlcTest {
         }
 
         /** Each line is true. It mentions x, which is 0, so that TLC evaluates it during the search. */
-        private void assertFacts(String facts) throws IOException {
+        void assertFacts(String facts) throws IOException {
             StringBuilder spec = new StringBuilder("""
                     EXTENDS Integers, Sequences, FiniteSets, TLC
                     VARIABLES x, r, t

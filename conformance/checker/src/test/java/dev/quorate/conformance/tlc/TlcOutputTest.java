@@ -2,6 +2,7 @@ package dev.quorate.conformance.tlc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.tlc.TlcResult.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,9 +88,9 @@ class TlcOutputTest {
     }
 
     private TlcResult read(String text, int status) {
-        TlcOutput output = new TlcOutput(printed::add);
+        TlcOutput output = new TlcOutput(progress -> {}, printed::add);
         text.lines().forEach(output::line);
-        return output.result(
-                BundledTlcTest.model(Path.of("src/test/resources/bundled-tlc"), "Bug1440Tlc"), status, Duration.ZERO);
+        Model model = BundledTlcTest.model(Path.of("src/test/resources/bundled-tlc"), "Bug1440Tlc");
+        return output.result(model, new ModuleTexts(model.module(), List.of()), status, Duration.ZERO);
     }
 }

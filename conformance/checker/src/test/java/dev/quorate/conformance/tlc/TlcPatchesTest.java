@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.tlc.TlcResult.Verdict;
 import java.io.File;
 import java.nio.file.Files;
@@ -70,9 +71,9 @@ class TlcPatchesTest {
     }
 
     private static TlcResult afterStatusZero(String printed) {
-        TlcOutput output = new TlcOutput(line -> {});
+        TlcOutput output = new TlcOutput(progress -> {}, line -> {});
         printed.lines().forEach(output::line);
-        return output.result(
-                BundledTlcTest.model(Path.of("src/test/resources/bundled-tlc"), "Bug1440Tlc"), 0, Duration.ZERO);
+        Model model = BundledTlcTest.model(Path.of("src/test/resources/bundled-tlc"), "Bug1440Tlc");
+        return output.result(model, new ModuleTexts(model.module(), List.of()), 0, Duration.ZERO);
     }
 }

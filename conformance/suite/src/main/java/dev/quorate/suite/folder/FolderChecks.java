@@ -152,7 +152,7 @@ public final class FolderChecks {
         if (modules.stale().isPresent()) {
             return ModelOutcome.stale(model, modules.stale().get());
         }
-        ModelOutcome outcome = searched(model, progress).reworded(modules::explained);
+        ModelOutcome outcome = searched(model, progress);
         if (outcome.status() == Status.BAD_INPUT && modules.algorithmError().isPresent()) {
             return ModelOutcome.of(
                     model, TlcResult.invalid(modules.algorithmError().get()));
@@ -188,7 +188,7 @@ public final class FolderChecks {
         Model model = found.model();
         TlcResult result = found.result();
         if (result.verdict() == Verdict.ERROR) {
-            ModelOutcome told = withStory(found);
+            ModelOutcome told = withAlias(withStory(found));
             return recording ? told.with("not recorded: an error is never the expected result") : told;
         } else if (found.status() != Status.OK) {
             return found;
@@ -236,6 +236,9 @@ public final class FolderChecks {
     }
 
     private ModelOutcome withAlias(ModelOutcome outcome) {
+        if (outcome.result().trace().isEmpty()) {
+            return outcome;
+        }
         Checks checks = checksOf(outcome.model());
         return Alias.show(outcome.model(), checks.library(), outcome.result(), checks.tlc())
                 .map(outcome::with)

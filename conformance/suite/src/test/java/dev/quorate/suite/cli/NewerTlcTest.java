@@ -136,7 +136,7 @@ class NewerTlcTest {
             Never == FALSE                     | POSTCONDITION Never                       | 1 | violates Never
             Always == TRUE                     | POSTCONDITION Always                      | 0 | 4 states
             Always == TRUE                     | POSTCONDITION Always INVARAINT Always     | 2 | INVARAINT
-            Broken == TLCGet("stats").none     | POSTCONDITION Broken                      | 2 | postcondition Broken
+            Broken == TLCGet("stats").none     | POSTCONDITION Broken                      | 1 | postcondition Broken
             Named == TLCGet("action").name # 0 | INVARIANT Named                           | 2 | --tla2tools
             """)
     void theSearchEndsAsItShould(String definitions, String configuration, int status, String text) throws IOException {

@@ -24,7 +24,7 @@ final class EngineOutput extends PrintStream {
     private static final String PRINTS = "it prints during the search, and the engine would lose or repeat lines";
 
     private final List<String> lines = new ArrayList<>();
-    private final TlcOutput parser = new TlcOutput(lines::add);
+    private final TlcOutput parser = new TlcOutput(progress -> {}, lines::add);
     private volatile boolean hasPrinted;
 
     EngineOutput() {
