@@ -49,6 +49,7 @@ final class ContentHash {
     private static final String TLC = placeOf("tlc2.TLC");
 
     private final List<Path> library;
+    private final boolean hasOverrides;
     private final Map<String, String> known = new ConcurrentHashMap<>();
 
     /** The names of the files in each folder with each suffix. */
@@ -77,6 +78,7 @@ final class ContentHash {
     private record Code(String hash, Set<String> uses) {}
 
     ContentHash(List<Path> library) {
+        hasOverrides = !Library.withOwnOverrides(library).isEmpty();
         this.library = library.stream().map(Library::folderOf).toList();
     }
 
@@ -217,6 +219,7 @@ final class ContentHash {
         String name = module.getFileName().toString().replaceFirst("\\.tla$", "");
         ClassLoader classPath = ContentHash.class.getClassLoader();
         return isBeside
+                || hasOverrides
                 || classPath.getResource("tlc2/module/" + name + ".class") != null
                 || Stream.concat(Stream.of(name), STANDARD.stream())
                         .anyMatch(each -> classPath.getResource(each + ".class") != null);

@@ -64,6 +64,28 @@ public final class Library {
     }
 
     /**
+     * The entries that register Java overrides with TLC by a class {@code TLCOverrides}. The CommunityModules do not
+     * count: their classes need a newer TLC, and the bundled one has its own code for them.
+     */
+    public static List<Path> withOwnOverrides(List<Path> library) {
+        return library.stream()
+                .filter(entry -> has(entry, "tlc2/overrides/TLCOverrides.class"))
+                .filter(entry -> !has(entry, "tlc2/overrides/IOUtils.class"))
+                .toList();
+    }
+
+    private static boolean has(Path entry, String file) {
+        if (!Files.isRegularFile(entry)) {
+            return Files.exists(entry.resolve(file));
+        }
+        try (ZipFile jar = new ZipFile(entry.toFile())) {
+            return jar.getEntry(file) != null;
+        } catch (IOException e) {
+            throw new BadInputException(entry + ": cannot read the jar: " + e.getMessage(), e);
+        }
+    }
+
+    /**
      * The folder with the modules of an entry. Those of a jar are unpacked, because TLC reads only files.
      *
      * @throws BadInputException if the entry is a file, but no jar

@@ -35,6 +35,9 @@ final class ModuleText {
 
     private int inserted;
 
+    /** Whether its columns have moved. */
+    private boolean isWidened;
+
     private Optional<String> error = Optional.empty();
 
     private ModuleText(String name, Path file, String text, String code) {
@@ -96,6 +99,11 @@ final class ModuleText {
         return error;
     }
 
+    /** Whether a translation that is not in the file has this word. */
+    boolean gained(String word) {
+        return inserted != 0 && text.contains(word);
+    }
+
     boolean isChanged() {
         return !text.equals(written);
     }
@@ -112,6 +120,7 @@ final class ModuleText {
         if (Unicode.isIn(code)
                 || algorithm.filter(found -> hasUnicode(found.start())).isPresent()) {
             text = Unicode.toAscii(text);
+            isWidened = true;
         }
         if (algorithm.isEmpty() || old.map(Matcher::start).orElse(0) > code.length()) {
             return Optional.empty();
@@ -212,7 +221,7 @@ final class ModuleText {
         Path shown = absolute.startsWith(here) ? here.relativize(absolute) : absolute;
         String words = text.lines().skip(line - 1L).findFirst().orElse("").strip();
         if (line <= before || line > before + inserted) {
-            return new SourceLine(shown, line <= before ? line : line - inserted, column, words);
+            return new SourceLine(shown, line <= before ? line : line - inserted, isWidened ? 1 : column, words);
         }
         return new SourceLine(shown, lineOf(written, algorithm().orElseThrow().start()), 1, words);
     }
@@ -228,7 +237,7 @@ final class ModuleText {
 
     /** Rewrites the places in a message of TLC, so that they are those in the author's file. */
     String located(String message) {
-        boolean isMoved = inserted != 0 || !file.endsWith(name + ".tla");
+        boolean isMoved = inserted != 0 || isWidened || !file.endsWith(name + ".tla");
         Pattern place = Pattern.compile(
                 "\\b%s\\.tla:(\\d+)(:\\d+)?|line (\\d+), col \\d+ to line \\d+, col \\d+ of module %s\\b"
                         .formatted(name, name));
@@ -236,7 +245,7 @@ final class ModuleText {
                 ? message
                 : place.matcher(message).replaceAll(found -> {
                     int line = Integer.parseInt(found.group(found.group(1) == null ? 3 : 1));
-                    String column = found.group(2) == null ? "" : found.group(2);
+                    String column = found.group(2) == null || isWidened ? "" : found.group(2);
                     return Matcher.quoteReplacement(file.getFileName() + ":" + located(line, column));
                 });
     }

@@ -2,6 +2,7 @@ package dev.quorate.conformance.tlc;
 
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Library;
+import dev.quorate.conformance.model.ModelFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +40,9 @@ public final class ModuleTexts {
             "WellFoundedInduction", "Integers");
 
     private static final Pattern UNKNOWN = Pattern.compile("Unknown operator|Couldn't resolve|not defined");
+
+    /** The initial value of a variable for which a PlusCal algorithm gives none. */
+    private static final String UNDEFINED = "defaultInitValue";
 
     private final Path home;
     private final List<Path> library;
@@ -174,9 +178,10 @@ public final class ModuleTexts {
     /**
      * Writes the modules that TLC cannot read from the author's files.
      *
+     * @return the configuration file that goes with them
      * @throws BadInputException if a translation is stale
      */
-    public void write(Path folder) throws IOException {
+    public Path write(Path folder, Path configuration) throws IOException {
         if (!stale.isEmpty()) {
             throw new BadInputException(stale.get(0));
         }
@@ -189,5 +194,15 @@ public final class ModuleTexts {
         for (Map.Entry<String, String> text : texts.entrySet()) {
             Files.writeString(folder.resolve(text.getKey() + ".tla"), text.getValue());
         }
+        if (modules.values().stream().noneMatch(module -> module.gained(UNDEFINED))) {
+            return configuration;
+        }
+        // The translator would have added this line.
+        String model = ModelFile.readText(configuration);
+        return ModelFile.code(model).contains(UNDEFINED)
+                ? configuration
+                : Files.writeString(
+                        folder.resolve(configuration.getFileName()),
+                        "%s\nCONSTANT %s = %s\n".formatted(model, UNDEFINED, UNDEFINED));
     }
 }

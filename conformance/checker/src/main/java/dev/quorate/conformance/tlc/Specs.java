@@ -1,6 +1,8 @@
 package dev.quorate.conformance.tlc;
 
+import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Folders;
+import dev.quorate.conformance.model.Library;
 import dev.quorate.conformance.model.Model;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,12 +52,17 @@ public final class Specs {
         ToolIO.setMode(ToolIO.TOOL);
         ToolIO.reset();
         TlcNames.reset();
+        List<Path> overriding = Library.withOwnOverrides(library);
+        if (!overriding.isEmpty()) {
+            // This copy of TLC may have loaded our class of that name. Without theirs, placeholders would be evaluated.
+            throw new BadInputException(overriding.get(0) + ": its class TLCOverrides works only with `quorate check`");
+        }
         String module = root.getFileName().toString().replaceFirst("\\.tla$", "");
-        String configuration = file.toAbsolutePath().toString().replaceFirst("\\.cfg$", "");
         try {
             Path copies = Files.createTempDirectory("quorate-modules-");
             try {
-                new ModuleTexts(root, library).write(copies);
+                Path model = new ModuleTexts(root, library).write(copies, file);
+                String configuration = model.toAbsolutePath().toString().replaceFirst("\\.cfg$", "");
                 return new FastTool(
                         module,
                         configuration,

@@ -112,8 +112,7 @@ public final class TlcRun {
     private TlcResult run(Workspace workspace, String job) throws IOException {
         long start = System.nanoTime();
         ModuleTexts modules = new ModuleTexts(model.module(), library);
-        modules.write(Files.createDirectory(workspace.folder.resolve(TlcProcess.COPIES)));
-        Process process = workspace.start(command(workspace.folder, job), home());
+        Process process = workspace.start(command(workspace.folder, job, modules), home());
         TlcOutput output = new TlcOutput(progress, printed);
         AtomicBoolean timedOut = new AtomicBoolean();
         watch(process, start, timedOut);
@@ -129,7 +128,7 @@ public final class TlcRun {
                 : output.result(model, modules, status, time);
     }
 
-    private List<String> command(Path folder, String job) throws IOException {
+    private List<String> command(Path folder, String job, ModuleTexts modules) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         options.memory().ifPresent(memory -> command.add("-Xmx" + memory));
@@ -151,7 +150,9 @@ public final class TlcRun {
         Path configuration = model.configuration().derived().isPresent()
                 ? Files.writeString(folder.resolve(model.name() + ".cfg"), model.text())
                 : model.file();
-        command.addAll(List.of("-config", configuration.toAbsolutePath().toString()));
+        Path copies = Files.createDirectory(folder.resolve(TlcProcess.COPIES));
+        Path completed = modules.write(copies, configuration);
+        command.addAll(List.of("-config", completed.toAbsolutePath().toString()));
         // Without these, TLC chooses a random polynomial and random states, and the counterexample to a liveness
         // property varies.
         command.addAll(List.of("-fp", "0", "-seed", "0"));
@@ -179,7 +180,10 @@ public final class TlcRun {
         return List.of(workers().equals(OptionalInt.of(1)) ? "-XX:+UseSerialGC" : "-XX:+UseParallelGC");
     }
 
-    /** The classpath of this JVM, with the chosen version of TLC. Only the bundled version is patched. */
+    /**
+     * The classpath of this JVM, with the chosen version of TLC. Only the bundled version is patched. TLC takes the
+     * first class {@code TLCOverrides} that it finds, so that of a library comes before ours.
+     */
     private String classpath(Path folder) throws IOException {
         // Surefire runs tests from a jar that refers to the classpath. This property has the real one.
         String own = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
@@ -187,12 +191,12 @@ public final class TlcRun {
             Path patched = folder.resolve("patched");
             TlcPatches.write(patched);
             return Library.join(
-                    Stream.of(List.of(patched), Library.split(own), library).flatMap(List::stream));
+                    Stream.of(List.of(patched), Library.withOwnOverrides(library), Library.split(own), library)
+                            .flatMap(List::stream));
         }
         checkJars(options.jars());
         List<Path> ours =
                 Library.split(own).stream().filter(entry -> !isTlc(entry)).toList();
-        // TLC takes the first list of Java overrides that it finds, so that of a library must come before ours.
         return Library.join(Stream.of(options.jars(), library, ours).flatMap(List::stream));
     }
 

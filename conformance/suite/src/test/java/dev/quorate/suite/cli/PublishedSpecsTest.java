@@ -32,7 +32,7 @@ class PublishedSpecsTest {
             ---- MODULE Oven ----
             EXTENDS Naturals
             (* --algorithm Oven {
-              variable heat = 0;
+              variables heat = 0, dish;
               { Warm: heat := heat + 2; }
             } *)
             Mild == heat < 3
@@ -103,12 +103,32 @@ class PublishedSpecsTest {
                         return tlc2.value.impl.IntValue.gen(length * Integer.getInteger("dial.factor"));
                     }
                 }""");
-        String classes = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp", classes, at("lib/Scale.java"));
+        compile("lib/Scale.java");
         write("specs/two.txt", "12");
         write("quorate.yaml", "library: lib\nproperties:\n  dial.factor: 3");
         check("specs", "-Ddial.factor=4").assertEnds(0, " 8 states", "properties need a JVM of their own");
         assertEquals(List.of("Dial.cfg", "Dial.tla", "two.txt"), files("specs"));
+    }
+
+    @Test
+    @Tag("full")
+    void theOverridesThatALibraryRegistersAreUsed() throws IOException {
+        module("lib/Scale", "Marks == 1");
+        write("lib/tlc2/overrides/TLCOverrides.java", """
+                package tlc2.overrides;
+
+                public class TLCOverrides implements ITLCOverrides {
+                    public Class[] get() {
+                        return new Class[] {TLCOverrides.class};
+                    }
+
+                    @TLAPlusOperator(identifier = "Marks", module = "Scale", warn = false)
+                    public static tlc2.value.impl.Value marks() {
+                        return tlc2.value.impl.IntValue.gen(9);
+                    }
+                }""");
+        compile("lib/tlc2/overrides/TLCOverrides.java");
+        check("specs", "--library", at("lib")).assertEnds(0, " 9 states");
     }
 
     @Test
@@ -118,6 +138,19 @@ class PublishedSpecsTest {
         check("specs").assertEnds(0, " 2 states");
         Run run = check("specs", "-Ddial.factor=4");
         assertFalse(run.text().contains("unchanged since"), run.text());
+    }
+
+    @Test
+    void aLogIsCheckedWithTheLibrary() throws IOException {
+        module("lib/Scale", "Marks == 3");
+        write("specs/dial.yaml", "spec: Dial.tla\nevent: $event\nevents:\n  turn: Next\n");
+        write("dial.log", "{\"event\": \"turn\"}\n");
+        Run.of("conform", at("specs/dial.yaml"), at("dial.log"), "--library", at("lib"))
+                .assertEnds(0, "1 of 1 run");
+        write("quorate.yaml", "library: lib");
+        Run.of("conform", at("specs/dial.yaml"), at("dial.log")).assertEnds(0, "1 of 1 run");
+        Run.of("conform", at("specs/dial.yaml"), at("dial.log"), "-Ddial.unset=1")
+                .assertEnds(2, "cannot set the property");
     }
 
     @Test
@@ -199,6 +232,12 @@ class PublishedSpecsTest {
         List<String> arguments = new ArrayList<>(List.of("check", at(path), "--output", at("output")));
         arguments.addAll(List.of(options));
         return Run.of(arguments.toArray(String[]::new));
+    }
+
+    private void compile(String path) {
+        String classes = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        assertEquals(
+                0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp", classes, at(path)));
     }
 
     private String at(String path) {
