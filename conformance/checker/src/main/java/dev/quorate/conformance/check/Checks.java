@@ -4,6 +4,7 @@ import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.engine.EngineError;
 import dev.quorate.conformance.engine.StepEngine;
 import dev.quorate.conformance.engine.StepEngine.Answer;
+import dev.quorate.conformance.model.Library;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.tlc.TimeLimit;
@@ -155,6 +156,8 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
             return Answer.refused("");
         } else if (ownTlc() && !tlc.properties().isEmpty()) {
             return Answer.refused("properties need a JVM of their own");
+        } else if (ownTlc() && !Library.withOwnOverrides(library).isEmpty()) {
+            return Answer.refused("the library has Java overrides");
         }
         return ownTlc()
                 ? StepEngine.check(new StepEngine.Task(model, library, kind, tlc.timeout(), progress))

@@ -104,6 +104,11 @@ final class ModuleText {
         return inserted != 0 && text.contains(word);
     }
 
+    /** Whether a module of this name is inside this one. */
+    boolean contains(String inner) {
+        return HEADER.matcher(code).results().anyMatch(header -> header.group(1).equals(inner));
+    }
+
     boolean isChanged() {
         return !text.equals(written);
     }
@@ -136,7 +141,7 @@ final class ModuleText {
             if (old.isPresent()) {
                 throw new BadInputException(error.get());
             }
-        } else if (old.isPresent() && !old.get().group("body").isBlank()) {
+        } else if (old.isPresent() && !ModelFile.code(old.get().group("body")).isBlank()) {
             return Syntax.with(
                     syntax -> PlusCal.compare(syntax, text, fresh.text().get()));
         } else {

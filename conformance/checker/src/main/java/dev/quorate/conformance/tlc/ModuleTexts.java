@@ -47,6 +47,7 @@ public final class ModuleTexts {
     private final Path home;
     private final List<Path> library;
     private final Set<String> seen = new HashSet<>();
+    private final Set<String> absent = new HashSet<>();
     private final Map<String, ModuleText> modules = new LinkedHashMap<>();
 
     /** The modules that follow the first one in their file. */
@@ -102,12 +103,18 @@ public final class ModuleTexts {
             List<ModuleText> inFile = ModuleText.in(file.get());
             inFile.stream().skip(1).forEach(module -> following.putIfAbsent(module.name, module));
             inFile.stream().limit(1).forEach(module -> add(name, module));
-        } else if (SpecResolver.inJars(name + ".tla").isPresent()) {
-            return;
-        } else if (following.containsKey(name)) {
+        } else if (SpecResolver.inJars(name + ".tla").isEmpty()) {
+            addWithoutFile(name);
+        }
+    }
+
+    private void addWithoutFile(String name) {
+        if (following.containsKey(name)) {
             add(name, following.get(name));
         } else if (THEOREMS.containsKey(name)) {
             empty.put(name, "---- MODULE %s ----\nEXTENDS %s\n====\n".formatted(name, THEOREMS.get(name)));
+        } else if (modules.values().stream().noneMatch(module -> module.contains(name))) {
+            absent.add(name);
         }
     }
 
@@ -161,6 +168,15 @@ public final class ModuleTexts {
                 .normalize()
                 .getParent()
                 .equals(folder.toAbsolutePath().normalize());
+    }
+
+    /** Says which module is in none of the user's files, nor in the bundled TLC. */
+    public Optional<String> missing() {
+        return modules.values().stream()
+                .flatMap(module -> module.imports.stream()
+                        .filter(absent::contains)
+                        .map(name -> ParserMessages.missing(name, module.name)))
+                .findFirst();
     }
 
     /** A message of TLC about these modules, in the terms of the author's files. */

@@ -94,11 +94,15 @@ final class ParserMessages {
             } else if (place.matches()) {
                 errors.add("%s.tla:%s:%s: %s".formatted(place.group(3), place.group(1), place.group(2), next));
             } else if (missing.matches()) {
-                errors.add("%s.tla: cannot find the module %s%s"
-                        .formatted(missing.group(2), missing.group(1), origin(missing.group(1))));
+                errors.add(missing(missing.group(1), missing.group(2)));
             }
         }
         return errors;
+    }
+
+    /** Says that a module is missing, and where to get it. */
+    static String missing(String module, String user) {
+        return "%s.tla: cannot find the module %s%s".formatted(user, module, origin(module));
     }
 
     private static String origin(String module) {

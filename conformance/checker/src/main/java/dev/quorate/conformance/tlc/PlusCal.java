@@ -65,6 +65,10 @@ final class PlusCal {
      * @param fresh the result of translating it without options
      */
     static Optional<Difference> compare(Syntax syntax, String module, String fresh) {
+        if (definitions(syntax, module).isEmpty()) {
+            return Optional.of(
+                    new Difference(false, "the translation does not parse, so it was not compared with the algorithm"));
+        }
         List<String> changed = changed(syntax, module, fresh);
         if (changed.isEmpty()) {
             return Optional.empty();
@@ -91,7 +95,7 @@ final class PlusCal {
             return Optional.of("by its checksums, it was edited by hand");
         } else if (hasChecksumOf(module, fresh) && changed.stream().noneMatch(escapesChecksum)) {
             return Optional.of("by its checksums, another version of the translator wrote it");
-        } else if (isEdited && Collections.disjoint(changed, after.keySet())) {
+        } else if (isEdited && !after.isEmpty() && Collections.disjoint(changed, after.keySet())) {
             return Optional.of("the algorithm lacks this, so it may have been added by hand");
         }
         return OPTIONS.stream()
@@ -110,13 +114,11 @@ final class PlusCal {
         return recorded.isPresent() && recorded.equals(checksum("pcal", fresh));
     }
 
-    /** The names of the definitions that differ. TLC will report a syntax error in the old translation. */
+    /** The names of the definitions that differ. */
     private static List<String> changed(Syntax syntax, String module, String fresh) {
         Map<String, List<String>> before = definitions(syntax, module);
         Map<String, List<String>> after = definitions(syntax, fresh);
-        if (before.isEmpty()) {
-            return List.of();
-        } else if (!before.containsKey("Terminating") && after.containsKey("Terminating")) {
+        if (!before.containsKey("Terminating") && after.containsKey("Terminating")) {
             List<String> terminating = after.get("Terminating");
             after.computeIfPresent(
                     "Next",
@@ -139,7 +141,7 @@ final class PlusCal {
         return formula.stream().filter(token -> !token.matches("[()]|/\\\\")).toList();
     }
 
-    /** The tokens of each part of a translation, without what depends on the version of the translator. */
+    /** The tokens of each part of a translation, without what depends on the version of the translator. After a syntax error, there are none. */
     private static Map<String, List<String>> definitions(Syntax syntax, String module) {
         String body = find(TRANSLATION, module).orElseThrow().group("body");
         Map<String, List<String>> found = new LinkedHashMap<>();

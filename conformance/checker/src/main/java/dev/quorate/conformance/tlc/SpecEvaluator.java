@@ -72,8 +72,10 @@ public final class SpecEvaluator {
                     .filter(line -> !line.isBlank())
                     .toList());
             String message = e instanceof StackOverflowError ? "the spec is nested too deeply for TLC" : e.getMessage();
-            String all = errors.isEmpty() ? String.valueOf(message) : String.join("\n", errors);
             ModuleTexts modules = new ModuleTexts(module, library);
+            // In this mode, the parser does not print that a module is missing.
+            String all =
+                    errors.isEmpty() ? modules.missing().orElse(String.valueOf(message)) : String.join("\n", errors);
             throw new BadInputException(modules.algorithmError().orElseGet(() -> modules.explained(all)), e);
         }
     }

@@ -96,7 +96,7 @@ final class SpecSyntax implements Syntax {
             return new Translated(
                     Optional.ofNullable(translator.getOutput()).filter(text -> isDone && error.isEmpty()),
                     error.orElse("the translator gives no reason"));
-        } catch (VirtualMachineError e) {
+        } catch (OutOfMemoryError e) {
             throw e;
         } catch (RuntimeException | Error e) {
             // It throws a plain Error for some mistakes in an algorithm.

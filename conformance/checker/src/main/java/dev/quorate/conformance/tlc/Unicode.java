@@ -97,7 +97,8 @@ final class Unicode {
     static String withoutTabs(String text) {
         StringBuilder result = new StringBuilder();
         int lineStart = 0;
-        for (char c : text.toCharArray()) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
             if (c == '\t') {
                 result.append(" ".repeat(TAB - (result.length() - lineStart) % TAB));
             } else {

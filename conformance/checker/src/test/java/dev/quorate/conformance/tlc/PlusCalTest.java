@@ -44,6 +44,7 @@ class PlusCalTest {
             assertCurrent(module);
             assertStale("in Fill.", module.replace(":= level + 7", ":= level + 8"));
             assertStale("in Init.", module.replace("variables level = 0", "variables level = 1"));
+            assertStale("differs", module.replace(":= level + 7", ":= level + + 7"));
             assertStale("in Spec.", module.replace("--algorithm", "--fair algorithm"));
             // Only the column of a bullet changes.
             assertStale("in Look.", module.replaceFirst("/\\\\ level < 9;", "       $0"));
