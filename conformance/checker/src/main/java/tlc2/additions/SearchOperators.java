@@ -11,6 +11,7 @@ import tla2sany.semantic.ExprOrOpArgNode;
 import tlc2.TLCGlobals;
 import tlc2.module.TLC;
 import tlc2.output.EC;
+import tlc2.tool.EvalControl;
 import tlc2.tool.EvalException;
 import tlc2.tool.ModelChecker;
 import tlc2.tool.TLCState;
@@ -32,9 +33,38 @@ public final class SearchOperators {
 
     private SearchOperators() {}
 
-    /** TLC's own TLCGet, and more keys. */
+    /** TLC's own TLCGet, with more keys. TLC prescribes the parameters. */
     @Replaces(operator = "TLC!TLCGet", isConstant = false)
-    public static Value get(Value key) {
+    public static Value tlcGet(
+            Tool tool,
+            ExprOrOpArgNode[] arguments,
+            Context context,
+            TLCState now,
+            TLCState next,
+            int control,
+            CostModel costs) {
+        Value key = tool.eval(arguments[0], context, now, next, control, costs);
+        boolean isLevel = key instanceof StringValue name && name.val.equals("level");
+        return isLevel && now != TLCState.Empty ? IntValue.gen(level(now, control)) : get(key);
+    }
+
+    /**
+     * The level of the state in which a formula is evaluated: 1 for an initial state, and 0 while there is none yet.
+     * Version 1.7.3 gives the level of the state that it explores, which is one too small in invariants and constraints.
+     */
+    private static int level(TLCState now, int control) {
+        TLCState explored = IdThread.getCurrentState();
+        if (EvalControl.isInit(control)) {
+            return 0;
+        } else if (explored == null) {
+            requireSearch();
+            return now.getLevel();
+        }
+        // A successor gets its level only when TLC stores it. Until then, it looks like an initial state.
+        return now != explored && now.isInitial() ? explored.getLevel() + 1 : now.getLevel();
+    }
+
+    private static Value get(Value key) {
         if (!(key instanceof StringValue string)) {
             return register(key);
         }
@@ -116,10 +146,11 @@ public final class SearchOperators {
         TLCState explored = IdThread.getCurrentState();
         List<Value> states = new ArrayList<>();
         if (explored == null) {
-            // Outside a search, nobody knows how a state was reached.
-            search();
+            requireSearch();
         } else {
             if (!explored.isInitial()) {
+                // TLC computes the earlier states again, and the first of them is no successor.
+                IdThread.resetCurrentState();
                 for (TLCStateInfo earlier : search().trace.getTrace(explored)) {
                     states.add(new RecordValue(earlier.state));
                 }
@@ -134,9 +165,14 @@ public final class SearchOperators {
     }
 
     private static ModelChecker search() {
-        if (TLCGlobals.mainChecker instanceof ModelChecker search) {
-            return search;
+        requireSearch();
+        return (ModelChecker) TLCGlobals.mainChecker;
+    }
+
+    /** Outside a search, nobody knows how a state was reached. */
+    private static void requireSearch() {
+        if (TLCGlobals.mainChecker == null) {
+            throw new IllegalStateException("this has a value only while TLC searches a model");
         }
-        throw new IllegalStateException("this has a value only while TLC searches a model");
     }
 }

@@ -145,6 +145,18 @@ class NewerTlcTest {
 
     @Tag("full")
     @Test
+    void theLevelIsThatOfTheStateInWhichAFormulaIsEvaluated() throws IOException {
+        check("TLC", """
+                Level == TLCGet("level")
+                Start == n = 0 /\\ Level = 0
+                Step == Up /\\ Level = n + 1 /\\ Level' = n + 2
+                Counts == Level = n + 1
+                Near == Level < 3""", "CONSTANTS Init <- Start Next <- Step INVARIANT Counts CONSTRAINT Near")
+                .assertEnds(0, "2 states");
+    }
+
+    @Tag("full")
+    @Test
     void aPostconditionDoesNotReadTheRegistersOfOneWorkerAmongSeveral() throws IOException {
         check("TLC", "ASSUME TLCSet(1, 0)\nNone == TLCGet(1) = 0", "POSTCONDITION None", "--workers=2")
                 .assertEnds(2, "only with --workers 1");
