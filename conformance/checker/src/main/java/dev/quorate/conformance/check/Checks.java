@@ -176,7 +176,9 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
                     : Search.byTlc(
                             new TlcRun(model, library, tlc).reporting(progress).printing(printout::add), kind);
             found.result().details().printed().forEach(printout::add);
-            return new Search(found.result().withPrinted(printout.lines()), found.steps(), found.paths());
+            // If the parser has failed, what looked like its warnings were its errors.
+            List<String> lines = found.result().verdict() == TlcResult.Verdict.INVALID ? List.of() : printout.lines();
+            return new Search(found.result().withPrinted(lines), found.steps(), found.paths());
         }
     }
 

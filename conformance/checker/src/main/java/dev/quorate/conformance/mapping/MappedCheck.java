@@ -5,6 +5,7 @@ import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.tlc.GraphState;
+import dev.quorate.conformance.tlc.TlcMessages;
 import dev.quorate.conformance.validation.LogSearch;
 import dev.quorate.conformance.validation.Validation;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ final class MappedCheck implements Function<LogCheck.Job, LogCheck> {
         } catch (BadInputException e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new BadInputException(mapping.spec() + ": TLC cannot evaluate the spec: " + e.getMessage(), e);
+            throw new BadInputException(mapping.spec() + ": TLC cannot evaluate the spec: " + TlcMessages.of(e), e);
         }
     }
 

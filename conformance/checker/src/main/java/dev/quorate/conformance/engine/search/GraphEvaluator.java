@@ -10,6 +10,7 @@ import dev.quorate.conformance.tlc.SpecChoices.Choice;
 import dev.quorate.conformance.tlc.SpecEvaluator;
 import dev.quorate.conformance.tlc.TlcLoader;
 import dev.quorate.conformance.tlc.TlcMaker;
+import dev.quorate.conformance.tlc.TlcMessages;
 import dev.quorate.conformance.tlc.TlcValues;
 import dev.quorate.conformance.value.Fingerprint;
 import dev.quorate.conformance.value.Value;
@@ -277,7 +278,7 @@ final class GraphEvaluator implements SpecGraph {
         } catch (RuntimeException | StackOverflowError e) {
             throw new BadInputException(
                     "TLC cannot evaluate " + what.get() + ": "
-                            + String.valueOf(e.getMessage()).replace('\n', ' '),
+                            + TlcMessages.of(e).replace('\n', ' '),
                     e);
         }
     }
