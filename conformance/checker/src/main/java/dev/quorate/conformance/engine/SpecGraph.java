@@ -114,7 +114,7 @@ public interface SpecGraph extends AutoCloseable {
 
     /** The same for a spec that uses modules from these folders and jars. */
     static SpecGraph open(Path module, Path configuration, List<Path> library) {
-        TlcLoader copy = TlcLoader.borrow(List.of());
+        TlcLoader copy = TlcLoader.borrow();
         try {
             Opener opener = (Opener) copy.create("dev.quorate.conformance.engine.search.GraphEvaluator$Opener");
             return opener.open(module, configuration, library, copy);

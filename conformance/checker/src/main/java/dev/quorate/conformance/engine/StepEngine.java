@@ -128,7 +128,7 @@ public final class StepEngine {
     }
 
     private static <T> T withSearcher(Function<Searcher, T> work) {
-        TlcLoader copy = TlcLoader.borrow(List.of());
+        TlcLoader copy = TlcLoader.borrow();
         try {
             return work.apply((Searcher) copy.create("dev.quorate.conformance.engine.search.ModelSearch"));
         } finally {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * @param arguments its arguments; empty if all are unknown
  */
 record ActionPattern(String name, List<Expression> arguments) {
-    private static final Pattern CALL = Pattern.compile("(\\w+)\\s*(?:\\((.*)\\))?", Pattern.DOTALL);
+    private static final Pattern CALL = Pattern.compile("(\\w+(?:!\\w+)*)\\s*(?:\\((.*)\\))?", Pattern.DOTALL);
 
     /**
      * Parses alternatives that are separated by {@code \/}.

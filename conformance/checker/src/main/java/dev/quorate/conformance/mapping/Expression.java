@@ -1,5 +1,6 @@
 package dev.quorate.conformance.mapping;
 
+import dev.quorate.conformance.value.Likeness;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;

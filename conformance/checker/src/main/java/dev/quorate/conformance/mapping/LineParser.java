@@ -30,6 +30,8 @@ final class LineParser {
     private static final Pattern GROUP = Pattern.compile("\\(\\?<([a-zA-Z]\\w*)>");
     private static final Pattern SPECIAL = Pattern.compile("[\\\\^$.|?*+()\\[{]");
 
+    private static final String NULL = "null";
+
     private final Mapping mapping;
 
     /** Rules for events that have no variable part. */
@@ -56,8 +58,10 @@ final class LineParser {
      * @return the event; empty if the line is to be skipped
      * @throws BadInputException if the mapping has no rule for the line
      */
-    Optional<LoggedEvent> parse(LogLine.Place place, String line) {
-        Fields fields = fields(line);
+    Optional<LoggedEvent> parse(TextLines.Line read) {
+        LogLine.Place place = read.place();
+        String line = read.text();
+        Fields fields = fields(place, line);
         String event = mapping.event().filled(fields);
         Mapping.Rule rule = literal.get(event);
         for (int i = 0; rule == null && i < patterns.size(); i++) {
@@ -73,11 +77,32 @@ final class LineParser {
                 || mapping.skip().filter(skip -> skip.matcher(line).find()).isPresent()) {
             return Optional.empty();
         }
-        throw new BadInputException("%s: no rule for \"%s\"; add it to `events` or `skip` in %s"
-                .formatted(place, Words.cut(event, 80), mapping.file()));
+        throw new BadInputException(place + ": " + whyUnknown(read, fields, event));
     }
 
-    private Fields fields(String line) {
+    private String whyUnknown(TextLines.Line line, Fields fields, String event) {
+        if (mapping.line().isEmpty() && line.text().startsWith("{")) {
+            try {
+                JSON.readTree(line.text());
+            } catch (JsonProcessingException e) {
+                return line.isEnded()
+                        ? "expected a JSON object, found a line that is not JSON: " + e.getOriginalMessage()
+                        : TextLines.TORN;
+            }
+        }
+        String problem = mapping.event().fields().stream()
+                .filter(name -> fields.get(name).isEmpty())
+                .findFirst()
+                .map(name -> "the line has no field \"%s\", which names the event; change `event` or `skip` in %s"
+                        .formatted(name, mapping.file()))
+                .orElse("no rule for \"%s\"; add it to `events` or `skip` in %s"
+                        .formatted(Words.cut(event, 80), mapping.file()));
+        return line.isEnded() || line.text().startsWith("{")
+                ? problem
+                : problem + ". It is the last line and has no line break, so it may be incomplete";
+    }
+
+    private Fields fields(LogLine.Place place, String line) {
         if (mapping.line().isPresent()) {
             Matcher matcher = mapping.line().get().matcher(line);
             Map<String, Value> found = matcher.matches() ? groupsOf(matcher) : new HashMap<>();
@@ -86,7 +111,7 @@ final class LineParser {
         } else if (line.startsWith("{")) {
             try {
                 JsonNode object = JSON.readTree(line);
-                return name -> field(object, name);
+                return name -> field(place, object, name);
             } catch (JsonProcessingException e) {
                 // The line is text. If there is no rule for it, the message says so.
             }
@@ -106,14 +131,15 @@ final class LineParser {
                         .results()
                         .map(name -> name.group(1))
                         .toList())) {
-            if (matcher.group(group) != null) {
-                found.put(group, ofText(matcher.group(group)));
+            String text = matcher.group(group);
+            if (text != null && !isUnknown(text)) {
+                found.put(group, ofText(text));
             }
         }
         return found;
     }
 
-    private Optional<Value> field(JsonNode object, String name) {
+    private Optional<Value> field(LogLine.Place place, JsonNode object, String name) {
         JsonNode field = object.get(name);
         if (field == null && name.indexOf('.') > 0) {
             field = object;
@@ -121,7 +147,20 @@ final class LineParser {
                 field = field.path(part);
             }
         }
-        return field == null || field.isMissingNode() ? Optional.empty() : Optional.of(ofJson(field));
+        if (field != null && field.isNull() && !mapping.values().containsKey(NULL)) {
+            // It may mean "nobody" or "not known", and either guess could give a wrong verdict.
+            throw new BadInputException(
+                    ("%s: the field \"%s\" is null. Say under `values` in %s what that means: a value"
+                                    + " of the spec, as in `null: None`, or `null: _` for an unknown one")
+                            .formatted(place, name, mapping.file()));
+        }
+        return field == null || field.isMissingNode() || (field.isValueNode() && isUnknown(field.asText()))
+                ? Optional.empty()
+                : Optional.of(ofJson(field));
+    }
+
+    private boolean isUnknown(String text) {
+        return Expression.UNKNOWN.text().equals(mapping.values().get(text));
     }
 
     private Value ofJson(JsonNode node) {
@@ -149,7 +188,7 @@ final class LineParser {
         String renamed = mapping.values().getOrDefault(text, text);
         if (renamed.isEmpty() || "-0123456789{[<TFtf".indexOf(renamed.charAt(0)) < 0) {
             return Value.of(renamed);
-        } else if (renamed.matches("-?\\d{1,9}")) {
+        } else if (renamed.matches("-?\\d{1,10}") && Math.abs(Long.parseLong(renamed)) <= Integer.MAX_VALUE) {
             return Value.of(Long.parseLong(renamed));
         } else if (renamed.equalsIgnoreCase("true") || renamed.equalsIgnoreCase("false")) {
             return Value.of(Boolean.parseBoolean(renamed));

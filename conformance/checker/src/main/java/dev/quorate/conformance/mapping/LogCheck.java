@@ -3,11 +3,16 @@ package dev.quorate.conformance.mapping;
 import dev.quorate.conformance.tlc.TlcLoader;
 import dev.quorate.conformance.tlc.TlcOptions;
 import dev.quorate.conformance.validation.Validation;
+import dev.quorate.conformance.validation.ValidationProgress;
+import dev.quorate.conformance.value.Status;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Whether the logs of a program are behaviours of a spec, according to a mapping file.
@@ -26,9 +31,17 @@ public record LogCheck(List<Validation> runs, Map<String, Long> actions, Optiona
      */
     public record StateCoverage(long reached, long all, Map<String, Long> missed) {}
 
-    /** The arguments of {@link #of}, for a copy of TLC. */
+    /**
+     * The arguments of {@link #of}, for a copy of TLC.
+     *
+     * @param start begins a run with its files
+     */
     public record Job(
-            Path mapping, List<Path> logs, List<Path> library, boolean countsStates, Consumer<String> progress) {}
+            Path mapping,
+            List<Path> logs,
+            List<Path> library,
+            boolean countsStates,
+            Function<List<Path>, ValidationProgress> start) {}
 
     /**
      * Checks logs. If the mapping says how to order events, all files belong to one run, and a folder stands for the
@@ -46,11 +59,26 @@ public record LogCheck(List<Validation> runs, Map<String, Long> actions, Optiona
             boolean countStates,
             TlcOptions options,
             Consumer<String> progress) {
+        List<ValidationProgress> runs = new CopyOnWriteArrayList<>();
+        Function<List<Path>, ValidationProgress> start = files -> {
+            runs.add(new ValidationProgress(files, progress));
+            return runs.get(runs.size() - 1);
+        };
         return TlcLoader.run(
                 MappedCheck.class,
-                new Job(mapping, logs, library, countStates, progress),
+                new Job(mapping, logs, library, countStates, start),
                 options,
-                why -> new LogCheck(List.of(Validation.undecided(why)), Map.of(), Optional.empty()));
+                why -> unfinished(runs, why));
+    }
+
+    /** The results so far. Time may also run out before the first run, or after the last one. */
+    private static LogCheck unfinished(List<ValidationProgress> runs, String why) {
+        List<Validation> results = new ArrayList<>();
+        runs.forEach(run -> results.add(run.result(why)));
+        if (results.stream().noneMatch(result -> result.status() == Status.UNDECIDED)) {
+            results.add(Validation.undecided(why));
+        }
+        return new LogCheck(results, Map.of(), Optional.empty());
     }
 
     /** Whether a file is a mapping file, and not the name of a spec. */

@@ -5,9 +5,11 @@ import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.tlc.GraphState;
-import dev.quorate.conformance.tlc.TlcMessages;
+import dev.quorate.conformance.tlc.Routes;
+import dev.quorate.conformance.tlc.SpecEvaluator;
 import dev.quorate.conformance.validation.LogSearch;
 import dev.quorate.conformance.validation.Validation;
+import dev.quorate.conformance.validation.ValidationProgress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -29,12 +31,14 @@ final class MappedCheck implements Function<LogCheck.Job, LogCheck> {
     @Override
     public LogCheck apply(LogCheck.Job job) {
         Mapping mapping = Mapping.read(job.mapping());
-        List<List<Path>> logs = runs(mapping, job.logs());
+        List<ValidationProgress> logs =
+                runs(mapping, job.logs()).stream().map(job.start()).toList();
         MappedSpec spec = new MappedSpec(mapping, Project.libraryInThisJvm(mapping.spec(), job.library()));
         Optional<Set<Long>> states = job.countsStates() ? Optional.of(new HashSet<>()) : Optional.empty();
         try {
             List<Validation> runs = logs.stream()
-                    .map(files -> LogSearch.search(() -> new MappedLog(mapping, spec, files), states, job.progress()))
+                    .map(run ->
+                            run.finish(LogSearch.search(() -> new MappedLog(mapping, spec, run.files()), states, run)))
                     .toList();
             Map<String, Long> actions = new LinkedHashMap<>();
             for (String action : spec.loggedActions()) {
@@ -48,7 +52,8 @@ final class MappedCheck implements Function<LogCheck.Job, LogCheck> {
         } catch (BadInputException e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new BadInputException(mapping.spec() + ": TLC cannot evaluate the spec: " + TlcMessages.of(e), e);
+            throw new BadInputException(
+                    mapping.spec() + ": TLC cannot evaluate the spec: " + SpecEvaluator.message(e), e);
         }
     }
 
@@ -78,6 +83,14 @@ final class MappedCheck implements Function<LogCheck.Job, LogCheck> {
 
     /** Compares the states that were reached with all states of the model. */
     private static LogCheck.StateCoverage coverage(MappedSpec spec, Set<Long> states) {
+        try {
+            return compare(spec, states);
+        } catch (Routes.TooManyChoices e) {
+            return new LogCheck.StateCoverage(states.size(), 0, Map.of());
+        }
+    }
+
+    private static LogCheck.StateCoverage compare(MappedSpec spec, Set<Long> states) {
         Set<Long> seen = new HashSet<>();
         Set<Long> near = new HashSet<>();
         Map<String, Long> missed = new TreeMap<>();

@@ -1,14 +1,8 @@
 package dev.quorate.conformance.mapping;
 
-import dev.quorate.conformance.log.LogLine;
-import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.tlc.GraphState;
 import dev.quorate.conformance.validation.LogSearch;
 import dev.quorate.conformance.validation.SpecLog;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +71,11 @@ final class MappedLog implements SpecLog {
     @Override
     public List<GraphState> afterHiddenStep(GraphState state) {
         return mapping.hidden().stream()
-                .flatMap(action -> spec.steps(action, List.of(), name -> Optional.empty(), state, false).stream())
+                .flatMap(action -> spec
+                        .evaluate(
+                                () -> mapping.file() + ": hidden: " + action.name(),
+                                () -> spec.steps(action, List.of(), name -> Optional.empty(), state, found -> {}))
+                        .stream())
                 .map(MappedSpec.Step::after)
                 .toList();
     }
@@ -95,19 +93,14 @@ final class MappedLog implements SpecLog {
     /** One file, with the events that may still be needed. */
     private final class Source {
         private final Path file;
-        private final BufferedReader reader;
+        private final TextLines reader;
         private final List<LoggedEvent> events = new ArrayList<>();
         private long first;
-        private long number;
         private double latest = Double.NEGATIVE_INFINITY;
 
         Source(Path file) {
             this.file = file;
-            try {
-                reader = Files.newBufferedReader(file);
-            } catch (IOException e) {
-                throw new BadInputException(file + ": cannot read the file: " + e, e);
-            }
+            reader = new TextLines(file);
         }
 
         Optional<LoggedEvent> event(long index) {
@@ -122,22 +115,14 @@ final class MappedLog implements SpecLog {
         }
 
         private Optional<LoggedEvent> read() {
-            try {
-                for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                    number++;
-                    lines++;
-                    Optional<LoggedEvent> event = parser.parse(new LogLine.Place(file, number), line);
-                    if (event.isPresent()) {
-                        return Optional.of(inOrder(event.get()));
-                    }
+            for (Optional<TextLines.Line> line = reader.next(); line.isPresent(); line = reader.next()) {
+                lines++;
+                Optional<LoggedEvent> event = parser.parse(line.get());
+                if (event.isPresent()) {
+                    return Optional.of(inOrder(event.get()));
                 }
-                return Optional.empty();
-            } catch (CharacterCodingException e) {
-                throw new BadInputException(
-                        file + ":" + (number + 1) + ": expected text in UTF-8, found other bytes", e);
-            } catch (IOException e) {
-                throw new BadInputException(file + ": cannot read the file: " + e, e);
             }
+            return Optional.empty();
         }
 
         /** The lines of one file are in order, also if the clock has been set back. */
@@ -152,11 +137,7 @@ final class MappedLog implements SpecLog {
         }
 
         void close() {
-            try {
-                reader.close();
-            } catch (IOException e) {
-                throw new BadInputException(file + ": cannot close the file: " + e, e);
-            }
+            reader.close();
         }
     }
 }

@@ -5,25 +5,33 @@ import dev.quorate.conformance.mapping.Mapping.Rule;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.ModelFile;
 import dev.quorate.conformance.tlc.GraphState;
-import dev.quorate.conformance.tlc.SpecActions;
+import dev.quorate.conformance.tlc.PartialValue;
+import dev.quorate.conformance.tlc.Routes;
 import dev.quorate.conformance.tlc.SpecActions.Branch;
 import dev.quorate.conformance.tlc.SpecActions.Call;
 import dev.quorate.conformance.tlc.SpecEvaluator;
 import dev.quorate.conformance.tlc.TlcMaker;
 import dev.quorate.conformance.tlc.TlcValues;
 import dev.quorate.conformance.validation.GeneratedModule;
+import dev.quorate.conformance.value.Likeness;
 import dev.quorate.conformance.value.Value;
 import dev.quorate.conformance.value.Words;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,21 +41,20 @@ import java.util.stream.Stream;
 final class MappedSpec {
     private static final String MODULE = "MappedLog";
     private static final Pattern PLACE = Pattern.compile(MODULE + "\\.tla:(\\d+):\\d+: ");
-    private static final int CACHED = 100_000;
     private static final int LONGEST_VALUE = 80;
+
+    /** The number of choices of arguments that are tried only to explain a failure. */
+    private static final int FEW_CHOICES = 10_000;
 
     private final Mapping mapping;
     private final List<Path> library;
     private final SpecEvaluator evaluator;
-    private final SpecActions actions;
+    private final Routes routes;
     private final Map<String, List<String>> names;
     private final Map<Value, Value> modelValues = new HashMap<>();
 
     /** The definition of each expression. Its parameters are those of the action, if any, and then the fields. */
     private final Map<Definition, SpecEvaluator.Definition> definitions = new HashMap<>();
-
-    /** The branches of an action for the arguments that the log has named so far. */
-    private final Map<List<Object>, List<Branch>> branches = new HashMap<>();
 
     /** An expression, and the names of the action's parameters that it may use. */
     private record Definition(Expression expression, List<String> parameters) {}
@@ -72,6 +79,13 @@ final class MappedSpec {
                     Stream.concat(differences.stream(), next.differences.stream())
                             .toList());
         }
+
+        /** This step, with only those calls that another one has, too. */
+        Step common(Step other) {
+            Set<String> both = other.calls.stream().map(Call::name).collect(Collectors.toSet());
+            return new Step(
+                    calls.stream().filter(call -> both.contains(call.name())).toList(), after, differences);
+        }
     }
 
     /**
@@ -82,15 +96,12 @@ final class MappedSpec {
     MappedSpec(Mapping mapping, List<Path> library) {
         this.mapping = mapping;
         this.library = library;
-        SpecEvaluator plain = SpecEvaluator.read(mapping.spec(), mapping.config(), library);
-        names = plain.actions(true).names();
-        Stream.concat(
-                        mapping.hidden().stream(),
-                        mapping.events().stream()
-                                .flatMap(rule -> rule.steps().stream().flatMap(List::stream)))
+        SpecEvaluator plain = Routes.read(() -> SpecEvaluator.read(mapping.spec(), mapping.config(), library));
+        names = plain.routes().names();
+        Stream.concat(mapping.hidden().stream(), mapping.events().stream().flatMap(Rule::actions))
                 .forEach(action -> check(action, plain));
-        evaluator = extended();
-        actions = evaluator.actions(true);
+        evaluator = Routes.read(this::extended);
+        routes = evaluator.routes();
         SpecEvaluator.modelValues().forEach(name -> modelValues.put(Value.of(name), Value.model(name)));
     }
 
@@ -156,8 +167,7 @@ final class MappedSpec {
         mapping.hidden().forEach(action -> add(action, expressions));
         for (Rule rule : mapping.events()) {
             rule.state().forEach(check -> add(check, List.of(), expressions));
-            for (ActionPattern action :
-                    rule.steps().stream().flatMap(List::stream).toList()) {
+            for (ActionPattern action : rule.actions().toList()) {
                 add(action, expressions);
                 rule.where().forEach(check -> add(check, names.getOrDefault(action.name(), List.of()), expressions));
             }
@@ -178,10 +188,17 @@ final class MappedSpec {
 
     /** The names of the actions that should appear in a log. */
     List<String> loggedActions() {
-        return actions.innermost().stream()
+        return names.keySet().stream()
+                .filter(name -> isNamed(name) || routes.innermost().contains(name))
                 .filter(name -> mapping.hidden().stream()
                         .noneMatch(hidden -> hidden.name().equals(name)))
                 .toList();
+    }
+
+    private boolean isNamed(String name) {
+        return mapping.events().stream()
+                .flatMap(Rule::actions)
+                .anyMatch(action -> action.name().equals(name));
     }
 
     /**
@@ -201,7 +218,7 @@ final class MappedSpec {
         } catch (RuntimeException e) {
             throw new BadInputException(
                     "%s: start: cannot list the states that satisfy %s: %s"
-                            .formatted(mapping.file(), start.text(), e.getMessage()),
+                            .formatted(mapping.file(), start.text(), SpecEvaluator.message(e)),
                     e);
         }
     }
@@ -222,43 +239,96 @@ final class MappedSpec {
     }
 
     /**
+     * Evaluates an action.
+     *
+     * @param what the line and the action, for a message
+     * @throws BadInputException if TLC cannot evaluate it, or the log says too little about its arguments
+     */
+    List<Step> evaluate(Supplier<String> what, Supplier<List<Step>> steps) {
+        try {
+            return steps.get();
+        } catch (BadInputException e) {
+            throw e;
+        } catch (Routes.TooManyChoices e) {
+            throw new BadInputException(
+                    ("%s: the log does not give %s, and there are too many values to try them all. Log the value and"
+                                    + " pass it to the action in %s, or make the bound smaller")
+                            .formatted(what.get(), e.getMessage(), mapping.file()),
+                    e);
+        } catch (RuntimeException e) {
+            String problem = SpecEvaluator.message(e);
+            String advice = problem.contains("non-enumerable quantifier bound")
+                    ? "\nA log can give only the arguments of an action. Move this quantifier out of the action."
+                    : "";
+            throw new BadInputException(what.get() + ": TLC cannot evaluate the spec: " + problem + advice, e);
+        }
+    }
+
+    /**
      * The steps by an action, as far as a line tells its arguments.
      *
      * @param where what else the line says about the arguments and the state before
-     * @param withDifferent whether to return steps that differ from {@code where}, too
+     * @param bounds is told whether the arguments are in the bounds of the quantifiers
+     * @throws Routes.TooManyChoices if the line says too little about the arguments
      */
-    List<Step> steps(ActionPattern action, List<Check> where, Fields line, GraphState state, boolean withDifferent) {
-        List<Optional<Value>> arguments = action.arguments().stream()
-                .map(argument ->
-                        argument.equals(Expression.UNKNOWN) ? Optional.<Value>empty() : value(argument, line, state))
-                .toList();
-        Predicate<Call> wanted = call -> !call.name().equals(action.name()) || fits(call, arguments);
-        if (branches.size() > CACHED) {
-            branches.clear();
-        }
+    List<Step> steps(
+            ActionPattern action, List<Check> where, Fields line, GraphState state, Consumer<Routes.Found> bounds) {
+        Routes.Found found =
+                routes.find(action.name(), arguments(action, where, line, state), state, Routes.MOST_CHOICES);
+        bounds.accept(found);
         List<Step> steps = new ArrayList<>();
-        for (Branch branch : branches.computeIfAbsent(
-                List.of(action.name(), arguments),
-                key -> actions.branches().stream()
-                        .filter(each -> actions.leadsTo(each, action.name())
-                                && each.calls().stream().allMatch(wanted))
-                        .toList())) {
-            for (Branch whole : actions.branches(branch, state, wanted)) {
-                Optional<Call> call = whole.calls().stream()
-                        .filter(each -> each.name().equals(action.name()))
-                        .findFirst();
-                if (call.isEmpty()) {
-                    continue;
-                }
-                List<String> differences = differences(where, call.get(), line, state);
-                if (differences.isEmpty() || withDifferent) {
-                    for (GraphState after : actions.successors(whole, state)) {
-                        steps.add(new Step(whole.calls(), settled(state, after), differences));
-                    }
-                }
+        for (Branch branch : found.branches()) {
+            if (differences(where, branch.last(), line, state).isEmpty()) {
+                steps.addAll(steps(branch, state, List.of(), Routes.MOST_CHOICES));
             }
         }
         return steps;
+    }
+
+    /** The same, together with steps that differ from {@code where}, as far as these can be listed. */
+    List<Step> similarSteps(ActionPattern action, List<Check> where, Fields line, GraphState state) {
+        try {
+            List<PartialValue> arguments = arguments(action, List.of(), line, state);
+            List<Step> steps = new ArrayList<>();
+            for (Branch branch :
+                    routes.find(action.name(), arguments, state, FEW_CHOICES).branches()) {
+                steps.addAll(steps(branch, state, differences(where, branch.last(), line, state), FEW_CHOICES));
+            }
+            return steps;
+        } catch (RuntimeException e) {
+            // These steps only explain a failure. The verdict does not depend on them.
+            return steps(action, where, line, state, found -> {});
+        }
+    }
+
+    private List<Step> steps(Branch branch, GraphState state, List<String> differences, int most) {
+        List<Step> steps = new ArrayList<>();
+        routes.steps(
+                branch, state, most, (calls, after) -> steps.add(new Step(calls, settled(state, after), differences)));
+        return steps;
+    }
+
+    /** What a line says about each parameter of an action. */
+    private List<PartialValue> arguments(ActionPattern action, List<Check> where, Fields line, GraphState state) {
+        List<String> parameters = names.get(action.name());
+        List<PartialValue> known = new ArrayList<>(Collections.nCopies(parameters.size(), PartialValue.UNKNOWN));
+        for (int i = 0; i < action.arguments().size(); i++) {
+            Expression argument = action.arguments().get(i);
+            if (!argument.equals(Expression.UNKNOWN)) {
+                known.set(i, value(argument, line, state).map(PartialValue::of).orElse(PartialValue.UNKNOWN));
+            }
+        }
+        for (Check check : where) {
+            List<PartialValue> more = value(check.log(), line, state)
+                    .map(log -> definitions
+                            .get(new Definition(check.spec(), parameters))
+                            .arguments(known.size(), log))
+                    .orElse(List.of());
+            for (int i = 0; i < more.size(); i++) {
+                known.set(i, known.get(i).and(more.get(i)));
+            }
+        }
+        return known;
     }
 
     /** Whether a step is within the constraints of the model. */
@@ -266,27 +336,41 @@ final class MappedSpec {
         return evaluator.isWithinModel(from, to);
     }
 
-    /** All steps that the spec allows in a state. */
+    /**
+     * All steps that the spec allows in a state.
+     *
+     * @throws Routes.TooManyChoices if they cannot be listed
+     */
     List<Step> steps(GraphState state) {
-        List<Step> steps = new ArrayList<>();
-        for (Branch branch : actions.branches(state)) {
-            for (GraphState after : actions.successors(branch, state)) {
-                steps.add(new Step(branch.calls(), settled(state, after)));
-            }
-        }
-        return steps;
+        return steps(routes.next(), state, List.of(), FEW_CHOICES);
     }
 
-    private static boolean fits(Call call, List<Optional<Value>> arguments) {
-        for (int i = 0; i < arguments.size(); i++) {
-            if (arguments.get(i).isPresent()
-                    && !Likeness.fits(
-                            TlcValues.toValue(call.arguments().get(i)),
-                            arguments.get(i).get())) {
-                return false;
+    /** The actions that the spec allows in a state, in the terms of the mapping where it has any. */
+    SortedSet<String> allowed(GraphState state) {
+        SortedSet<String> allowed = new TreeSet<>();
+        for (String name : Stream.concat(
+                        loggedActions().stream(), mapping.hidden().stream().map(ActionPattern::name))
+                .toList()) {
+            try {
+                List<PartialValue> unknown = Collections.nCopies(names.get(name).size(), PartialValue.UNKNOWN);
+                for (Branch branch :
+                        routes.find(name, unknown, state, FEW_CHOICES).branches()) {
+                    routes.steps(branch, state, FEW_CHOICES, (calls, after) -> allowed.add(label(calls)));
+                }
+            } catch (RuntimeException e) {
+                // Its arguments cannot be listed, or TLC cannot evaluate it here. The verdict does not depend on that.
+                allowed.add("perhaps " + name + " with some arguments");
             }
         }
-        return true;
+        return allowed;
+    }
+
+    private String label(List<Call> calls) {
+        return calls.stream()
+                .filter(call -> isNamed(call.name()))
+                .reduce((outer, inner) -> inner)
+                .orElse(calls.get(calls.size() - 1))
+                .toString();
     }
 
     /** Where a state differs from what a line says; one sentence for each difference. */
@@ -342,7 +426,7 @@ final class MappedSpec {
         } catch (RuntimeException e) {
             throw new BadInputException(
                     "%s: %s: TLC cannot evaluate it for this line: %s"
-                            .formatted(mapping.file(), definition.expression.filled(line), e.getMessage()),
+                            .formatted(mapping.file(), definition.expression.filled(line), SpecEvaluator.message(e)),
                     e);
         }
     }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /**
  * A mapping file, which says how the lines of a log correspond to the actions and variables of a spec. {@code LOGS.md}
@@ -73,11 +74,15 @@ record Mapping(
      * The lines of one kind.
      *
      * @param event matches the text of the event
-     * @param steps the steps that such a line stands for, each with its alternatives
+     * @param steps the steps that such a line stands for, in their order
      * @param where what the line says about the arguments of the action
      * @param state what the line says about the state after the event
      */
-    record Rule(Pattern event, List<List<ActionPattern>> steps, List<Check> where, List<Check> state) {}
+    record Rule(Pattern event, List<StepPattern> steps, List<Check> where, List<Check> state) {
+        Stream<ActionPattern> actions() {
+            return steps.stream().flatMap(step -> step.actions().stream());
+        }
+    }
 
     /**
      * Reads a mapping file.
@@ -107,7 +112,7 @@ record Mapping(
             fields(root.path("values")).forEach((name, value) -> values.put(name, text(value)));
             List<ActionPattern> hidden = new ArrayList<>();
             for (JsonNode action : root.path("hidden")) {
-                hidden.addAll(actions("hidden", text(action)));
+                hidden.addAll(step("hidden", text(action)).actions());
             }
             return new Mapping(
                     file,
@@ -132,11 +137,11 @@ record Mapping(
                 checkKeys(at + ".", rule, RULE_KEYS);
             }
             JsonNode action = isSimple ? rule : rule.path("action");
-            List<List<ActionPattern>> steps = new ArrayList<>();
+            List<StepPattern> steps = new ArrayList<>();
             if (action.isArray()) {
-                action.forEach(step -> steps.add(actions(at, text(step))));
+                action.forEach(step -> steps.add(step(at, text(step))));
             } else if (action.isValueNode() && !action.isNull()) {
-                steps.add(actions(at, text(action)));
+                steps.add(step(at, text(action)));
             }
             return new Rule(
                     pattern(at, name),
@@ -156,9 +161,9 @@ record Mapping(
             return checks;
         }
 
-        private List<ActionPattern> actions(String at, String text) {
+        private StepPattern step(String at, String text) {
             try {
-                return ActionPattern.parse(text);
+                return StepPattern.parse(text);
             } catch (IllegalArgumentException e) {
                 throw wrong(at, e.getMessage());
             }

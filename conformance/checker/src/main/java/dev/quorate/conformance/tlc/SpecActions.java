@@ -3,12 +3,14 @@ package dev.quorate.conformance.tlc;
 import dev.quorate.conformance.model.BadInputException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tla2sany.semantic.ExprNode;
@@ -40,15 +42,21 @@ import util.UniqueString;
  * of {@code \E m \in messages : Receive(m)}, and the actions of {@code Next == (A \/ B) /\ C}.
  */
 public final class SpecActions {
-    private static final String EXISTS = "$BoundedExists";
-    private static final String IF = "$IfThenElse";
+    static final String EXISTS = "$BoundedExists";
+    static final String IF = "$IfThenElse";
+    private static final String CASE = "$Case";
 
     private final Tool tool;
     private final boolean splitsActions;
     private final Branch next;
-    private final List<Branch> branches = new ArrayList<>();
     private final Map<String, List<String>> names = new LinkedHashMap<>();
     private final Set<String> outer = new HashSet<>();
+
+    /** Remembers {@link #leadsToAction} for a formula outside an action and inside one. */
+    private final Map<List<Object>, Boolean> leading = new HashMap<>();
+
+    /** The branches, as far as they do not depend on the state. Made on demand: a bound may be too large for it. */
+    private List<Branch> branches;
 
     /** Stands for one conjunct of a conjunction, and has its own context. */
     private final FormalParamNode conjunct;
@@ -86,7 +94,12 @@ public final class SpecActions {
             return new Branch(part, inside, calls, within, null);
         }
 
-        private List<String> path() {
+        /** The innermost of the definitions that lead to this branch. */
+        public Call last() {
+            return calls.get(calls.size() - 1);
+        }
+
+        List<String> path() {
             return calls.stream().map(Call::name).toList();
         }
     }
@@ -116,7 +129,6 @@ public final class SpecActions {
         next = new Branch(relation.pred, relation.con, calls, null, null);
         calls.forEach(call -> names.put(call.name, call.parameters));
         collect(next.formula, next.path(), names, outer);
-        split(next, TLCState.Empty, call -> true, branches);
     }
 
     /** The names of all definitions that lead to an action, with the names of their parameters. */
@@ -129,44 +141,30 @@ public final class SpecActions {
         return names.keySet().stream().filter(name -> !outer.contains(name)).toList();
     }
 
-    /** Whether a branch, or a choice that is left in it, applies a definition of this name. */
-    public boolean leadsTo(Branch branch, String name) {
-        Map<String, List<String>> left = new LinkedHashMap<>();
-        if (branch.action == null) {
-            collect(branch.formula, branch.path(), left, new HashSet<>());
-        }
-        return left.containsKey(name) || branch.path().contains(name);
+    /** The next-state relation as a whole. */
+    Branch next() {
+        return next;
     }
 
     /** All branches, as far as they do not depend on the state. */
     public List<Branch> branches() {
+        if (branches == null) {
+            branches = split(next, TLCState.Empty, everyChoice(TLCState.Empty), call -> {});
+        }
         return branches;
-    }
-
-    /** All branches in a state. */
-    public List<Branch> branches(GraphState state) {
-        return branches.stream()
-                .flatMap(branch -> branches(branch, state, call -> true).stream())
-                .toList();
     }
 
     /**
      * Makes the choices that depend on the state.
      *
-     * @param wanted whether to follow a call; the others are left out
+     * @param entered receives each call on the way, also if it has no branch
      */
-    public List<Branch> branches(Branch branch, GraphState state, Predicate<Call> wanted) {
+    public List<Branch> branches(Branch branch, GraphState state, Consumer<Call> entered) {
         if (branch.action != null) {
             return List.of(branch);
         }
-        List<Branch> found = new ArrayList<>();
-        for (Conjunct part = branch.within; part != null; part = part.within) {
-            if (!isAllowed(part, (TLCState) state.state())) {
-                return found;
-            }
-        }
-        split(branch, (TLCState) state.state(), wanted, found);
-        return found;
+        TLCState before = (TLCState) state.state();
+        return areAllowed(branch.within, before) ? split(branch, before, everyChoice(before), entered) : List.of();
     }
 
     /**
@@ -175,45 +173,82 @@ public final class SpecActions {
      * @throws BadInputException if the spec leaves a variable without a value
      */
     public List<GraphState> successors(Branch branch, GraphState state) {
-        return GraphState.all(
-                tool.getNextStates(branch.action, (TLCState) state.state()), branch.calls.get(branch.calls.size() - 1));
+        return GraphState.all(tool.getNextStates(branch.action, (TLCState) state.state()), branch.last());
     }
 
-    /** Splits a branch. In the empty state, it stops at the first choice that depends on the state. */
-    private void split(Branch branch, TLCState state, Predicate<Call> wanted, List<Branch> found) {
-        Context context = branch.context;
-        List<SemanticNode> parts = parts(branch.formula, branch.calls.size() > 1);
-        if (!leadsToAction(branch.formula, branch.calls.size() > 1)) {
-            found.add(new Branch(branch.formula, context, branch.calls, branch.within, action(branch)));
+    private Function<Branch, List<Context>> everyChoice(TLCState state) {
+        return branch -> contexts(tool, (OpApplNode) branch.formula, branch.context, state);
+    }
+
+    /**
+     * Splits a branch. In the empty state, it stops at the first choice that depends on the state.
+     *
+     * @param choices gives the contexts for a branch that begins with a quantifier
+     */
+    List<Branch> split(Branch branch, TLCState state, Function<Branch, List<Context>> choices, Consumer<Call> entered) {
+        boolean isInAction = branch.calls.size() > 1;
+        if (!leadsToAction(branch.formula, isInAction)) {
+            return List.of(new Branch(branch.formula, branch.context, branch.calls, branch.within, action(branch)));
         } else if (state == TLCState.Empty && needsState(branch)) {
-            found.add(branch);
+            return List.of(branch);
         } else if (definition(branch.formula) != null) {
-            call(branch, (OpApplNode) branch.formula, state, wanted, found);
-        } else if (!(branch.formula instanceof OpApplNode application)) {
-            split(branch.of(parts.get(0), inside(branch.formula, context)), state, wanted, found);
-        } else if (is(application, EXISTS)) {
-            for (Context each : contexts(tool, application, context, state)) {
-                split(branch.of(parts.get(0), each), state, wanted, found);
-            }
-        } else if (is(application, IF)) {
-            boolean holds = isTrue(application.getArgs()[0], context, state);
-            split(branch.of(parts.get(holds ? 0 : 1), context), state, wanted, found);
-        } else if (isConjunction(application)) {
-            int index = Arrays.asList(application.getArgs()).indexOf(parts.get(0));
-            Conjunct within = new Conjunct(application, index, context, branch.within);
-            if (state == TLCState.Empty || isAllowed(within, state)) {
-                split(new Branch(parts.get(0), context, branch.calls, within, null), state, wanted, found);
-            }
-        } else {
-            parts.forEach(part -> split(branch.of(part, context), state, wanted, found));
+            Branch body = call(branch, (OpApplNode) branch.formula, state);
+            entered.accept(body.last());
+            return split(body, state, choices, entered);
         }
+        List<Branch> found = new ArrayList<>();
+        for (SemanticNode part : parts(branch.formula, isInAction)) {
+            enter(branch, part, state, choices).forEach(inner -> found.addAll(split(inner, state, choices, entered)));
+        }
+        return found;
+    }
+
+    /** The branches for one part of a formula, or for the body of the definition that it applies. */
+    List<Branch> enter(Branch branch, SemanticNode part, TLCState state, Function<Branch, List<Context>> choices) {
+        Context context = branch.context;
+        if (!(branch.formula instanceof OpApplNode application)) {
+            return List.of(branch.of(part, inside(branch.formula, context)));
+        } else if (definition(application) != null) {
+            return List.of(call(branch, application, state));
+        } else if (is(application, EXISTS)) {
+            return choices.apply(branch).stream()
+                    .map(each -> branch.of(part, each))
+                    .toList();
+        } else if (isConjunction(application)) {
+            int index = Arrays.asList(application.getArgs()).indexOf(part);
+            Conjunct within = new Conjunct(application, index, context, branch.within);
+            return state == TLCState.Empty || isAllowed(within, state)
+                    ? List.of(new Branch(part, context, branch.calls, within, null))
+                    : List.of();
+        }
+        boolean isTaken = !is(application, IF, CASE) || part.equals(selected(application, context, state));
+        return isTaken ? List.of(branch.of(part, context)) : List.of();
+    }
+
+    /** The part that an IF or a CASE selects. Like TLC, this takes the first arm whose condition holds. */
+    private SemanticNode selected(OpApplNode choice, Context context, TLCState state) {
+        if (is(choice, IF)) {
+            return choice.getArgs()[isTrue(choice.getArgs()[0], context, state) ? 1 : 2];
+        }
+        return arms(choice).stream()
+                .filter(arm -> arm[0] == null || isTrue(arm[0], context, state))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalStateException("no condition of a CASE is true: " + choice.getLocation()))[1];
+    }
+
+    /** The condition and the result of each arm of a CASE. The condition of OTHER is null. */
+    private static List<ExprOrOpArgNode[]> arms(SemanticNode formula) {
+        return Arrays.stream(((OpApplNode) formula).getArgs())
+                .map(arm -> ((OpApplNode) arm).getArgs())
+                .toList();
     }
 
     /** Whether the next choice in a branch, or the next arguments, depend on the state. */
     private boolean needsState(Branch branch) {
         if (!(branch.formula instanceof OpApplNode application)) {
             return false;
-        } else if (is(application, IF)) {
+        } else if (is(application, IF, CASE)) {
             return true;
         }
         ExprOrOpArgNode[] values =
@@ -232,8 +267,7 @@ public final class SpecActions {
         }
     }
 
-    private void call(
-            Branch branch, OpApplNode application, TLCState state, Predicate<Call> wanted, List<Branch> found) {
+    private Branch call(Branch branch, OpApplNode application, TLCState state) {
         OpDefNode definition = definition(application);
         Context inside = branch.context;
         List<Object> arguments = new ArrayList<>();
@@ -244,11 +278,12 @@ public final class SpecActions {
         }
         Call call = new Call(
                 name(application, branch.path()), parameters(application), arguments, definition.getBody(), inside);
-        if (wanted.test(call)) {
-            List<Call> calls =
-                    Stream.concat(branch.calls.stream(), Stream.of(call)).toList();
-            split(new Branch(definition.getBody(), inside, calls, branch.within, null), state, wanted, found);
-        }
+        List<Call> calls = Stream.concat(branch.calls.stream(), Stream.of(call)).toList();
+        return new Branch(definition.getBody(), inside, calls, branch.within, null);
+    }
+
+    private boolean areAllowed(Conjunct part, TLCState state) {
+        return part == null || (areAllowed(part.within, state) && isAllowed(part, state));
     }
 
     /** Whether the guards before a conjunct hold. Without them, TLC may be unable to evaluate the conjunct. */
@@ -334,25 +369,30 @@ public final class SpecActions {
     }
 
     /** The name of a definition. Inside {@code A!Next}, the action {@code Up} is {@code A!Up}. */
-    private static String name(OpApplNode application, List<String> path) {
+    static String name(OpApplNode application, List<String> path) {
         String around = path.isEmpty() ? "" : path.get(path.size() - 1);
         return around.substring(0, around.lastIndexOf('!') + 1)
                 + application.getOperator().getName();
     }
 
-    private static List<String> parameters(OpApplNode application) {
+    static List<String> parameters(OpApplNode application) {
         return Arrays.stream(((OpDefNode) application.getOperator()).getParams())
                 .map(parameter -> parameter.getName().toString())
                 .toList();
     }
 
     private boolean leadsToAction(SemanticNode formula, boolean isInAction) {
-        return definition(formula) != null
-                || parts(formula, isInAction).stream().anyMatch(part -> leadsToAction(part, isInAction));
+        List<Object> question = List.of(formula, isInAction);
+        if (!leading.containsKey(question)) {
+            boolean leads = definition(formula) != null
+                    || parts(formula, isInAction).stream().anyMatch(part -> leadsToAction(part, isInAction));
+            leading.put(question, leads);
+        }
+        return leading.get(question);
     }
 
     /** The parts of a formula that can be actions of their own. */
-    private List<SemanticNode> parts(SemanticNode formula, boolean isInAction) {
+    List<SemanticNode> parts(SemanticNode formula, boolean isInAction) {
         if (formula instanceof LetInNode let) {
             return List.of(let.getBody());
         } else if (formula instanceof LabelNode label) {
@@ -365,6 +405,11 @@ public final class SpecActions {
             return List.of(arguments);
         } else if (is(formula, IF) && !isAction(arguments[0])) {
             return List.of(arguments[1], arguments[2]);
+        } else if (is(formula, CASE)) {
+            List<ExprOrOpArgNode[]> arms = arms(formula);
+            return arms.stream().anyMatch(arm -> arm[0] != null && isAction(arm[0]))
+                    ? List.of()
+                    : arms.stream().<SemanticNode>map(arm -> arm[1]).toList();
         }
         return isConjunction(formula) && (splitsActions || !isInAction) ? conjunct(arguments, isInAction) : List.of();
     }
@@ -396,7 +441,7 @@ public final class SpecActions {
     }
 
     /** The definition that a formula applies; null if it is not an action that the spec defines. */
-    private OpDefNode definition(SemanticNode formula) {
+    OpDefNode definition(SemanticNode formula) {
         return formula instanceof OpApplNode application
                         && isAction(application)
                         && Arrays.stream(application.getArgs())
@@ -410,19 +455,22 @@ public final class SpecActions {
                 : null;
     }
 
-    private static boolean isAction(ExprOrOpArgNode expression) {
+    static boolean isAction(ExprOrOpArgNode expression) {
         return expression.getLevel() >= LevelConstants.ActionLevel;
     }
 
     private static boolean isChoice(SemanticNode formula) {
-        return is(formula, "$DisjList", "\\lor", EXISTS);
+        return is(formula, "$DisjList", "\\lor")
+                || (is(formula, EXISTS)
+                        && Arrays.stream(((OpApplNode) formula).getBdedQuantBounds())
+                                .noneMatch(SpecActions::isAction));
     }
 
-    private static boolean isConjunction(SemanticNode formula) {
+    static boolean isConjunction(SemanticNode formula) {
         return is(formula, "$ConjList", "\\land");
     }
 
-    private static boolean is(SemanticNode formula, String... operators) {
+    static boolean is(SemanticNode formula, String... operators) {
         return formula instanceof OpApplNode application
                 && List.of(operators)
                         .contains(application.getOperator().getName().toString());

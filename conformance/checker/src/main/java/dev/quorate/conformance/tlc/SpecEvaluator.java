@@ -6,6 +6,7 @@ import dev.quorate.conformance.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,17 @@ public final class SpecEvaluator {
         }
     }
 
+    /** What an exception of TLC says. TLC wraps some of them, and then puts the name of a class before the text. */
+    public static String message(RuntimeException failure) {
+        Throwable cause = failure;
+        while (cause.getMessage() == null && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return String.valueOf(cause.getMessage())
+                .replaceAll("(?:[a-z]\\w*\\.)+[\\w$]+Exception: ", "")
+                .strip();
+    }
+
     /** A definition of the root module, which can be evaluated for any arguments. */
     public final class Definition {
         private final OpDefNode definition;
@@ -104,6 +116,15 @@ public final class SpecEvaluator {
             TLCState after = (TLCState) to.state();
             return TlcMaker.whole(
                     tool.eval(definition.getBody(), context(arguments), before, after, EvalControl.Clear), null);
+        }
+
+        /** What its first arguments are, as far as that follows from its value and its form, such as {@code m.to}. */
+        public List<PartialValue> arguments(int count, Value value) {
+            Map<SymbolNode, PartialValue> known = new HashMap<>();
+            PartialValue.of(value).assign(definition.getBody(), name -> tool.lookup(name, Context.Empty, false), known);
+            return Arrays.stream(definition.getParams(), 0, count)
+                    .map(parameter -> known.getOrDefault(parameter, PartialValue.UNKNOWN))
+                    .toList();
         }
 
         private Context context(List<Object> arguments) {
@@ -262,6 +283,11 @@ public final class SpecEvaluator {
                 tool,
                 (TLCState) from.state(),
                 to.map(state -> (TLCState) state.state()).orElse(TLCState.Empty));
+    }
+
+    /** The actions of the spec, for a caller that knows their arguments. */
+    public Routes routes() {
+        return new Routes(tool);
     }
 
     /** All initial states. */

@@ -40,7 +40,7 @@ public interface Syntax {
 
     /** Does some work with a copy of TLC, because both keep their data in static fields. */
     static <T> T with(Function<Syntax, T> work) {
-        TlcLoader copy = TlcLoader.borrow(List.of());
+        TlcLoader copy = TlcLoader.borrow();
         try {
             return work.apply((Syntax) copy.create(SpecSyntax.class.getName()));
         } finally {

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * A class loader that loads a separate copy of TLC, together with the code that works on TLC's values. TLC keeps its
  * data in static fields, so each spec that is checked in parallel needs its own copy.
  *
- * <p>A copy of the bundled TLC has the changes of {@link TlcPatches}.
+ * <p>It is always the bundled TLC, with the changes of {@link TlcPatches}: that code depends on its internals.
  */
 public final class TlcLoader extends URLClassLoader {
     private static final List<String> OWN = List.of(
@@ -35,8 +35,11 @@ public final class TlcLoader extends URLClassLoader {
             "dev.quorate.conformance.engine.search.",
             "dev.quorate.conformance.mapping.",
             "dev.quorate.conformance.validation.",
+            "dev.quorate.conformance.tlc.Bound",
             "dev.quorate.conformance.tlc.GraphState",
             "dev.quorate.conformance.tlc.ParserMessages",
+            "dev.quorate.conformance.tlc.PartialValue",
+            "dev.quorate.conformance.tlc.Route",
             "dev.quorate.conformance.tlc.Spec",
             "dev.quorate.conformance.tlc.TlcMaker",
             "dev.quorate.conformance.tlc.TlcNames",
@@ -50,39 +53,28 @@ public final class TlcLoader extends URLClassLoader {
             "dev.quorate.conformance.validation.SnapshotReplay",
             "dev.quorate.conformance.validation.Validation");
 
-    /** Copies that have no work, by their jars. They are used again, because the JVM has compiled them. */
-    private static final Map<List<Path>, Deque<TlcLoader>> IDLE = new ConcurrentHashMap<>();
+    /** Copies that have no work. They are used again, because the JVM has compiled them. */
+    private static final Deque<TlcLoader> IDLE = new ConcurrentLinkedDeque<>();
 
     /** The files on the class path. For each spec, TLC asks again for dozens that none of the many jars has. */
     private static final Map<String, Optional<URL>> INHERITED = new ConcurrentHashMap<>();
 
-    private final List<Path> jars;
     private volatile boolean hasOverrides;
 
-    /** A copy of the bundled TLC. */
+    /** A new copy. */
     public TlcLoader() {
-        this(List.of());
+        super(new URL[0], TlcLoader.class.getClassLoader());
     }
 
-    private TlcLoader(List<Path> jars) {
-        super(jars.stream().map(TlcLoader::url).toArray(URL[]::new), TlcLoader.class.getClassLoader());
-        this.jars = jars;
-    }
-
-    /**
-     * A copy that nobody else uses until it is released.
-     *
-     * @param jars another TLC; empty for the bundled one
-     */
-    public static TlcLoader borrow(List<Path> jars) {
-        Deque<TlcLoader> idle = IDLE.computeIfAbsent(jars, any -> new ConcurrentLinkedDeque<>());
-        return Optional.ofNullable(idle.poll()).orElseGet(() -> new TlcLoader(jars));
+    /** A copy that nobody else uses until it is released. */
+    public static TlcLoader borrow() {
+        return Optional.ofNullable(IDLE.poll()).orElseGet(TlcLoader::new);
     }
 
     /** Lets another spec use this copy, unless it has a spec's classes, or an interruption may have left it in any state. */
     public void release() {
         if (!hasOverrides && !Thread.currentThread().isInterrupted()) {
-            IDLE.get(jars).push(this);
+            IDLE.push(this);
         }
     }
 
@@ -99,34 +91,26 @@ public final class TlcLoader extends URLClassLoader {
             constructor.setAccessible(true);
             return constructor.newInstance();
         } catch (ReflectiveOperationException e) {
-            throw unusable(e);
+            throw new IllegalStateException("cannot load TLC", e);
         }
-    }
-
-    private RuntimeException unusable(Throwable e) {
-        return jars.isEmpty()
-                ? new IllegalStateException("cannot load TLC", e)
-                : new BadInputException(jars.get(0) + ": unsupported version of TLC: " + e, e);
     }
 
     /**
      * Does some work in a copy of TLC that nobody else uses meanwhile.
      *
      * @param work has a constructor without parameters; the copy loads this class again
+     * @param options only the time limit and the properties count
      * @param undecided makes a result from the reason why the work has none
      */
     public static <J, R> R run(
             Class<? extends Function<J, R>> work, J job, TlcOptions options, Function<String, R> undecided) {
         Project.requireInThisJvm(options.properties());
-        if (!options.jars().isEmpty()) {
-            TlcRun.checkJars(options.jars());
-        }
         Supplier<R> late = () -> undecided.apply(TimeLimit.message(options.timeout()));
         return TimeLimit.within(
                 options.timeout(),
                 () -> {
                     try {
-                        return inCopy(work, job, options.jars());
+                        return inCopy(work, job);
                     } catch (TimeLimit.Over e) {
                         return late.get();
                     } catch (OutOfMemoryError e) {
@@ -138,8 +122,8 @@ public final class TlcLoader extends URLClassLoader {
                 late);
     }
 
-    private static <J, R> R inCopy(Class<? extends Function<J, R>> work, J job, List<Path> jars) {
-        TlcLoader copy = borrow(jars);
+    private static <J, R> R inCopy(Class<? extends Function<J, R>> work, J job) {
+        TlcLoader copy = borrow();
         try {
             @SuppressWarnings("unchecked") // It is the same class but for its loader.
             Function<J, R> function = (Function<J, R>) copy.create(work.getName());
@@ -152,8 +136,6 @@ public final class TlcLoader extends URLClassLoader {
             TimeLimit.check();
             copy.release();
             throw e;
-        } catch (LinkageError e) {
-            throw copy.unusable(e);
         }
     }
 
@@ -172,7 +154,7 @@ public final class TlcLoader extends URLClassLoader {
         }
     }
 
-    /** The jars go before the bundled TLC. */
+    /** A spec's own classes go before the bundled TLC. */
     @Override
     public URL getResource(String name) {
         URL own = findResource(name);
@@ -186,7 +168,7 @@ public final class TlcLoader extends URLClassLoader {
 
     private Class<?> define(String name) throws ClassNotFoundException {
         String type = name.replace('.', '/');
-        Optional<byte[]> patched = jars.isEmpty() ? TlcPatches.code(type) : Optional.empty();
+        Optional<byte[]> patched = TlcPatches.code(type);
         byte[] code = patched.isPresent() ? patched.get() : read(type);
         // The JVM puts only classes with a known source into its archive, which makes the start faster.
         return defineClass(name, code, 0, code.length, TlcLoader.class.getProtectionDomain());

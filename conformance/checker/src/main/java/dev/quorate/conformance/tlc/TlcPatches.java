@@ -135,6 +135,8 @@ final class TlcPatches {
             call(VALUE + "MethodValue.<init>(", "java/lang/invoke/MethodHandle.asSpreader", SAVINGS + "spreader", "md"),
             call(VALUE + "MethodValue.apply([", "java/lang/Throwable.getMessage", SAVINGS + "message"),
             body("util/TLAFlightRecorder.message(", SAVINGS + "unrecorded", "message"),
+            // No bug: the check of a log does not list the values of a quantifier.
+            call(TOOL + "getActionsAppl(", TOOL + "contexts", "tlc2/tool/impl/ActionSplitting.contexts"),
             // No bugs: these two classes would not notice the engine's hidden values.
             result(VALUE + "ModelValue.equals(", "tlc2/value/impl/Hidden.equalsModelValue", "this", "obj"),
             result(VALUE + "ModelValue.compareTo(", "tlc2/value/impl/Hidden.compareToModelValue", "this", "obj"),

@@ -201,7 +201,7 @@ public final class TlcRun {
     }
 
     /** Refuses a list of jars whose first one is not TLC. */
-    static void checkJars(List<Path> jars) {
+    private static void checkJars(List<Path> jars) {
         Path jar = jars.get(0).toAbsolutePath();
         if (!isTlc(jar)) {
             throw new BadInputException(jar + ": not a tla2tools.jar; expected a jar that contains " + TLC_CLASS);

@@ -1,7 +1,6 @@
 package dev.quorate.conformance.validation;
 
 import dev.quorate.conformance.model.BadInputException;
-import dev.quorate.conformance.model.Progress;
 import dev.quorate.conformance.tlc.GraphState;
 import dev.quorate.conformance.tlc.TimeLimit;
 import dev.quorate.conformance.tlc.TlcValues;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,7 +47,7 @@ public final class LogSearch {
     /** Whether hidden steps are tried before every line, and not only where a line needs them. */
     private final boolean isThorough;
 
-    private final Progress progress;
+    private final ValidationProgress progress;
     private final Map<String, Long> actions = new TreeMap<>();
 
     /** The fingerprints of the states that the run has certainly reached, if they are wanted. */
@@ -65,10 +63,16 @@ public final class LogSearch {
     /** Whether there were too many states to try all hidden steps. */
     private boolean isIncomplete;
 
-    private LogSearch(SpecLog log, boolean isThorough, boolean countsStates, Consumer<String> progress) {
+    /** Whether there is no verdict because of the number of states. */
+    private boolean hasTooManyStates;
+
+    /** The first line that was explained, but that might have other explanations in a larger model. */
+    private Optional<String> outsideModel = Optional.empty();
+
+    private LogSearch(SpecLog log, boolean isThorough, boolean countsStates, ValidationProgress progress) {
         this.log = log;
         this.isThorough = isThorough;
-        this.progress = new Progress(progress);
+        this.progress = progress;
         certain = countsStates ? Optional.of(new HashSet<>()) : Optional.empty();
     }
 
@@ -79,15 +83,18 @@ public final class LogSearch {
      * @param log opens the log at its start
      * @param states receives the fingerprints of the states that the run has certainly reached
      */
-    public static Validation search(Supplier<SpecLog> log, Optional<Set<Long>> states, Consumer<String> progress) {
+    public static Validation search(Supplier<SpecLog> log, Optional<Set<Long>> states, ValidationProgress progress) {
         long start = System.nanoTime();
         long cpuStart = cpuNanos();
         LogSearch quick = new LogSearch(log.get(), false, states.isPresent(), progress).run();
         LogSearch search = quick;
-        if (quick.status() == Status.FAILED && quick.log.hiddenSteps() > 0) {
+        if (quick.status() != Status.OK && !quick.hasTooManyStates && quick.log.hiddenSteps() > 0) {
             LogSearch thorough = new LogSearch(log.get(), true, states.isPresent(), progress).run();
-            quick.undecided = thorough.undecided.map("this may be wrong, if a hidden step happened earlier: "::concat);
-            search = thorough.undecided.isEmpty() ? thorough : quick;
+            search = thorough.hasTooManyStates ? quick : thorough;
+            if (thorough.hasTooManyStates && quick.undecided.isEmpty()) {
+                quick.undecided =
+                        thorough.undecided.map("this may be wrong, if a hidden step happened earlier: "::concat);
+            }
         }
         search.certain.ifPresent(found -> states.orElseThrow().addAll(found));
         return new Validation(
@@ -125,8 +132,8 @@ public final class LogSearch {
             Line line = next();
             while (line.last != null && advance(line)) {
                 explained++;
+                progress.explained(explained, log.lines());
                 TimeLimit.check();
-                progress.report(() -> "%,d lines explained".formatted(explained));
                 line = next();
             }
             return this;
@@ -142,22 +149,32 @@ public final class LogSearch {
 
         /** One of the events; null at the end of the log. */
         SpecLog.Event last;
+
+        /** An event with a value that the model lacks. */
+        Optional<String> outsideModel = Optional.empty();
     }
 
     /** Moves to the states after a line, unless there are none or too many. */
     private boolean advance(Line line) {
-        if (line.after.isEmpty()) {
+        if (line.after.isEmpty() && line.outsideModel.isPresent()) {
+            undecided = line.outsideModel;
+            return false;
+        } else if (line.after.isEmpty()) {
             failure = closestMismatch().describe(size(reached));
+            undecided = outsideModel.map("this may be wrong, because of an earlier line: "::concat);
             if (isIncomplete) {
+                hasTooManyStates = true;
                 undecided = Optional.of(
                         "this may be wrong: not all hidden steps were tried, because they lead to too many states");
             }
             return false;
         } else if (size(line.after) > MOST_STATES) {
+            hasTooManyStates = true;
             undecided = Optional.of(tooMany(line));
             return false;
         }
         reached = line.after;
+        outsideModel = outsideModel.or(() -> line.outsideModel);
         line.actions.forEach(action -> actions.merge(action, 1L, Long::sum));
         countState();
         log.forget(reached.keySet().stream().reduce(LogSearch::least).orElseThrow());
@@ -172,6 +189,10 @@ public final class LogSearch {
 
     /** Follows the next event. Adds the states after hidden steps to those that were reached before it. */
     private Line next() {
+        if (log.hiddenSteps() > 0
+                && reached.keySet().stream().allMatch(taken -> log.next(taken).isEmpty())) {
+            return new Line();
+        }
         Line line = isThorough ? new Line() : follow();
         for (int i = 0; i < log.hiddenSteps() && line.after.isEmpty(); i++) {
             int before = size(reached);
@@ -202,6 +223,8 @@ public final class LogSearch {
                 List<Long> then = new ArrayList<>(taken);
                 then.set(event.file(), taken.get(event.file()) + 1);
                 states.list().forEach(state -> follow(event, state, then, line));
+                line.outsideModel =
+                        line.outsideModel.or(() -> event.outsideModel().map(why -> event.place() + ": " + why));
             }
         });
         return line;

@@ -5,6 +5,7 @@ import dev.quorate.conformance.tlc.GraphState;
 import dev.quorate.conformance.value.Failure;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The log of one run, read in the terms of a spec. This is all that {@link LogSearch} needs to know about a format of
@@ -63,6 +64,14 @@ public interface SpecLog extends AutoCloseable {
 
         /** The steps of the spec that agree with the line. */
         List<Fit> fits(GraphState before);
+
+        /**
+         * Why a larger model might allow more steps than {@link #fits} has returned so far: the line has a value that
+         * a constant of the model lacks.
+         */
+        default Optional<String> outsideModel() {
+            return Optional.empty();
+        }
 
         /** For each outcome that the spec allows for this event, its differences from the line. */
         List<List<String>> differences(GraphState before);

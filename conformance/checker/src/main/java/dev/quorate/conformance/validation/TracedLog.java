@@ -50,7 +50,7 @@ final class TracedLog implements SpecLog {
 
     private TracedLog(Validation.Job job) {
         files = job.files();
-        survey = LogSurvey.of(files, job.progress());
+        survey = LogSurvey.of(files, job.progress().listener());
         log = new LoggedSteps(files, survey);
         TraceOperators.show(log);
         SpecEvaluator spec = TraceSpec.open(Binding.of(survey.header().spec()).orElseThrow(), job.library());

@@ -46,7 +46,7 @@ public record Validation(
     }
 
     /** The arguments of {@link #of}, for a copy of TLC. */
-    public record Job(List<Path> files, List<Path> library, Consumer<String> progress) {}
+    public record Job(List<Path> files, List<Path> library, ValidationProgress progress) {}
 
     /**
      * Validates a log.
@@ -64,7 +64,8 @@ public record Validation(
                         .formatted(files.get(0), spec, first.header().spec()));
             }
         }
-        return TlcLoader.run(TracedLog.Check.class, new Job(files, library, progress), options, Validation::undecided);
+        ValidationProgress run = new ValidationProgress(files, progress);
+        return TlcLoader.run(TracedLog.Check.class, new Job(files, library, run), options, run::result);
     }
 
     /** The result of a check that has not come to an end. */

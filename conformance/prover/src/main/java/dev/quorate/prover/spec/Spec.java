@@ -36,7 +36,7 @@ public interface Spec {
     static <T> T with(Model model, List<Path> library, Map<String, String> replacements, Function<Spec, T> work) {
         // With slashes, because that is how the result cache finds the classes that a result depends on.
         String reader = "dev/quorate/prover/tlc/TlcReader".replace('/', '.');
-        TlcLoader copy = TlcLoader.borrow(List.of());
+        TlcLoader copy = TlcLoader.borrow();
         try {
             return work.apply(((Reader) copy.create(reader)).read(model, library, replacements));
         } finally {

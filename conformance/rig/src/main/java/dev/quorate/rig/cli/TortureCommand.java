@@ -16,6 +16,7 @@ import dev.quorate.rig.processes.Torture.Result;
 import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.suite.cli.Console;
 import dev.quorate.suite.cli.TlcInputs;
+import dev.quorate.suite.cli.UnusedOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Runs a cluster of real processes under faults. */
 @Command(
@@ -43,6 +46,9 @@ final class TortureCommand implements Callable<Integer> {
 
     @Mixin
     private TlcInputs inputs;
+
+    @Spec
+    private CommandSpec command;
 
     @Option(
             names = "--protocol",
@@ -101,6 +107,7 @@ final class TortureCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         inputs.json().check();
+        UnusedOptions.refuse(command, "here, because only the bundled TLC can check logs", "--tla2tools");
         BadInputException.checkRange("--seconds", seconds, 1, MAX_SECONDS);
         BadInputException.checkRange("--servers", servers, 2, 7);
         BadInputException.checkRange("--clients", clients, 1, 64);

@@ -42,7 +42,8 @@ import picocli.CommandLine.Spec;
             "With traces, or folders of traces: checks that the Java code follows them.",
             "With logs: checks that a running system has behaved as SPEC allows. Several",
             "logs, one per process, are merged by their vector clocks. For the logs of",
-            "any other program, SPEC is a mapping file NAME.yaml."
+            "any other program, SPEC is a mapping file NAME.yaml.",
+            "Logs are always checked by the bundled TLC, not by that of --tla2tools."
         })
 final class ConformCommand implements Callable<Integer> {
     @Mixin
@@ -67,17 +68,26 @@ final class ConformCommand implements Callable<Integer> {
             }
             UnusedOptions.refuse(
                     command, "with a mapping file", "--home", "--size", "--output", "--workers", "--engine");
+            refuseOtherTlc();
             return Logs.checkMapped(paths.get(0), paths.subList(1, paths.size()), coverage, inputs.run());
         } else if (coverage) {
             throw new BadInputException("--coverage: works only with a mapping file NAME.yaml and its logs");
         } else if (names.size() > 1 && isName(names.get(0)) && !isName(names.get(1))) {
             UnusedOptions.refuse(command, "with logs", "--size", "--output", "--workers", "--engine");
+            refuseOtherTlc();
             return Logs.check(names.get(0), paths.subList(1, paths.size()), inputs.run());
         } else if (!names.isEmpty() && !isName(names.get(0))) {
             UnusedOptions.allowOnly(command, "with traces", "--json");
             return traces(paths);
         }
         return models();
+    }
+
+    private void refuseOtherTlc() {
+        UnusedOptions.refuse(
+                command,
+                "with logs, which only the bundled TLC can check. For more modules, use --library",
+                "--tla2tools");
     }
 
     /** Whether an argument names a spec or a model, and not a file. A spec goes before a folder of the same name. */

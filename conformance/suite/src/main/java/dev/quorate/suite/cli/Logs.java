@@ -56,7 +56,9 @@ final class Logs {
     }
 
     private int report(LogCheck check, String summary) {
-        if (lines(check) > MANY_LINES) {
+        // A run that the time limit has ended does not know its CPU time.
+        if (lines(check) > MANY_LINES
+                && check.runs().stream().noneMatch(run -> run.cpu().isZero())) {
             double cpuSeconds = check.runs().stream()
                     .mapToDouble(run -> run.cpu().toNanos() / 1e9)
                     .sum();

@@ -18,7 +18,6 @@ import dev.quorate.suite.Repository;
 import dev.quorate.suite.raft.RandomWalk;
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +35,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tlc2.TLC;
 
 /** Tests that logs of the correct code are accepted, and that changed logs are refused with a useful message. */
 @Tag("long")
@@ -136,18 +134,6 @@ class ValidationTest {
                 () -> Validation.of("abd", List.of(committed("abd")), library, TlcOptions.DEFAULT, text -> {}));
 
         assertTrue(refusal.getMessage().endsWith("Next has no action for the event Retry"), refusal::getMessage);
-    }
-
-    @Test
-    void anotherJarOfTlcCanCheckALog() throws URISyntaxException {
-        Path jar = Path.of(
-                TLC.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        TlcOptions other = new TlcOptions(List.of(jar), Optional.empty(), Optional.empty(), OptionalInt.empty());
-
-        assertEquals(
-                Status.OK,
-                Validation.of("abd", List.of(committed("abd")), library(), other, line -> {})
-                        .status());
     }
 
     @Test

@@ -141,6 +141,8 @@ class WrongVerdictsTest {
             simulate raft --replicas --reads lease           | --reads has no effect with --replicas
             conform --home . queue.yaml queue.log            | --home has no effect
             conform --workers 2 raft raft.ndjson             | --workers has no effect with logs
+            conform --tla2tools a.jar queue.yaml queue.log   | For more modules, use --library
+            conform --tla2tools a.jar raft raft.ndjson       | For more modules, use --library
             conform --size large raft.itf.json               | --size has no effect with traces
             show --steps raft                                | --steps has no effect on a list
             show --tlc raft/figure-8                         | --tlc has no effect on a trace

@@ -1,0 +1,64 @@
+package dev.quorate.conformance.validation;
+
+import dev.quorate.conformance.model.Progress;
+import dev.quorate.conformance.value.Status;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * How far the check of one run has come. The search writes it, and whoever ends the search at a time limit reads it
+ * from another thread.
+ */
+public final class ValidationProgress {
+    private final List<Path> files;
+    private final Consumer<String> listener;
+    private final Progress progress;
+    private volatile long lines;
+    private volatile long explained;
+    private volatile Validation result;
+
+    /**
+     * A check that has not started.
+     *
+     * @param listener is told the number of lines about once a second
+     */
+    public ValidationProgress(List<Path> files, Consumer<String> listener) {
+        this.files = files;
+        this.listener = listener;
+        progress = new Progress(listener);
+    }
+
+    public List<Path> files() {
+        return files;
+    }
+
+    public Consumer<String> listener() {
+        return listener;
+    }
+
+    /** Notes that events were explained. A second search of the same log does not take that back. */
+    public void explained(long events, long linesRead) {
+        lines = Math.max(lines, linesRead);
+        explained = Math.max(explained, events);
+        progress.report(() -> "%,d lines explained".formatted(events));
+    }
+
+    /** Notes the result, and returns it. */
+    public Validation finish(Validation validation) {
+        result = validation;
+        return validation;
+    }
+
+    /** The result if there is one; otherwise an undecided one, with this reason and the number of lines. */
+    public Validation result(String why) {
+        if (result != null) {
+            return result;
+        }
+        String story = "%s: %s; %,d lines were explained until then".formatted(files.get(0), why, explained);
+        return new Validation(
+                Status.UNDECIDED, files, lines, explained, 0, Map.of(), List.of(story), Duration.ZERO, Duration.ZERO);
+    }
+}
