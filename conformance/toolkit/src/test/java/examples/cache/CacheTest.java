@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 class CacheTest {
     @Test
     void theCacheIsCurrent() {
-        Quorate.spec("src/test/java/examples/cache/CachedValue.tla").isFollowedBy(CachedDatabase::new);
+        Quorate.spec("src/test/java/examples/cache/CachedValue.tla")
+                .ignoringResultOf("miss")
+                .isFollowedBy(CachedDatabase::new);
     }
 
     /** A database whose answers arrive when the spec says so, with the cache in front of it. */

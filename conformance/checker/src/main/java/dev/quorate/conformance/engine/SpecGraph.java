@@ -132,16 +132,16 @@ public interface SpecGraph extends AutoCloseable {
     List<Step> steps(State state);
 
     /**
-     * The actions that the spec does not enable in a state, from the outermost to the innermost as in {@link Step}. This
-     * includes an action only with arguments that are possible in this state: {@code \E m \in msgs: Receive(m)} concerns
-     * only messages that are in {@code msgs}.
+     * The actions that the spec does not enable in a state, from the outermost to the innermost as in {@link Step}.
+     * This includes an action only with arguments that are possible in this state: {@code \E m \in msgs: Receive(m)}
+     * concerns only messages that are in {@code msgs}.
      */
     List<List<Call>> disabled(State state);
 
     /**
      * The choices within an action, as further arguments. For {@code Receive(n) == \E m \in msgs : …}, it returns
-     * {@code Receive(n, m)} for each {@code m}. A choice is a name that {@code \E} binds around a formula with primes, or the
-     * new value in {@code x' \in S}.
+     * {@code Receive(n, m)} for each {@code m}. A choice is a name that {@code \E} binds around a formula with primes,
+     * or the new value in {@code x' \in S}.
      *
      * @param call a call of one of the steps or disabled actions of the state
      * @param to the state that the choices must lead to; empty for all that are possible, even if they are disabled

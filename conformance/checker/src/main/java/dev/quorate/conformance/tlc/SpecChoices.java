@@ -29,8 +29,8 @@ import tlc2.value.impl.Value;
 import tlc2.value.impl.ValueEnumeration;
 
 /**
- * Finds the choices within an action: the {@code m} of {@code \E m \in msgs : x' = m}, and the new value in {@code x' \in
- * S}. A quantifier without primes is a guard, not a choice.
+ * Finds the choices within an action: the {@code m} of {@code \E m \in msgs : x' = m}, and the new value in {@code x'
+ * \in S}. A quantifier without primes is a guard, not a choice.
  *
  * <p>This class computes no steps. It takes a step that TLC has found, and says which choices lead to it. Without a
  * step, it ignores the guards, and so finds the choices that are possible but may be disabled.
@@ -94,9 +94,9 @@ public final class SpecChoices {
     }
 
     /**
-     * The ways through a formula that TLC cannot evaluate. It did evaluate all that leads to the step, so the formula is
-     * not on the way: for example, {@code x' = "none"} where {@code x'} is a number. Without a step, the formula is behind
-     * a false guard, or it needs the next state.
+     * The ways through a formula that TLC cannot evaluate. It did evaluate all that leads to the step, so the formula
+     * is not on the way: for example, {@code x' = "none"} where {@code x'} is a number. Without a step, the formula is
+     * behind a false guard, or it needs the next state.
      */
     private Set<List<Choice>> unknown() {
         return hasStep() ? Set.of() : NO_CHOICE;

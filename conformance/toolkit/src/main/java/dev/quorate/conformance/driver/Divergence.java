@@ -1,6 +1,8 @@
 package dev.quorate.conformance.driver;
 
+import dev.quorate.conformance.check.Watchdog;
 import dev.quorate.conformance.engine.SpecGraph.State;
+import dev.quorate.conformance.value.Failure;
 import java.io.Serial;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,10 @@ final class Divergence extends RuntimeException {
     }
 
     private final Kind kind;
+
+    /** What went wrong, without the values. */
+    private final String symptom;
+
     private final transient State initial;
     private final transient Set<State> position;
     private final transient List<Done> events;
@@ -40,17 +46,17 @@ final class Divergence extends RuntimeException {
      * Creates a divergence.
      *
      * @param what what went wrong, in one sentence
+     * @param symptom the same without values. It stays the same while the events are shortened
      * @param run the instance of the code
-     * @param differences each difference between the state of the spec and that of the code
-     * @param cause what the code threw, or null
      */
-    Divergence(String what, Run run, List<String> differences, Throwable cause) {
-        this(Kind.REPEATABLE, what, run, differences, cause);
+    Divergence(String what, String symptom, Run run) {
+        this(Kind.REPEATABLE, what, symptom, run, List.of(), null);
     }
 
-    private Divergence(Kind kind, String what, Run run, List<String> differences, Throwable cause) {
+    private Divergence(Kind kind, String what, String symptom, Run run, List<String> differences, Throwable cause) {
         super(what, cause, false, false);
         this.kind = kind;
+        this.symptom = symptom;
         initial = run.initial();
         position = run.position();
         events = List.copyOf(run.events());
@@ -60,15 +66,56 @@ final class Divergence extends RuntimeException {
     private Divergence(Kind kind, String what, List<Done> events, Divergence other) {
         super(what, other.getCause(), false, false);
         this.kind = kind;
+        symptom = other.symptom;
         initial = other.initial;
         position = other.position;
         this.events = events;
         differences = other.differences;
     }
 
-    /** The last event of a run does not return. */
+    /**
+     * The code shows a state that the spec does not allow.
+     *
+     * @param outcomes the number of states that the spec allows
+     * @param differences each difference to the closest of them, beginning with the name of a variable
+     */
+    static Divergence ofState(String what, int outcomes, Run run, List<String> differences) {
+        String also = outcomes == 1 ? "" : " (the closest of %d outcomes is shown)".formatted(outcomes);
+        String variable = differences.stream().findFirst().orElse("").replaceFirst("(?s)\\W.*", "");
+        return new Divergence(Kind.REPEATABLE, what + also, what + " " + variable, run, differences, null);
+    }
+
+    /** The code throws. */
+    static Divergence ofException(String by, Throwable thrown, Run run) {
+        String place = Watchdog.placeOf(thrown.getStackTrace());
+        String what = "%s throws %s%s".formatted(by, thrown, place);
+        return new Divergence(Kind.REPEATABLE, what, by + thrown.getClass() + place, run, List.of(), thrown);
+    }
+
+    /** The last event of a run does not return. The instance is closed. */
     static Divergence hanging(String what, Run run) {
-        return new Divergence(Kind.HANGS, what, run, List.of(), null);
+        Divergence hanging = new Divergence(Kind.HANGS, what, what, run, List.of(), null);
+        run.abandon();
+        return hanging;
+    }
+
+    /**
+     * Begins the message for the user.
+     *
+     * @param events what was done; the last one went wrong
+     * @param beginning the initial state in words; empty if there is only one
+     */
+    static Failure story(String what, List<String> events, String beginning) {
+        Failure failure = Failure.of(what);
+        if (!events.isEmpty()) {
+            failure.event(events.get(events.size() - 1)).after(events.subList(0, events.size() - 1));
+        }
+        return failure.state(beginning);
+    }
+
+    /** Whether the same method goes wrong in the same way. */
+    boolean isLike(Divergence other) {
+        return symptom.equals(other.symptom);
     }
 
     /** Whether the same events lead to the same divergence again. */

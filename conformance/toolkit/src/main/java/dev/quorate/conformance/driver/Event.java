@@ -4,8 +4,8 @@ import dev.quorate.conformance.engine.SpecGraph.Call;
 import java.lang.reflect.Method;
 
 /**
- * An action of the spec with its arguments, and the method that carries it out. Events are compared by identity: there
- * is one for each method and arguments.
+ * An action of the spec with its arguments, and the method that carries it out. The arguments include the choices that
+ * the method takes. Events are compared by identity: there is one for each method and arguments.
  */
 final class Event {
     private final Call call;
@@ -21,6 +21,10 @@ final class Event {
         this.call = call;
         this.method = method;
         this.arguments = arguments;
+    }
+
+    Call call() {
+        return call;
     }
 
     Method method() {

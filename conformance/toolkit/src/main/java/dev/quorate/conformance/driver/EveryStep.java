@@ -1,19 +1,16 @@
 package dev.quorate.conformance.driver;
 
 import dev.quorate.conformance.engine.SpecGraph.State;
-import dev.quorate.conformance.value.Value;
-import dev.quorate.conformance.value.Words;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 
 /**
@@ -31,43 +28,28 @@ final class EveryStep {
 
     private static final int ATTEMPTS = 3;
 
+    /** The number of random walks for code that hides variables, their length, and the time for all of them. */
+    private static final int WALKS = 500;
+
+    private static final int WALK_LENGTH = 8;
+    private static final Duration WALK_TIME = Duration.ofSeconds(2);
+
     private final Run.Setting setting;
     private final Moves moves;
-    private final Map<Set<State>, Place> places = new HashMap<>();
-    private final List<Place> order = new ArrayList<>();
-    private long steps;
-    private long refused;
+    private final Coverage coverage;
+
+    /** For each place, the enabled events that were not carried out there yet. */
+    private final Map<Place, Deque<Event>> left = new HashMap<>();
+
+    /** The places in which the disabled events were not tried yet. */
+    private final Set<Place> untried = new HashSet<>();
+
     private long repeated;
     private long notTried;
 
-    /** A place that the code can reach: the states in which the spec may then be. */
-    private static final class Place {
-        final Set<State> position;
-        final Place before;
-        final Event by;
-        final State initial;
-        final Deque<Event> left = new ArrayDeque<>();
-        final Map<Event, Place> next = new LinkedHashMap<>();
-        boolean isTried;
-
-        Place(Set<State> position, Place before, Event by, State initial) {
-            this.position = position;
-            this.before = before;
-            this.by = by;
-            this.initial = initial;
-        }
-
-        List<Place> path() {
-            Deque<Place> path = new ArrayDeque<>();
-            for (Place place = this; place.before != null; place = place.before) {
-                path.push(place);
-            }
-            return List.copyOf(path);
-        }
-    }
-
-    EveryStep(Run.Setting setting) {
+    EveryStep(Run.Setting setting, Coverage coverage) {
         this.setting = setting;
+        this.coverage = coverage;
         moves = setting.moves();
     }
 
@@ -77,81 +59,106 @@ final class EveryStep {
      * @throws Divergence if the code does something that the spec does not allow
      */
     void check() {
-        List<State> initial = moves.initial();
-        for (State state : setting.start().choosesState() ? initial : initial.subList(0, 1)) {
-            discover(new Place(new Run(setting, state).position(), null, null, state));
+        List<Place> first = new ArrayList<>();
+        for (State state : setting.start().states()) {
+            try (Run run = new Run(setting, state)) {
+                first.add(coverage.begin(run));
+            }
         }
+        discover(first);
         // More places are discovered on the way.
-        for (int i = 0; i < order.size(); i++) {
-            Place place = order.get(i);
+        for (int i = 0; i < coverage.places().size(); i++) {
+            Place place = coverage.places().get(i);
             // If the code may choose between several steps, it need not come here again.
             for (int failed = 0; hasWork(place) && failed < ATTEMPTS; ) {
-                int before = place.left.size();
-                walk(place);
-                failed = place.left.size() < before ? 0 : failed + 1;
+                int before = left.get(place).size();
+                try (Run run = new Run(setting, place.initial())) {
+                    run.walkTo(place);
+                    walk(run);
+                    coverage.end(run);
+                }
+                failed = left.get(place).size() < before ? 0 : failed + 1;
             }
-            notTried += place.left.size();
+            notTried += left.get(place).size();
+        }
+        if (!setting.code().notCompared().isEmpty()) {
+            wander();
         }
     }
 
-    private static boolean hasWork(Place place) {
-        return !place.left.isEmpty() || !place.isTried;
-    }
-
-    /** Adds a place, and all that the code must reach from there because the spec leaves it no choice. */
-    private void discover(Place first) {
-        Deque<Place> found = new ArrayDeque<>(List.of(first));
-        while (!found.isEmpty()) {
-            Place place = found.poll();
-            if (places.putIfAbsent(place.position, place) != null) {
-                continue;
-            }
-            order.add(place);
-            if (!moves.isInside(place.position)) {
-                place.isTried = true;
-                continue;
-            }
-            for (Event event : moves.enabled(place.position)) {
-                place.left.add(event);
-                Set<State> after = moves.after(place.position, event);
-                boolean isCertain = after.size() == 1
-                        || after.stream().map(moves::shown).distinct().count() == 1;
-                if (isCertain && !places.containsKey(after)) {
-                    found.add(new Place(after, place, event, place.initial));
+    /** Repeats steps in other orders. Only later steps show what a step has done to a hidden variable. */
+    private void wander() {
+        Random random = new Random(0);
+        long end = System.nanoTime() + WALK_TIME.toNanos();
+        for (int i = 0; i < WALKS && System.nanoTime() < end; i++) {
+            Place place = coverage.places().get(random.nextInt(coverage.places().size()));
+            try (Run run = new Run(setting, place.initial())) {
+                run.walkTo(place);
+                for (int j = 0; j < WALK_LENGTH && moves.isInside(run.position()); j++) {
+                    List<Event> enabled = List.copyOf(moves.enabled(run.position()));
+                    if (!enabled.isEmpty()) {
+                        run.step(enabled.get(random.nextInt(enabled.size())));
+                    }
                 }
             }
         }
     }
 
-    private void walk(Place target) {
-        Run run = new Run(setting, target.initial);
-        for (Place place : target.path()) {
-            if (moves.after(run.position(), place.by).equals(place.position)) {
-                run.repeat(place.by, place.position);
-            } else {
-                run.step(place.by);
+    /** The number of steps from places that the code did not reach again. */
+    long notTried() {
+        return notTried;
+    }
+
+    private boolean hasWork(Place place) {
+        return !left.get(place).isEmpty() || untried.contains(place);
+    }
+
+    /**
+     * Notes the work in new places, and in all that the code must reach from there because the spec leaves it no
+     * choice.
+     */
+    private void discover(List<Place> first) {
+        Deque<Place> found = new ArrayDeque<>(first);
+        while (!found.isEmpty()) {
+            Place place = found.poll();
+            if (left.putIfAbsent(place, new ArrayDeque<>()) != null || !moves.isInside(place.position)) {
+                continue;
+            }
+            untried.add(place);
+            for (Event event : moves.enabled(place.position)) {
+                left.get(place).add(event);
+                Set<State> after = moves.after(place.position, event);
+                if (coverage.at(after) == null && isCertain(event, after)) {
+                    found.add(coverage.add(new Place(after, after, place, event)));
+                }
             }
         }
-        run.compare();
-        Place place = places.get(run.position());
+    }
+
+    /** Whether nothing that correct code shows or returns can tell the states after an event apart. */
+    private boolean isCertain(Event event, Set<State> after) {
+        return !setting.mayRefuse()
+                && (after.size() == 1
+                        || (event.method().getReturnType() == void.class
+                                && after.stream().map(moves::shown).distinct().count() == 1));
+    }
+
+    private void walk(Run run) {
+        Place place = coverage.at(run.position());
         while (place != null && run.events().size() < LONGEST_RUN) {
             tryDisabled(run, place);
-            Event event = place.left.poll();
-            if (event == null) {
+            Event event = left.get(place).poll();
+            if (event != null) {
+                coverage.count(event, run.step(event));
+            } else {
                 event = towardsWork(place);
                 if (event == null) {
                     return;
                 }
-            } else {
-                steps++;
+                run.step(event);
             }
-            run.step(event);
-            if (!places.containsKey(run.position())) {
-                discover(new Place(run.position(), place, event, place.initial));
-            }
-            Place next = places.get(run.position());
-            place.next.put(event, next);
-            place = next;
+            place = coverage.moved(run, place, event);
+            discover(List.of(place));
         }
     }
 
@@ -163,27 +170,26 @@ final class EveryStep {
     Divergence nearest(Divergence found, Shrinker replay) {
         if (found.kind() == Divergence.Kind.HANGS) {
             // The code would only hang again.
-            Place place = places.get(found.position());
-            return place == null
-                    ? found
-                    : found.after(place.path().stream().map(step -> step.by).toList());
+            Place place = coverage.at(found.position());
+            return place == null || found.events().isEmpty() ? found : found.after(place.events());
         }
         // Earlier places come first, and their steps that were already carried out are right.
-        for (Place place : order) {
-            List<Event> path = place.path().stream().map(step -> step.by).toList();
-            List<Event> left = new ArrayList<>(place.left);
-            if (place.position.equals(found.position())) {
-                left.add(found.events().get(found.events().size() - 1).event());
+        for (Place place : coverage.places()) {
+            List<Event> path = place.events();
+            List<Event> suspects = new ArrayList<>(left.getOrDefault(place, new ArrayDeque<>()));
+            if (place.position.equals(found.position()) && !found.events().isEmpty()) {
+                suspects.add(found.events().get(found.events().size() - 1).event());
             }
-            if (!place.isTried) {
-                left.addAll(moves.disabled(place.position));
+            if (untried.contains(place)) {
+                suspects.addAll(moves.disabled(place.position));
             }
-            for (Event event : left) {
+            for (Event event : suspects) {
                 List<Event> events = new ArrayList<>(path);
                 events.add(event);
-                Optional<Divergence> nearest = replay.of(place.initial, events);
+                Optional<Divergence> nearest = replay.of(place.initial(), events);
                 if (nearest.isPresent()) {
-                    return nearest.get();
+                    // The paths of a refinement are those that the code happened to take.
+                    return setting.mayRefuse() ? replay.shortened(nearest.get()) : nearest.get();
                 } else if (replay.isOverTime()) {
                     return found;
                 }
@@ -196,62 +202,27 @@ final class EveryStep {
     }
 
     private void tryDisabled(Run run, Place place) {
-        if (!moves.isInside(place.position) || (place.isTried && (place.left.isEmpty() || repeated > REPEATED))) {
+        boolean isFirst = untried.contains(place);
+        if (!isFirst && (left.get(place).isEmpty() || repeated > REPEATED)) {
             return;
         }
         for (Event event : moves.disabled(place.position)) {
-            run.step(event);
-            if (place.isTried) {
-                repeated++;
+            Run.Outcome outcome = run.step(event);
+            if (isFirst) {
+                coverage.count(event, outcome);
             } else {
-                refused++;
+                repeated++;
             }
         }
-        place.isTried = true;
+        untried.remove(place);
     }
 
     /** An event that was already carried out here, and leads to a place with steps that were not. */
-    private static Event towardsWork(Place place) {
+    private Event towardsWork(Place place) {
         return place.next.entrySet().stream()
                 .filter(next -> hasWork(next.getValue()))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElse(null);
-    }
-
-    /** The result so far. */
-    Report report(String title, Duration time) {
-        Set<State> reached = new HashSet<>();
-        places.keySet().forEach(reached::addAll);
-        return new Report(
-                title,
-                reached.size(),
-                steps,
-                notTried,
-                refused,
-                time,
-                setting.code().notCompared(),
-                notTaken());
-    }
-
-    /** The choices that the spec leaves to the code, and that the code never made. */
-    private List<String> notTaken() {
-        Set<String> notTaken = new LinkedHashSet<>();
-        for (Place place : order) {
-            place.next.forEach((event, next) -> {
-                Map<String, Value> taken =
-                        Words.fields(moves.shown(next.position.iterator().next()));
-                for (State other : moves.after(place.position, event)) {
-                    List<String> different = Words.fields(moves.shown(other)).entrySet().stream()
-                            .filter(variable -> !variable.getValue().equals(taken.get(variable.getKey())))
-                            .map(variable -> variable.getKey() + " = " + variable.getValue())
-                            .toList();
-                    if (!different.isEmpty()) {
-                        notTaken.add(event + " with " + String.join(", ", different));
-                    }
-                }
-            });
-        }
-        return List.copyOf(notTaken);
     }
 }

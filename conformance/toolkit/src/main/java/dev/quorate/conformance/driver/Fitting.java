@@ -57,11 +57,7 @@ final class Fitting {
 
     private static Value fit(Class<?> raw, Type[] arguments, Value value) {
         if (raw == Optional.class) {
-            boolean isText = arguments[0] == String.class || (arguments[0] instanceof Class<?> c && c.isEnum());
-            boolean isAbsent = isText(value) && ABSENT.contains(folded(text(value)));
-            return isAbsent || (value instanceof Value.ModelValue && !isText && !isTextRecord(arguments[0]))
-                    ? Value.model(Codec.ABSENT)
-                    : fit(arguments[0], value);
+            return isAbsent(arguments[0], value) ? Value.model(Codec.ABSENT) : fit(arguments[0], value);
         } else if (raw == Set.class && value instanceof Value.SetValue set) {
             return Value.set(set.elements().stream()
                     .map(element -> fit(arguments[0], element))
@@ -75,6 +71,20 @@ final class Fitting {
             return Value.function(mappings);
         }
         return value;
+    }
+
+    /** Whether a value stands for "nothing" where Java expects this type. */
+    static boolean isAbsent(Type type, Value value) {
+        boolean isText = type == String.class || (type instanceof Class<?> c && c.isEnum()) || isTextRecord(type);
+        return (isText(value) && ABSENT.contains(folded(text(value))))
+                || (value instanceof Value.ModelValue && !isText);
+    }
+
+    /** The type in an {@code Optional}; any other type itself. */
+    static Type content(Type type) {
+        return type instanceof ParameterizedType generic && generic.getRawType() == Optional.class
+                ? generic.getActualTypeArguments()[0]
+                : type;
     }
 
     private static Value list(Type element, Value function) {

@@ -13,6 +13,7 @@ import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -21,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The class under test: finds the method for each action, and converts between the values of the spec and those of the
@@ -43,12 +46,17 @@ final class Implementation {
     private final Map<String, Map<Value, Value>> shown = new HashMap<>();
 
     private final Map<String, Map<Value, Value>> originals = new HashMap<>();
-    private final Map<Call, Event> events = new HashMap<>();
+    private final Map<Call, Optional<Event>> events = new HashMap<>();
+    private final Map<Action, Boolean> takesChoices = new HashMap<>();
+
+    /** The methods that carry out actions. */
+    private final Map<Method, Action> actions = new LinkedHashMap<>();
+
     private final Map<List<Object>, Event> known = new HashMap<>();
     private final Map<Action, Set<Call>> missing = new LinkedHashMap<>();
 
     /** The next-state relation, if some of its steps have no other name. */
-    private Action unnamed;
+    private String unnamed;
 
     /**
      * Finds out what a class has to offer.
@@ -97,7 +105,8 @@ final class Implementation {
         return methods;
     }
 
-    private static Codec<Object> codec(java.lang.reflect.Type type, String name) {
+    /** The codec for a type of the code. */
+    static Codec<Object> codec(java.lang.reflect.Type type, String name) {
         try {
             return Codec.ofText(type, name);
         } catch (IllegalArgumentException e) {
@@ -116,11 +125,6 @@ final class Implementation {
     /** The simple name of the class. */
     String name() {
         return type.getSimpleName();
-    }
-
-    /** The class under test. */
-    Class<?> type() {
-        return type;
     }
 
     /** The names of the variables that the code does not show. */
@@ -193,48 +197,124 @@ final class Implementation {
     }
 
     /**
-     * The event for a step.
+     * An event for a step of the spec.
+     *
+     * @param call the action that has the method
+     * @param taken the same with the choices that the method takes
+     */
+    record Match(Event event, Call call, Call taken) {}
+
+    /**
+     * The events for a step. There are several if different choices lead to the same state.
      *
      * @param calls the actions that the step belongs to. The innermost one that has a method counts. The outermost one
      *     is {@code Next}, which counts only for steps without a name.
-     * @return the event; empty if the code has no method for it
+     * @param choices adds the choices to a call, in each possible way
+     * @return none if the code has no method for it
      */
-    Optional<Event> event(List<Call> calls) {
+    List<Match> events(List<Call> calls, Function<Call, List<Call>> choices) {
         for (int i = calls.size() - 1; i >= (calls.size() == 1 ? 0 : 1); i--) {
             Call call = calls.get(i);
-            Event event = events.get(call);
-            if (event == null) {
-                event = method(call.action()).map(method -> bind(call, method)).orElse(null);
-                events.put(call, event);
+            List<Call> ways = takesChoices(call.action()) ? choices.apply(call) : List.of();
+            List<Match> matches = new ArrayList<>();
+            for (Call way : ways.isEmpty() ? List.of(call) : ways) {
+                match(call, way).ifPresent(matches::add);
             }
-            if (event != null) {
-                return Optional.of(event);
+            if (!matches.isEmpty()) {
+                return matches;
+            }
+        }
+        return List.of();
+    }
+
+    private boolean takesChoices(Action action) {
+        return takesChoices.computeIfAbsent(action, unknown -> {
+            int count = action.parameters().size();
+            // An overload with choices may hide this method. The report must then say that it was never called.
+            overloads(action).stream().limit(1).forEach(method -> actions.putIfAbsent(method, action));
+            return methods(action.simpleName()).anyMatch(method -> method.getParameterCount() > count);
+        });
+    }
+
+    /** Finds the method that takes the most choices. */
+    private Optional<Match> match(Call call, Call way) {
+        for (int count = way.arguments().size(); count >= call.arguments().size(); count--) {
+            Call taken = way.first(count);
+            Optional<Event> event = events.computeIfAbsent(taken, this::event);
+            if (event.isPresent()) {
+                return Optional.of(new Match(event.get(), call, taken));
             }
         }
         return Optional.empty();
     }
 
-    /** Notes that a step needs a method. */
-    void needs(List<Call> calls) {
-        Call call = calls.get(calls.size() - 1);
-        missing.computeIfAbsent(call.action(), action -> new LinkedHashSet<>()).add(call);
-        if (calls.size() == 1) {
-            unnamed = call.action();
+    /** Finds the method whose types fit. Two disjuncts of an action may choose values of different types. */
+    private Optional<Event> event(Call call) {
+        BadInputException mismatch = null;
+        for (Method method : overloads(call.action())) {
+            try {
+                Event event = bind(call, method);
+                actions.putIfAbsent(method, call.action());
+                return Optional.of(event);
+            } catch (BadInputException e) {
+                mismatch = mismatch == null ? e : mismatch;
+            }
+        }
+        if (mismatch != null) {
+            throw mismatch;
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Notes that a step needs a method.
+     *
+     * @param ways the step's action with its choices
+     * @param isNamed whether that action is something else than the whole next-state relation
+     */
+    void needs(List<Call> ways, boolean isNamed) {
+        for (Call call : ways) {
+            missing.computeIfAbsent(call.action(), action -> new LinkedHashSet<>())
+                    .add(call);
+            unnamed = isNamed ? unnamed : call.action().name();
         }
     }
 
-    private Optional<Method> method(Action action) {
-        String name = action.name().substring(action.name().lastIndexOf('!') + 1);
-        List<Method> candidates = methods.stream()
-                .filter(method -> method.getName().equalsIgnoreCase(name))
+    /** The methods of a name, in upper or lower case. */
+    Stream<Method> methods(String name) {
+        return methods.stream()
+                .filter(method -> method.getName().equalsIgnoreCase(name) && !method.equals(stateMethod));
+    }
+
+    /** The methods for an action. Those with exactly its name come first. */
+    private List<Method> overloads(Action action) {
+        return methods(action.simpleName())
                 .filter(method ->
                         method.getParameterCount() == action.parameters().size())
-                .filter(method -> !method.equals(stateMethod))
+                .sorted(Comparator.comparing(method -> !method.getName().equals(action.simpleName())))
                 .toList();
-        return candidates.stream()
-                .filter(method -> method.getName().equals(name))
-                .findFirst()
-                .or(() -> candidates.stream().findFirst());
+    }
+
+    /** Whether a method of this name carries out an action. */
+    boolean hasAction(String name) {
+        return methods(name).anyMatch(actions::containsKey);
+    }
+
+    /** The name of the action of each method, with the parameters if it has several methods. */
+    Map<Method, String> actions() {
+        Map<Method, String> names = new LinkedHashMap<>();
+        actions.forEach((method, action) -> {
+            boolean isAlone =
+                    methods(method.getName()).filter(actions::containsKey).count() == 1;
+            names.put(method, action.simpleName() + (isAlone ? "" : parameters(method)));
+        });
+        return names;
+    }
+
+    private static String parameters(Method method) {
+        return Arrays.stream(method.getParameterTypes())
+                .map(Class::getSimpleName)
+                .collect(Collectors.joining(", ", "(", ")"));
     }
 
     private Event bind(Call call, Method method) {
@@ -294,20 +374,16 @@ final class Implementation {
 
     /** Names a method that was probably meant for an action. */
     private String similar(Action action) {
-        if (action.equals(unnamed)) {
+        if (action.name().equals(unnamed)) {
             return "  // better: name each part of " + action.name() + " in the spec, as in Increase == x' = x + 1";
         }
         String wanted = Fitting.folded(action.name());
         return methods.stream()
+                .filter(method -> !actions.containsKey(method))
                 .filter(method ->
                         distance(Fitting.folded(method.getName()), wanted) <= Math.min(2, wanted.length() / 3))
                 .findFirst()
-                .map(method -> "  // instead of %s%s"
-                        .formatted(
-                                method.getName(),
-                                Arrays.stream(method.getParameterTypes())
-                                        .map(Class::getSimpleName)
-                                        .collect(Collectors.joining(", ", "(", ")"))))
+                .map(method -> "  // instead of " + method.getName() + parameters(method))
                 .orElse("");
     }
 

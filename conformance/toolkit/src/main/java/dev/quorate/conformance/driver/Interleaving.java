@@ -9,10 +9,19 @@ final class Interleaving {
     private static final String START = "The following interleaving leads to the error:";
 
     /** What {@link ConcurrentCalls.Shared} does to call a method. */
-    private static final Pattern OURS =
-            Pattern.compile("ConcurrentCalls|events\\.get\\(|event\\.\\w+\\(\\)|Method#\\d+\\.invoke\\(");
+    private static final Pattern OURS = Pattern.compile("ConcurrentCalls|method\\.invoke\\(|result: null");
 
     private Interleaving() {}
+
+    /** What has happened, such as a deadlock. */
+    static String title(String message) {
+        return message.lines()
+                .filter(line -> line.startsWith("= "))
+                .findFirst()
+                .orElse("")
+                .replace("=", "")
+                .strip();
+    }
 
     /** The table with a column for each thread; the whole message if there is none. */
     static List<String> of(String message) {
@@ -43,6 +52,6 @@ final class Interleaving {
         return (text.strip().startsWith("Thread ") ? text.strip() : text.stripTrailing())
                 .replaceFirst("^ ", "")
                 .replaceFirst("^ {4}", "  ")
-                .replaceAll("call\\(\"(.*)\"\\)", "$1");
+                .replaceAll("call\\(\"(.*)\", Method#\\d+, [^)]*\\)(: null)?", "$1");
     }
 }

@@ -36,8 +36,7 @@ final class JavaSketch {
                                     .map(call -> call.arguments().get(index))
                                     .toList()) + " " + name);
         }
-        String name = action.name().substring(action.name().lastIndexOf('!') + 1);
-        return "void " + name + "(" + String.join(", ", parameters) + ") {}";
+        return "void " + action.simpleName() + "(" + String.join(", ", parameters) + ") {}";
     }
 
     /** A record class for these values. */

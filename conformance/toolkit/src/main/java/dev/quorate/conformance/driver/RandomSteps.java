@@ -3,16 +3,19 @@ package dev.quorate.conformance.driver;
 import dev.quorate.conformance.engine.SpecGraph.State;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 
 /** Carries out long random sequences of actions, also beyond the bounds of the model. */
 final class RandomSteps {
+    /** The number of runs, unless there are more initial states. */
     private static final int RUNS = 200;
+
     private static final int LENGTH = 100;
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -21,47 +24,57 @@ final class RandomSteps {
 
     private final Run.Setting setting;
     private final Moves moves;
-    private Random random;
-    private long seed;
-    private final Set<Set<State>> places = new HashSet<>();
-    private long steps;
-    private long refused;
+    private final Coverage coverage;
 
-    RandomSteps(Run.Setting setting, long seed) {
+    /** Not a {@link Random}, which begins with nearly the same numbers for neighbouring seeds. */
+    private SplittableRandom random;
+
+    private long seed;
+
+    RandomSteps(Run.Setting setting, Coverage coverage, long seed) {
         this.setting = setting;
+        this.coverage = coverage;
         moves = setting.moves();
         this.seed = seed - 1;
     }
 
     /**
-     * Carries out the sequences.
+     * Carries out the sequences. They begin in the initial states in turn.
      *
      * @throws Divergence if the code does something that the spec does not allow
      */
     void check() {
+        List<State> initial = new ArrayList<>(setting.start().states());
+        // TLC lists similar states together, and the time may not be enough for all of them.
+        Collections.shuffle(initial, new Random(0));
         long end = System.nanoTime() + LIMIT.toNanos();
-        for (int i = 0; i < RUNS && System.nanoTime() < end; i++) {
+        for (int i = 0; i < Math.max(RUNS, initial.size()) && System.nanoTime() < end; i++) {
             // Each run has a seed of its own, so that it can be repeated alone.
             seed++;
-            random = new Random(seed);
-            Run run = new Run(setting, any(moves.initial()));
-            places.add(run.position());
-            for (int j = 0; j < LENGTH; j++) {
-                Set<Event> enabled = moves.enabled(run.position());
-                List<Event> disabled = List.copyOf(moves.disabled(run.position()));
-                boolean isDisabled = !disabled.isEmpty() && random.nextInt(DISABLED) == 0;
-                if (isDisabled) {
-                    run.step(any(disabled));
-                    refused++;
-                } else if (enabled.isEmpty()) {
-                    break;
-                } else {
-                    run.step(choose(enabled));
-                    steps++;
-                }
-                places.add(run.position());
+            random = new SplittableRandom(seed);
+            try (Run run = new Run(setting, initial.get(Math.floorMod(seed, initial.size())))) {
+                walk(run);
+                coverage.end(run);
             }
             setting.code().refuseMissing();
+        }
+    }
+
+    private void walk(Run run) {
+        Place place = coverage.begin(run);
+        for (int i = 0; i < LENGTH; i++) {
+            Set<Event> enabled = moves.enabled(run.position());
+            List<Event> disabled = List.copyOf(moves.disabled(run.position()));
+            if (!disabled.isEmpty() && random.nextInt(DISABLED) == 0) {
+                Event event = any(disabled);
+                coverage.count(event, run.step(event));
+            } else if (enabled.isEmpty()) {
+                return;
+            } else {
+                Event event = choose(enabled);
+                coverage.count(event, run.step(event));
+                place = coverage.moved(run, place, event);
+            }
         }
     }
 
@@ -80,11 +93,5 @@ final class RandomSteps {
     /** The seed of the last run. */
     long seed() {
         return seed;
-    }
-
-    /** The result so far. */
-    Report report(String title, Duration time) {
-        return new Report(
-                title, places.size(), steps, 0, refused, time, setting.code().notCompared(), List.of());
     }
 }

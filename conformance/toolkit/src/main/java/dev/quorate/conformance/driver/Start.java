@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Creates instances of the code under test. */
 final class Start {
@@ -30,15 +31,24 @@ final class Start {
 
     private final Map<State, Object> constants = new HashMap<>();
 
+    private final List<State> initial;
+    private final boolean choosesState;
+
     private Start(WithConstants<Object> code, SpecGraph graph, Type wanted) {
         this.code = code;
         this.graph = graph;
         this.wanted = wanted;
+        initial = graph.initial();
+        choosesState = wanted instanceof Class<?> type
+                && type.isRecord()
+                && Arrays.stream(type.getRecordComponents())
+                        .map(RecordComponent::getName)
+                        .anyMatch(initial.get(0).values()::containsKey);
     }
 
     /** Code that needs no constants. */
-    static Start of(Supplier<?> code) {
-        return new Start(constants -> code.get(), null, null);
+    static Start of(Supplier<?> code, SpecGraph graph) {
+        return new Start(constants -> code.get(), graph, null);
     }
 
     /** Code that is created from the constants. */
@@ -71,29 +81,47 @@ final class Start {
 
     /** Whether the code is told in which of the spec's initial states it begins. */
     boolean choosesState() {
-        return wanted instanceof Class<?> type
-                && type.isRecord()
-                && Arrays.stream(type.getRecordComponents())
-                        .map(RecordComponent::getName)
-                        .anyMatch(name -> graph.initial().get(0).values().containsKey(name));
+        return choosesState;
+    }
+
+    /** The initial states to create instances for. If the code is not told its state, one is enough. */
+    List<State> states() {
+        return choosesState ? initial : initial.subList(0, 1);
+    }
+
+    /** What distinguishes an initial state from the others; empty if the code has always the same. */
+    String describe(State state) {
+        return states().size() == 1
+                ? ""
+                : state.values().entrySet().stream()
+                        .filter(variable -> initial.stream()
+                                .anyMatch(other ->
+                                        !other.values().get(variable.getKey()).equals(variable.getValue())))
+                        .map(variable -> variable.getKey() + " = " + variable.getValue())
+                        .collect(Collectors.joining(", ", "in the beginning, ", ""));
+    }
+
+    /** The class of the instances. */
+    Class<?> type() {
+        Object instance = create(initial.get(0));
+        if (instance instanceof AutoCloseable closeable) {
+            // If this fails, so does the first run, which says how.
+            Run.closeQuietly(closeable);
+        }
+        return instance.getClass();
     }
 
     /** Creates an instance. */
-    Object create(State initial) {
-        return code.create(argument(initial));
+    Object create(State state) {
+        return code.create(wanted == null ? null : constants.computeIfAbsent(state, this::constants));
     }
 
-    /** The constructor's argument; null if it has none. */
-    Object argument(State initial) {
-        return wanted == null ? null : constants.computeIfAbsent(initial, this::constants);
-    }
-
-    private Object constants(State initial) {
+    private Object constants(State state) {
         Value value = null;
         if (wanted instanceof Class<?> type && type.isRecord()) {
             Map<String, Value> fields = new TreeMap<>();
             for (RecordComponent component : type.getRecordComponents()) {
-                named(component.getName(), initial).ifPresent(found -> fields.put(component.getName(), found));
+                named(component.getName(), state).ifPresent(found -> fields.put(component.getName(), found));
             }
             if (fields.size() == type.getRecordComponents().length) {
                 value = Value.record(fields);
@@ -115,8 +143,7 @@ final class Start {
         }
     }
 
-    private Optional<Value> named(String name, State initial) {
-        return graph.constant(name)
-                .or(() -> Optional.ofNullable(initial.values().get(name)));
+    private Optional<Value> named(String name, State state) {
+        return graph.constant(name).or(() -> Optional.ofNullable(state.values().get(name)));
     }
 }

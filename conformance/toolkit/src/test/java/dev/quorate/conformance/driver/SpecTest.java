@@ -219,6 +219,8 @@ class SpecTest {
                           Choose
                           Clear
                 differs   x: the spec 1, the code 0
+                because   the code does less than the spec allows: it refuses Choose
+                          If it may do so, test it with asRefinement()
                 repeat    .underRandomSteps(1L)""", spec(REGISTER, FEW).underRandomSteps(1), Tired::new);
     }
 

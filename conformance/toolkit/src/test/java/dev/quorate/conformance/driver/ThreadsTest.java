@@ -1,7 +1,10 @@
 package dev.quorate.conformance.driver;
 
+import static dev.quorate.conformance.driver.SmallSpecs.assertHas;
+import static dev.quorate.conformance.driver.SmallSpecs.failure;
+import static dev.quorate.conformance.driver.SmallSpecs.spec;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.Quorate;
 import java.io.IOException;
@@ -9,12 +12,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls code from two threads at once. */
 @Tag("long")
+@SuppressWarnings("SameNameButDifferent") // Each class under test has a record State.
 class ThreadsTest {
     @TempDir
     private Path folder;
@@ -55,7 +64,7 @@ class ThreadsTest {
         }
     }
 
-    private Spec spec() throws IOException {
+    private Spec queue() throws IOException {
         Files.writeString(folder.resolve("Queue.tla"), """
                 ---- MODULE Queue ----
                 EXTENDS Naturals, Sequences
@@ -71,20 +80,142 @@ class ThreadsTest {
     }
 
     @Test
+    @Tag("full")
     void aQueueWithALockFollowsTheSpec() throws IOException {
-        spec().underThreads().isFollowedBy(Queue::new);
+        queue().underThreads().isFollowedBy(Queue::new);
     }
 
     @Test
     void aRaceIsFoundThatNoSingleThreadShows() throws IOException {
-        spec().isFollowedBy(Overfull::new);
-        ConformanceError error =
-                assertThrows(ConformanceError.class, () -> spec().underThreads().isFollowedBy(Overfull::new));
-        assertTrue(error.getMessage().contains("""
-                when two threads call it: no order of the calls explains the result
+        queue().isFollowedBy(Overfull::new);
+        ConformanceError error = assertThrows(
+                ConformanceError.class, () -> queue().underThreads().isFollowedBy(Overfull::new));
+        assertHas("when two threads call it: no order of the calls explains the result", error);
+        assertHas(" at the same time as Put(", error);
+        assertHas("| Thread 2", error);
+    }
 
-                Thread 1                     | Thread 2
-                """), error.getMessage());
-        assertTrue(error.getMessage().contains("state(): State[items=[2, 2]]"), error.getMessage());
+    private static final String DOOR = """
+            VARIABLE inside
+            Init == inside = {}
+            Enter(p) == inside = {} /\\ inside' = {p}
+            Leave(p) == p \\in inside /\\ inside' = {}
+            Next == \\E p \\in {"ann", "bob"} : Enter(p) \\/ Leave(p)
+            """;
+
+    /** Its hash code differs in the code that Lincheck watches. */
+    enum Person {
+        ANN,
+        BOB
+    }
+
+    /** Checks, and then acts. */
+    static class Door {
+        record State(Set<Person> inside) {}
+
+        final Set<Person> inside = ConcurrentHashMap.newKeySet();
+
+        boolean enter(Person person) {
+            return inside.isEmpty() && inside.add(person);
+        }
+
+        boolean leave(Person person) {
+            return inside.remove(person);
+        }
+
+        State state() {
+            return new State(inside);
+        }
+    }
+
+    @Test
+    void twoCallsThatDisableEachOtherAreMadeAtOnce() {
+        Spec door = spec(folder, DOOR).underThreads();
+        assertHas("Enter(ann) at the same time as Enter(bob)", failure(door, Door::new));
+        class Locked extends Door {
+            @Override
+            synchronized boolean enter(Person person) {
+                return super.enter(person);
+            }
+        }
+        door.isFollowedBy(Locked::new);
+    }
+
+    @Test
+    @Tag("full")
+    void onlyARefinementMayRefuseBecauseOfAnotherThread() {
+        class Impatient extends Door {
+            private final AtomicBoolean isBusy = new AtomicBoolean();
+
+            @Override
+            boolean enter(Person person) {
+                return alone(() -> super.enter(person));
+            }
+
+            @Override
+            boolean leave(Person person) {
+                return alone(() -> super.leave(person));
+            }
+
+            private boolean alone(BooleanSupplier call) {
+                if (!isBusy.compareAndSet(false, true)) {
+                    return false;
+                }
+                boolean result = call.getAsBoolean();
+                isBusy.set(false);
+                return result;
+            }
+        }
+        Spec door = spec(folder, DOOR).underThreads();
+        assertHas("no order of the calls explains the result", failure(door, Impatient::new));
+        door.asRefinement().isFollowedBy(Impatient::new);
+    }
+
+    /** Loses an update, but only late, and only in one of its initial states. */
+    static final class Counter implements AutoCloseable {
+        record State(int count, int kind) {}
+
+        static final AtomicInteger OPEN = new AtomicInteger();
+
+        private final AtomicInteger count = new AtomicInteger();
+        private final int kind;
+
+        Counter(State first) {
+            kind = first.kind();
+            OPEN.incrementAndGet();
+        }
+
+        void increase() {
+            if (kind == 3 && count.get() == 11) {
+                count.set(12);
+            } else {
+                count.updateAndGet(old -> Math.min(old + 1, 15));
+            }
+        }
+
+        State state() {
+            return new State(count.get(), kind);
+        }
+
+        @Override
+        public void close() {
+            OPEN.decrementAndGet();
+        }
+    }
+
+    @Test
+    void aLostUpdateIsNoRefusal() {
+        Spec counter = spec(folder, """
+                VARIABLES count, kind
+                Init == count = 0 /\\ kind \\in 1..3
+                Increase == count < 15 /\\ count' = count + 1 /\\ UNCHANGED kind
+                Next == Increase
+                """);
+        ConformanceError error = assertThrows(
+                ConformanceError.class,
+                () -> counter.asRefinement().underThreads().isFollowedBy(Counter::new));
+        assertHas("Increase at the same time as Increase", error);
+        assertHas("in the beginning, kind = 3", error);
+        assertEquals(0, Counter.OPEN.get());
     }
 }

@@ -70,6 +70,11 @@ class StarterProjectTest {
         for (String file : StarterProject.FILES) {
             project.append(plain(Files.readString(folder.resolve(file)))).append('\n');
         }
+        // The example for choices and results is a test of its own.
+        for (String file : List.of(
+                "resources/driver/Mailbox.tla", "java/dev/quorate/conformance/driver/ChoicesAndResultsTest.java")) {
+            project.append(plain(Files.readString(Path.of("src/test", file)))).append('\n');
+        }
         String page = Files.readString(Path.of("README.md"));
         Matcher block = Pattern.compile("(?ms)^```(?:java|tla|xml)\n(.*?)^```").matcher(page);
         int blocks = 0;
@@ -77,7 +82,7 @@ class StarterProjectTest {
             assertTrue(project.indexOf(plain(block.group(1))) >= 0, block.group(1));
             blocks++;
         }
-        assertEquals(5, blocks);
+        assertEquals(7, blocks);
     }
 
     private static String plain(String code) {
