@@ -1,11 +1,13 @@
 package tlc2.tool.impl;
 
+import java.util.List;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.Action;
 import tlc2.tool.INextStateFunctor;
+import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.coverage.CostModel;
 import tlc2.util.Context;
@@ -20,17 +22,29 @@ import tlc2.value.impl.Value;
  */
 public final class EngineMode {
     /** Off by default, so that TLC's own search stays independent of the engine. */
-    private static boolean isOn;
+    private static final ThreadLocal<Boolean> IS_ON = ThreadLocal.withInitial(() -> false);
 
     private EngineMode() {}
 
-    /** Turns the mode on or off for this copy of TLC. */
+    /** Turns the mode on or off for this thread. */
     public static void set(boolean value) {
-        isOn = value;
+        IS_ON.set(value);
     }
 
-    static boolean isOn() {
-        return isOn;
+    public static boolean isOn() {
+        return IS_ON.get();
+    }
+
+    /** The states that the conjunction of some formulas leads to, as TLC finds them. Variables may be left unassigned. */
+    public static StateVec nextStates(Tool tool, List<Action> conjuncts, TLCState now) {
+        ActionItemList rest = ActionItemList.Empty;
+        for (int i = conjuncts.size() - 1; i > 0; i--) {
+            rest = rest.cons(conjuncts.get(i), i);
+        }
+        Action first = conjuncts.get(0);
+        StateVec found = new StateVec(0);
+        tool.getNextStates(first, first.pred, rest, first.con, now, TLCState.Empty.createEmpty(), found, first.cm);
+        return found;
     }
 
     /** A definition of a LET around an action. Only its value is remembered; as an action, TLC evaluates it again. */
@@ -47,7 +61,7 @@ public final class EngineMode {
      * {@code {1, 2}}, and the engine keeps only one form of each value.
      */
     public static void checkToString(Value value) {
-        if (isOn && (value instanceof Enumerable || value instanceof Applicable)) {
+        if (isOn() && (value instanceof Enumerable || value instanceof Applicable)) {
             throw new IllegalArgumentException("ToString of " + value + " depends on how the value was computed");
         }
     }
@@ -68,7 +82,7 @@ public final class EngineMode {
             CostModel costs,
             SemanticNode formula) {
         Context inside = context;
-        if (isOn && formula instanceof LetInNode let) {
+        if (formula instanceof LetInNode let && isOn()) {
             for (OpDefNode definition : let.getLets()) {
                 if (definition.getArity() == 0 && definition.getLevel() <= LevelConstants.VariableLevel) {
                     inside = inside.cons(definition, new Definition(definition.getBody(), inside, costs));

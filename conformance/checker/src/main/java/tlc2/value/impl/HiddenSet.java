@@ -1,150 +1,83 @@
 package tlc2.value.impl;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.IntSupplier;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.Map;
 
 /**
  * A set whose elements are hidden. Elements can be added and removed without looking at the others. Asking whether it
- * contains a certain element, or how many it has, reveals only that. See {@link HiddenValue}.
+ * contains a certain element, or how many it has, reveals only that.
  */
-public final class HiddenSet extends HiddenValue implements Reducible {
+public final class HiddenSet extends HiddenCollection implements Reducible {
     private static final long serialVersionUID = 1L;
 
-    private final transient Predicate<Value> contains;
-    private final transient Consumer<Value> compared;
-    private final transient IntSupplier size;
-    private final transient HiddenSet original;
-    private final Value[] added;
-    private final Value[] removed;
+    /** The function of which this set is the domain, or a subset of it; otherwise null. */
+    final HiddenFunction function;
 
-    /**
-     * Creates a hidden set.
-     *
-     * @param look records a look at the set, and returns the exception to throw
-     * @param contains tells whether the set contains a value; may throw as well
-     * @param compared receives values that TLC would have compared with the elements; may throw as well
-     * @param size tells the number of elements; may throw as well
-     * @param twin tells whether the set equals another hidden value
-     */
-    public HiddenSet(
-            Supplier<RuntimeException> look,
-            Predicate<Value> contains,
-            Consumer<Value> compared,
-            IntSupplier size,
-            Twin twin) {
-        super(look, twin);
-        this.compared = compared;
-        this.contains = contains;
-        this.size = size;
-        this.original = this;
-        this.added = new Value[0];
-        this.removed = new Value[0];
+    private final boolean isOfFunction;
+
+    public HiddenSet(HiddenPart.Keyed part) {
+        super(part, Map.of());
+        function = null;
+        isOfFunction = false;
     }
 
-    private HiddenSet(HiddenSet original, List<Value> added, List<Value> removed) {
-        super(original.look, original.twin);
-        this.contains = original.contains;
-        this.compared = original.compared;
-        this.size = original.size;
-        this.original = original;
-        this.added = added.toArray(new Value[0]);
-        this.removed = removed.toArray(new Value[0]);
+    /** The domain of a function. */
+    HiddenSet(HiddenFunction function) {
+        super(function.keyed, function.changes);
+        this.function = function;
+        isOfFunction = true;
     }
 
-    /** The set from which this one was created by adding and removing elements. */
-    public HiddenSet original() {
-        return original;
+    private HiddenSet(HiddenSet set, Value element, boolean isAdded) {
+        super(set.keyed, set.and(element, isAdded ? element : null));
+        function = isAdded ? null : set.function;
+        isOfFunction = set.isOfFunction;
     }
 
-    /** The elements that were added, whatever the original contains. */
-    public Value[] added() {
-        return added.clone();
+    @Override
+    public boolean isOriginal() {
+        return super.isOriginal() && !isOfFunction;
     }
 
-    /** The elements that were removed. */
-    public Value[] removed() {
-        return removed.clone();
+    /** Whether the set was made from the domain of a function, and not from a set. */
+    public boolean isOfFunction() {
+        return isOfFunction;
     }
 
-    private static List<Value> elements(Value set) {
-        if (!(set instanceof Enumerable enumerable)) {
-            throw new IllegalArgumentException("cannot enumerate the set " + set);
+    private HiddenSet with(Value other, boolean isAdded) {
+        if (!(other instanceof Reducible)) {
+            // It may be infinite, or very large.
+            throw part.touch();
         }
-        List<Value> elements = new ArrayList<>();
-        ValueEnumeration each = enumerable.elements();
+        HiddenSet result = this;
+        ValueEnumeration each = ((Enumerable) other).elements();
         for (Value element = each.nextElement(); element != null; element = each.nextElement()) {
-            elements.add(element);
+            result = new HiddenSet(result, element, isAdded);
         }
-        return elements;
-    }
-
-    private static List<Value> without(Value[] from, List<Value> gone) {
-        List<Value> left = new ArrayList<>(List.of(from));
-        left.removeAll(gone);
-        return left;
+        return result;
     }
 
     @Override
     public Value cup(Value other) {
-        if (other == this) {
-            return this;
-        }
-        List<Value> elements = elements(other);
-        if (elements.isEmpty()) {
-            return this;
-        }
-        List<Value> more = without(added, elements);
-        more.addAll(elements);
-        return new HiddenSet(original, more, without(removed, elements));
+        return other == this ? this : with(other, true);
     }
 
     @Override
     public Value diff(Value other) {
-        List<Value> elements = elements(other);
-        if (elements.isEmpty()) {
-            return this;
-        }
-        List<Value> less = without(removed, elements);
-        less.addAll(elements);
-        return new HiddenSet(original, without(added, elements), less);
+        return with(other, false);
     }
 
     @Override
     public Value cap(Value other) {
-        throw look.get();
+        throw part.touch();
     }
 
     @Override
     public boolean member(Value element) {
-        List.of(added).forEach(compared);
-        List.of(removed).forEach(compared);
-        for (Value each : added) {
-            if (each.equals(element)) {
-                return true;
-            }
-        }
-        for (Value each : removed) {
-            if (each.equals(element)) {
-                return false;
-            }
-        }
-        return contains.test(element);
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        if (other != this && (added.length > 0 || removed.length > 0)) {
-            throw look.get();
-        }
-        return super.equals(other);
+        return find(element) != null;
     }
 
     @Override
     public int size() {
-        return added.length + removed.length == 0 ? size.getAsInt() : super.size();
+        return changes.isEmpty() ? keyed.size() : super.size();
     }
 }

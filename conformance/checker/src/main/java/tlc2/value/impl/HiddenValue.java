@@ -1,84 +1,175 @@
 package tlc2.value.impl;
 
+import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Method;
-import java.util.function.Supplier;
+import tla2sany.semantic.SemanticNode;
+import tlc2.util.Context;
 import tlc2.value.IMVPerm;
 import tlc2.value.IValue;
 
 /**
- * A value that can be copied but not read: every attempt to read it throws an exception. TLC evaluates an expression on
- * a state with hidden parts. If there is no exception, the result does not depend on these parts.
+ * A value that can be copied, but not read unnoticed. TLC evaluates an expression on a state with hidden parts. The
+ * result does not depend on the parts that were not read.
  *
- * <p>It may stand for a set. TLC must not notice that earlier than it looks at the elements.
+ * <p>Only a few methods pass on to the real value. TLC often tests the class of a value first, so the others cannot know
+ * what it would have done with the real one, and end the evaluation. The value may stand for a set or a function. TLC must
+ * not notice the difference before it calls a method.
  */
-public class HiddenValue extends EnumerableValue implements Hidden {
+public class HiddenValue extends EnumerableValue implements Hidden, Applicable {
     private static final long serialVersionUID = 1L;
 
-    final transient Supplier<RuntimeException> look;
-    final transient Twin twin;
+    final transient HiddenPart part;
 
-    /**
-     * Creates a hidden value.
-     *
-     * @param look records a look at the value, and returns the exception to throw
-     * @param twin tells whether the value equals another hidden value
-     */
-    public HiddenValue(Supplier<RuntimeException> look, Twin twin) {
-        this.look = look;
-        this.twin = twin;
+    public HiddenValue(HiddenPart part) {
+        this.part = part;
     }
 
-    /**
-     * Looks at each hidden argument that a Java method of TLC cannot accept, such as an operand of an addition.
-     *
-     * @param method the method that {@code MethodValue.apply} is about to call. It would fail without telling which
-     *     argument was hidden.
-     */
-    public static void lookFor(Value[] arguments, Method method) {
+    /** Called with each value that TLC has evaluated. */
+    public static Value evaluated(Value value, SemanticNode expression, Context context) {
+        return value instanceof HiddenValue hidden ? hidden.part.standIn(hidden, expression, context) : value;
+    }
+
+    /** Replaces TLC's call of an operator that is written in Java. */
+    public static Value call(MethodHandle operator, Value[] arguments, Method method) throws Throwable {
         for (int i = 0; i < arguments.length; i++) {
             if (arguments[i] instanceof HiddenValue hidden && !method.getParameterTypes()[i].isInstance(hidden)) {
-                throw hidden.look.get();
+                // The call would fail without telling which argument was hidden, such as an operand of an addition.
+                throw hidden.part.touch();
             }
         }
+        Value result = FunctionOperators.apply(method, arguments);
+        return result != null ? result : (Value) operator.invoke(arguments);
+    }
+
+    /** Whether it stands for the part itself, and not for a value that was computed from it. */
+    public boolean isOriginal() {
+        return true;
+    }
+
+    private Value real() {
+        if (!isOriginal()) {
+            throw part.touch();
+        }
+        return part.reveal();
+    }
+
+    private Applicable function() {
+        if (real() instanceof Applicable function) {
+            return function;
+        }
+        throw part.touch();
     }
 
     @Override
-    public byte getKind() {
-        throw look.get();
+    public Value select(Value argument) {
+        return function().select(argument);
     }
 
     @Override
-    public String getKindString() {
-        throw look.get();
+    public Value getDomain() {
+        return function().getDomain();
     }
 
     @Override
-    public boolean member(Value element) {
-        throw look.get();
+    public Value apply(Value argument, int control) {
+        throw part.touch();
     }
 
     @Override
-    public ValueEnumeration elements() {
-        throw look.get();
+    public Value apply(Value[] arguments, int control) {
+        throw part.touch();
     }
 
     @Override
     public Value takeExcept(ValueExcept change) {
-        if (change.idx >= change.path.length) {
-            // The whole value is replaced, so its old content does not matter.
-            return change.value;
-        }
-        throw look.get();
+        // If the whole value is replaced, its old content does not matter.
+        return change.idx >= change.path.length ? change.value : real().takeExcept(change);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        Boolean same = other == this ? Boolean.TRUE : isOriginal() ? part.isSame(other) : null;
+        return same != null ? same : real().equals(other);
+    }
+
+    @Override
+    public int compareTo(Object other) {
+        return other == this ? 0 : real().compareTo(other);
+    }
+
+    @Override
+    public byte getKind() {
+        throw part.touch();
+    }
+
+    @Override
+    public String getKindString() {
+        throw part.touch();
+    }
+
+    @Override
+    public boolean member(Value element) {
+        throw part.touch();
+    }
+
+    @Override
+    public ValueEnumeration elements() {
+        throw part.touch();
     }
 
     @Override
     public Value takeExcept(ValueExcept[] changes) {
-        throw look.get();
+        throw part.touch();
     }
 
     @Override
     boolean assignable(Value value) {
-        throw look.get();
+        throw part.touch();
+    }
+
+    @Override
+    public long fingerPrint(long seed) {
+        throw part.touch();
+    }
+
+    @Override
+    public IValue permute(IMVPerm names) {
+        throw part.touch();
+    }
+
+    @Override
+    public Value toSetEnum() {
+        throw part.touch();
+    }
+
+    @Override
+    public Value toFcnRcd() {
+        throw part.touch();
+    }
+
+    @Override
+    public Value toRcd() {
+        throw part.touch();
+    }
+
+    @Override
+    public Value toTuple() {
+        throw part.touch();
+    }
+
+    @Override
+    public boolean isFinite() {
+        throw part.touch();
+    }
+
+    @Override
+    public int size() {
+        throw part.touch();
+    }
+
+    @Override
+    public StringBuffer toString(StringBuffer text, int offset, boolean swallow) {
+        throw part.touch();
     }
 
     @Override
@@ -89,63 +180,6 @@ public class HiddenValue extends EnumerableValue implements Hidden {
     @Override
     public void deepNormalize() {
         // The content is hidden, so there is nothing to sort.
-    }
-
-    @Override
-    public long fingerPrint(long seed) {
-        throw look.get();
-    }
-
-    @Override
-    public IValue permute(IMVPerm names) {
-        throw look.get();
-    }
-
-    @Override
-    public Value toSetEnum() {
-        throw look.get();
-    }
-
-    @Override
-    public Value toFcnRcd() {
-        throw look.get();
-    }
-
-    @Override
-    public Value toRcd() {
-        throw look.get();
-    }
-
-    @Override
-    public Value toTuple() {
-        throw look.get();
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        Boolean same = other == this ? Boolean.TRUE : twin.isSame(other);
-        if (same == null) {
-            throw look.get();
-        }
-        return same;
-    }
-
-    @Override
-    public int compareTo(Object other) {
-        if (other == this) {
-            return 0;
-        }
-        throw look.get();
-    }
-
-    @Override
-    public boolean isFinite() {
-        throw look.get();
-    }
-
-    @Override
-    public int size() {
-        throw look.get();
     }
 
     @Override
@@ -166,10 +200,5 @@ public class HiddenValue extends EnumerableValue implements Hidden {
     @Override
     public boolean mutates() {
         return false;
-    }
-
-    @Override
-    public StringBuffer toString(StringBuffer text, int offset, boolean swallow) {
-        throw look.get();
     }
 }

@@ -133,7 +133,7 @@ class EngineTest {
         "firstEntry, Memo, on, atomic-register/small",
         "oneRenaming, Symmetry, rename, raft/split-vote",
         "uncheckedInvariant, StateRules, stillHold, atomic-register/stale-state",
-        "uncheckedStep, Formula, holds, fast-paxos/own-value",
+        "uncheckedStep, Formula$Steps, holds, fast-paxos/own-value",
         "unassignedVariable, Relation, move, conformance/suite/src/test/resources/specs/counters/models/forgetful.cfg"
     })
     void aPlantedBugIsNoticed(String bug, String type, String method, String model) {

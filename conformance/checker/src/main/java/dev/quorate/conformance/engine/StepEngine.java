@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -25,6 +27,10 @@ import java.util.function.Function;
  * the other parts of the state from TLC during the evaluation. See {@code engine.search}.
  */
 public final class StepEngine {
+    private static final int CORES = Runtime.getRuntime().availableProcessors();
+
+    /** The number of searches that are running. */
+    private static final AtomicInteger SEARCHES = new AtomicInteger();
 
     private StepEngine() {}
 
@@ -35,6 +41,7 @@ public final class StepEngine {
      * @param records the kind of steps to record for a check of Java code; empty to check only the spec
      * @param limit the time limit
      * @param most how many distinct states to look at
+     * @param workers the number of threads; if empty, the running searches share the cores. The result is the same.
      * @param progress receives progress messages, one line at a time
      */
     public record Task(
@@ -43,6 +50,7 @@ public final class StepEngine {
             Optional<SpecSteps.Kind> records,
             Optional<Duration> limit,
             long most,
+            OptionalInt workers,
             Consumer<String> progress) {
         /** All states of a model. */
         public Task(
@@ -51,7 +59,17 @@ public final class StepEngine {
                 Optional<SpecSteps.Kind> records,
                 Optional<Duration> limit,
                 Consumer<String> progress) {
-            this(model, library, records, limit, Long.MAX_VALUE, progress);
+            this(model, library, records, limit, Long.MAX_VALUE, OptionalInt.empty(), progress);
+        }
+
+        /** The most threads that the search may ever use. Steps are recorded by one, in order. */
+        public int mostThreads() {
+            return records.isPresent() ? 1 : workers.orElse(CORES);
+        }
+
+        /** The threads that it may use now. */
+        public int threads() {
+            return workers.isPresent() ? mostThreads() : Math.max(1, mostThreads() / SEARCHES.get());
         }
     }
 
@@ -129,9 +147,11 @@ public final class StepEngine {
 
     private static <T> T withSearcher(Function<Searcher, T> work) {
         TlcLoader copy = TlcLoader.borrow();
+        SEARCHES.incrementAndGet();
         try {
             return work.apply((Searcher) copy.create("dev.quorate.conformance.engine.search.ModelSearch"));
         } finally {
+            SEARCHES.decrementAndGet();
             copy.release();
         }
     }

@@ -42,6 +42,7 @@ final class TlcPatches {
     private static final String LAZY = VALUE + "LazyValue.";
     private static final String LAMBDA = VALUE + "FcnLambdaValue";
     private static final String INTERVAL = VALUE + "IntervalValue.";
+    private static final String EVERY_EVALUATION = TOOL + "evalImpl(";
     private static final String EVAL = "tlc2/tool/ITool.eval";
 
     /** The numbers are those of the issues of tlaplus/tlaplus. */
@@ -137,10 +138,18 @@ final class TlcPatches {
             body("util/TLAFlightRecorder.message(", SAVINGS + "unrecorded", "message"),
             // No bug: the check of a log does not list the values of a quantifier.
             call(TOOL + "getActionsAppl(", TOOL + "contexts", "tlc2/tool/impl/ActionSplitting.contexts"),
-            // No bugs: these two classes would not notice the engine's hidden values.
+            // No bugs: this class would not notice the engine's hidden values.
             result(VALUE + "ModelValue.equals(", "tlc2/value/impl/Hidden.equalsModelValue", "this", "obj"),
             result(VALUE + "ModelValue.compareTo(", "tlc2/value/impl/Hidden.compareToModelValue", "this", "obj"),
-            before(VALUE + "MethodValue.apply([", "tlc2/value/impl/HiddenValue.lookFor", "args", "this.md"));
+            // No bugs: the engine follows its hidden values, and can do more with them than TLC.
+            result(EVERY_EVALUATION, "tlc2/value/impl/HiddenValue.evaluated", "expr", "c"),
+            call(
+                    VALUE + "MethodValue.apply([",
+                    "java/lang/invoke/MethodHandle.invoke",
+                    "tlc2/value/impl/HiddenValue.call",
+                    "this.md"),
+            instanceOf(TOOL + "evalApplImpl(", VALUE + "FcnRcdValue", "tlc2/value/impl/HiddenFunction.isTable"),
+            call(TOOL + "evalApplImpl(", LAMBDA + ".toFcnRcd", "tlc2/value/impl/HiddenFunction.tabulate"));
 
     private static final Map<String, List<Patch>> BY_CLASS = ALL.stream().collect(Collectors.groupingBy(Patch::type));
     private static final Map<String, byte[]> PATCHED = new ConcurrentHashMap<>();

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -117,6 +118,7 @@ final class SpecMutation {
                         code.map(StepChecker::kind),
                         Optional.empty(),
                         states(model) + ENOUGH,
+                        OptionalInt.empty(),
                         line -> {}));
                 if (answer.result().isEmpty() || answer.result().get().verdict() == Verdict.VIOLATED) {
                     noticed.get(model).incrementAndGet();

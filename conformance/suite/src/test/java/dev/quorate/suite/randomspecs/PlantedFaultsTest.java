@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Plants the faults again that the engine once had. Random specs must find them, and shrink to a readable one. */
+/** Plants the faults again that the engine once had, and some that its shortcuts invite. Random specs must find them, and shrink to a readable one. */
 class PlantedFaultsTest {
     private static final int MOST_SPECS = 50_000;
     private static final int MOST_LINES = 60;
@@ -38,10 +38,14 @@ class PlantedFaultsTest {
     @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "fieldAsCell, ReadTracker$Look, isComparison",
+        "fieldAsCell, Look, isComparison",
         "keyAsSum, StateRules, keyOf",
         "livenessWithView, ModelSearch, mergesStates",
         "ignoredSubstitution, Expressions, isSubstituted",
+        "only64Cells, Cell, bit",
+        "holdsTwice, Filters, holdsOnce",
+        "sameFilter, Filters, extract",
+        "alwaysBag, FunctionTable, isBag",
         "everythingComparable, ValueTable, place"
     })
     void aRandomSpecShowsTheRarerFault(String bug, String type, String method) {

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,8 +79,8 @@ final class RandomSpec implements Shrinkable<RandomSpec> {
 
     private static Comparison compare(Map<String, String> files, Path folder) {
         Model model = write(files, folder);
-        StepEngine.Answer answer = StepEngine.check(
-                new StepEngine.Task(model, List.of(), Optional.empty(), Optional.empty(), MOST_STATES, line -> {}));
+        StepEngine.Answer answer = StepEngine.check(new StepEngine.Task(
+                model, List.of(), Optional.empty(), Optional.empty(), MOST_STATES, OptionalInt.of(3), line -> {}));
         if (answer.result().isEmpty()) {
             // TLC checks the model instead, so there is nothing to compare.
             return new Comparison(answer.refusal().startsWith("TLC") ? "invalid" : "refused", 0, "");

@@ -51,8 +51,7 @@ class RandomSpecsProperties {
                 .coverage(sizes -> sizes.check(true).percentage(share -> share > 12));
         Statistics.label(spec.theme().name()).collect(found.kind()).coverage(kinds -> {
             kinds.check("invalid").percentage(share -> share < 60);
-            // The engine leaves states of more than 64 cells to TLC.
-            kinds.check("refused").percentage(share -> share < 60 || spec.theme() == Theme.MANY_CELLS);
+            kinds.check("refused").percentage(share -> share < 60);
         });
     }
 

@@ -11,6 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tla2sany.semantic.OpApplNode;
@@ -28,6 +29,7 @@ import tlc2.value.impl.MethodValue;
 final class Definitions {
     /** TLC's Java code that notices hidden values. */
     private static final Set<String> TRANSPARENT = Set.of(
+            "tlc2.module.Bags",
             "tlc2.module.Naturals",
             "tlc2.module.Integers",
             "tlc2.module.Sequences",
@@ -42,8 +44,8 @@ final class Definitions {
 
     private Definitions() {}
 
-    /** Refuses a model that uses Java code which the engine does not know to be a pure function. */
-    static void refuseWhatIsNotPure(Tool tool) {
+    /** The expressions that a search evaluates, but for the initial predicate. */
+    static List<SemanticNode> ofSteps(Tool tool) {
         List<SemanticNode> roots = new ArrayList<>();
         Stream.of(
                         tool.getActions(),
@@ -57,7 +59,12 @@ final class Definitions {
         Stream.of(tool.getModelConstraints(), tool.getActionConstraints(), tool.getAssumptions())
                 .forEach(expressions -> Collections.addAll(roots, expressions));
         roots.add(tool.getNextStateSpec().pred);
-        refuseOthers(tool, roots, Definitions::isPure);
+        return roots;
+    }
+
+    /** Refuses a model that uses Java code which the engine does not know to be a pure function. */
+    static void refuseWhatIsNotPure(Tool tool) {
+        refuseOthers(tool, ofSteps(tool), Definitions::isPure);
         // The initial states are evaluated only once, so they may be random.
         List<SemanticNode> initial = new ArrayList<>();
         for (int i = 0; i < tool.getInitStateSpec().size(); i++) {
@@ -99,19 +106,29 @@ final class Definitions {
 
     /** All operators, constants and variables that some expressions use, directly or not. */
     static List<SymbolNode> usedBy(Tool tool, List<? extends SemanticNode> expressions) {
-        Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         List<SymbolNode> used = new ArrayList<>();
+        visit(tool, expressions, node -> {
+            if (node instanceof SymbolNode symbol) {
+                used.add(symbol);
+            }
+        });
+        return used;
+    }
+
+    /** Visits all parts of some expressions, and of the definitions that they use. Each symbol is visited once. */
+    static void visit(Tool tool, List<? extends SemanticNode> expressions, Consumer<SemanticNode> visitor) {
+        Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<SemanticNode> todo = new ArrayDeque<>(expressions);
         while (!todo.isEmpty()) {
             SemanticNode node = todo.pop();
             if (!(node instanceof SymbolNode symbol)) {
+                visitor.accept(node);
                 parts(node).filter(Objects::nonNull).forEach(todo::push);
             } else if (seen.add(symbol)) {
-                used.add(symbol);
+                visitor.accept(symbol);
                 meanings(tool, symbol).filter(Objects::nonNull).forEach(todo::push);
             }
         }
-        return used;
     }
 
     private static Stream<SemanticNode> parts(SemanticNode expression) {

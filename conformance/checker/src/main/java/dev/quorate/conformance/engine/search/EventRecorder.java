@@ -22,7 +22,7 @@ final class EventRecorder {
     EventRecorder(Layout layout) {
         event = Arrays.stream(layout.variables)
                 .filter(variable -> variable.name().toString().equals("event"))
-                .filter(variable -> variable.domain() == null && !(variable.table() instanceof SetTable))
+                .filter(variable -> variable.shape() instanceof Shape.Single && !(variable.table() instanceof SetTable))
                 .findFirst()
                 .orElseThrow(() -> new EngineRefusal("it has no variable event that holds a record"));
     }

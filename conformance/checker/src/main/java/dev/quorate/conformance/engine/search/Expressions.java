@@ -2,12 +2,20 @@ package dev.quorate.conformance.engine.search;
 
 import dev.quorate.conformance.engine.search.Layout.Variable;
 import dev.quorate.conformance.tlc.SpecActions;
+import dev.quorate.conformance.tlc.TimeLimit;
+import dev.quorate.conformance.tlc.TlcMaker;
+import dev.quorate.conformance.tlc.TlcValues;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
@@ -20,11 +28,15 @@ import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.Value;
 
-/** Analyses the expressions of a spec before they are evaluated on states. */
+/** Analyses the expressions of a spec before they are evaluated on states. Thread-safe. */
 final class Expressions {
+    /** Increases whenever a conjunct of a {@link Formula} reads a cell for the first time. */
+    final AtomicInteger readings = new AtomicInteger();
+
     private final Tool tool;
     private final Layout layout;
-    private final IdentityHashMap<SemanticNode, Boolean> constants = new IdentityHashMap<>();
+    private final Map<SemanticNode, Boolean> constants = Collections.synchronizedMap(new IdentityHashMap<>());
+    private Filters filters;
 
     Expressions(Tool tool, Layout layout) {
         this.tool = tool;
@@ -37,6 +49,54 @@ final class Expressions {
 
     Layout layout() {
         return layout;
+    }
+
+    synchronized Filters filters() {
+        if (filters == null) {
+            filters = new Filters(tool);
+        }
+        return filters;
+    }
+
+    /** The name of an expression's outermost operator; empty if it has none. */
+    static String operatorOf(SemanticNode expression) {
+        return expression instanceof OpApplNode application
+                ? application.getOperator().getName().toString()
+                : "";
+    }
+
+    static boolean isConjunction(OpApplNode formula) {
+        return operatorOf(formula).equals("$ConjList") || operatorOf(formula).equals("\\land");
+    }
+
+    /** The names that a quantifier binds. */
+    static List<FormalParamNode> namesOf(OpApplNode quantifier) {
+        return Arrays.stream(quantifier.getBdedQuantSymbolLists())
+                .flatMap(Arrays::stream)
+                .toList();
+    }
+
+    static boolean hasOneName(OpApplNode quantifier) {
+        return namesOf(quantifier).size() == 1 && !quantifier.isBdedQuantATuple()[0];
+    }
+
+    /** Prepares a value for all workers. TLC would sort it in place when it first uses it. */
+    static Value shared(Object value) {
+        ((Value) value).deepNormalize();
+        return (Value) value;
+    }
+
+    /**
+     * Adds the values that a quantifier has bound on a hidden state to a context. They are computed in full, which fails if
+     * anything in them is hidden.
+     */
+    static Context lasting(OpApplNode quantifier, Context outside, Context bound) {
+        Context lasting = outside;
+        for (FormalParamNode name : namesOf(quantifier)) {
+            TlcValues.fingerprint(bound.lookup(name));
+            lasting = lasting.cons(name, shared(TlcMaker.whole(bound.lookup(name), null)));
+        }
+        return lasting;
     }
 
     static boolean isBuiltIn(OpDefNode definition) {
@@ -56,8 +116,14 @@ final class Expressions {
                 .noneMatch(symbol -> symbol.getKind() == ASTConstants.VariableDeclKind);
     }
 
+    /** The value of an operator's constant argument; null if it has none. TLC evaluates only arguments that it needs. */
     Value value(SemanticNode constant, Context context) {
-        return (Value) tool.eval(constant, context, TLCState.Empty);
+        try {
+            return (Value) tool.eval(constant, context, TLCState.Empty);
+        } catch (RuntimeException e) {
+            TimeLimit.check();
+            return null;
+        }
     }
 
     /**
@@ -68,16 +134,16 @@ final class Expressions {
         return tool.getNextStates(new Action(constant, context), TLCState.Empty).size();
     }
 
-    /** The variable whose elements a quantifier ranges over, if that variable holds sets; otherwise null. */
-    Variable setOf(OpApplNode quantifier, Context context) {
-        ExprNode[] bounds = quantifier.getBdedQuantBounds();
-        if (bounds.length != 1
-                || quantifier.getBdedQuantSymbolLists()[0].length != 1
-                || quantifier.isBdedQuantATuple()[0]) {
+    /** The cell whose elements a quantifier ranges over, or the arguments of whose function; otherwise null. */
+    Cell setOf(OpApplNode quantifier, Context context) {
+        if (!hasOneName(quantifier)) {
             return null;
         }
-        Variable variable = variableOf(bounds[0], context);
-        return variable != null && variable.table() instanceof SetTable ? variable : null;
+        ExprNode bound = quantifier.getBdedQuantBounds()[0];
+        boolean isDomain = operatorOf(bound).equals("DOMAIN");
+        Variable variable = variableOf(isDomain ? ((OpApplNode) bound).getArgs()[0] : bound, context);
+        Cell cell = variable == null ? null : variable.cells().get(0);
+        return cell != null && cell.sets != null && isDomain == cell.sets instanceof FunctionTable ? cell : null;
     }
 
     /** The variable that an expression stands for, after all substitutions; null if it is something else. */
@@ -113,21 +179,20 @@ final class Expressions {
         return body;
     }
 
-    /** The cells of the variables in a tuple, as a bit set. Returns 0 if the expression is not a tuple of variables. */
-    long cellsOf(SemanticNode expression, Context context) {
+    /** The cells of the variables in a tuple; none if the expression is not a tuple of variables. */
+    List<Cell> cellsOf(SemanticNode expression, Context context) {
         Variable variable = variableOf(expression, context);
         if (variable != null) {
-            return ((1L << (variable.end() - variable.first())) - 1) << variable.first();
+            return variable.cells();
         }
-        long cells = 0;
-        if (bodyOf(expression) instanceof OpApplNode tuple
-                && tuple.getOperator().getName().toString().equals("$Tuple")) {
+        List<Cell> cells = new ArrayList<>();
+        if (bodyOf(expression) instanceof OpApplNode tuple && operatorOf(tuple).equals("$Tuple")) {
             for (ExprOrOpArgNode part : tuple.getArgs()) {
-                long more = cellsOf(part, context);
-                if (more == 0) {
-                    return 0;
+                List<Cell> more = cellsOf(part, context);
+                if (more.isEmpty()) {
+                    return more;
                 }
-                cells |= more;
+                cells.addAll(more);
             }
         }
         return cells;

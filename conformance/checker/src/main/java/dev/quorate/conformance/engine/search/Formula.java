@@ -1,20 +1,20 @@
 package dev.quorate.conformance.engine.search;
 
-import dev.quorate.conformance.engine.search.Layout.Variable;
-import dev.quorate.conformance.engine.search.ReadTracker.Look;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
-import tlc2.tool.BuiltInOPs;
 import tlc2.tool.EvalControl;
 import tlc2.tool.TLCState;
 import tlc2.tool.coverage.CostModel;
+import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.ValueConstants;
 import tlc2.value.impl.BoolValue;
@@ -23,10 +23,10 @@ import tlc2.value.impl.Value;
 
 /**
  * An invariant, a constraint or a step property, split into its conjuncts. Each conjunct reads only a small part of the
- * state, so it is evaluated only once for all states that agree in that part.
+ * state, so it is evaluated only once for all states that agree in that part. Thread-safe.
  */
 final class Formula {
-    private final Evaluator evaluator;
+    private final Expressions expressions;
     private final Conjunct[] conjuncts;
 
     /** For [A]_v: the complete formula, which is evaluated only where A does not hold. */
@@ -34,41 +34,26 @@ final class Formula {
 
     private final boolean ofSteps;
 
-    /** The state that {@link #notIdle} belongs to. */
-    private int[] idleIn;
-
-    /** For each conjunct, whether it is false for a stuttering step in the state {@link #idleIn}. */
-    private final boolean[] notIdle;
-
-    private Formula(Evaluator evaluator, SemanticNode formula, Context context, boolean ofSteps) {
-        this.evaluator = evaluator;
+    private Formula(Worker worker, SemanticNode formula, Context context, boolean ofSteps) {
+        expressions = worker.expressions;
         this.ofSteps = ofSteps;
-        List<Conjunct> found = new ArrayList<>();
-        if (ofSteps
-                && formula instanceof OpApplNode application
-                && application.getOperator().getName().toString().equals("$SquareAct")) {
-            orUnchanged = new Leaf(formula, context);
-            split(application.getArgs()[0], context, found);
-        } else {
-            orUnchanged = null;
-            split(formula, context, found);
-        }
-        conjuncts = found.toArray(Conjunct[]::new);
-        notIdle = new boolean[conjuncts.length];
+        boolean isSquare = ofSteps && Expressions.operatorOf(formula).equals("$SquareAct");
+        orUnchanged = isSquare ? new Leaf(formula, context) : null;
+        conjuncts = split(worker, isSquare ? ((OpApplNode) formula).getArgs()[0] : formula, context);
     }
 
-    static Formula ofStates(Evaluator evaluator, SemanticNode formula, Context context) {
-        return new Formula(evaluator, formula, context, false);
+    static Formula ofStates(Worker worker, SemanticNode formula, Context context) {
+        return new Formula(worker, formula, context, false);
     }
 
-    static Formula ofSteps(Evaluator evaluator, SemanticNode formula, Context context) {
-        return new Formula(evaluator, formula, context, true);
+    static Formula ofSteps(Worker worker, SemanticNode formula, Context context) {
+        return new Formula(worker, formula, context, true);
     }
 
     /** Whether the formula holds in a state, without knowing anything about the previous one. */
-    boolean holds(int[] state) {
+    boolean holds(Worker worker, int[] state) {
         for (Conjunct conjunct : conjuncts) {
-            if (!conjunct.holds(state, state)) {
+            if (!conjunct.holds(worker, state, state)) {
                 return false;
             }
         }
@@ -79,25 +64,7 @@ final class Formula {
         return conjuncts;
     }
 
-    /**
-     * Whether the formula holds for a step.
-     *
-     * @param changes the cells that the step changes, as a bit set
-     */
-    boolean holds(int[] before, int[] after, long changes) {
-        // This must come first: it records which cells each conjunct reads in this state.
-        findNotIdle(before);
-        for (int i = 0; i < conjuncts.length; i++) {
-            if (((conjuncts[i].cells() & changes) != 0 || notIdle[i])
-                    && !conjuncts[i].holds(before, after)
-                    && (orUnchanged == null || !orUnchanged.holds(before, after))) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** The cells that the formula has read so far, as a bit set. */
+    /** The bits of the cells that the formula has read so far. */
     long cells() {
         return read(Conjunct::cells);
     }
@@ -115,28 +82,53 @@ final class Formula {
         return read;
     }
 
-    /** For a conjunct, a step that changes none of the cells that it reads is the same as a stuttering step. */
-    private void findNotIdle(int[] state) {
-        if (idleIn != state) {
-            idleIn = state;
-            for (int i = 0; i < conjuncts.length; i++) {
-                notIdle[i] = !conjuncts[i].holds(state, state);
-            }
-        }
-    }
+    /** Evaluates the formula on the steps of one worker, which come state by state. */
+    final class Steps {
+        private final Worker worker;
 
-    /** Evaluates formulas on partly hidden states. */
-    record Evaluator(Expressions expressions, ReadTracker tracker) {
-        static Evaluator of(Expressions expressions) {
-            return new Evaluator(expressions, new ReadTracker(expressions.layout(), true));
+        /** For each conjunct, whether it is false for a stuttering step in the state {@link #idleIn}. */
+        private final boolean[] notIdle = new boolean[conjuncts.length];
+
+        private int[] idleIn;
+
+        Steps(Worker worker) {
+            this.worker = worker;
+        }
+
+        /**
+         * Whether the formula holds for a step.
+         *
+         * @param changes the bits of the cells that the step changes
+         */
+        boolean holds(int[] before, int[] after, long changes) {
+            // This must come first: it records which cells each conjunct reads in this state.
+            findNotIdle(before);
+            for (int i = 0; i < conjuncts.length; i++) {
+                if (((conjuncts[i].cells() & changes) != 0 || notIdle[i])
+                        && !conjuncts[i].holds(worker, before, after)
+                        && (orUnchanged == null || !orUnchanged.holds(worker, before, after))) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        /** For a conjunct, a step that changes none of the cells that it reads is the same as a stuttering step. */
+        private void findNotIdle(int[] state) {
+            if (idleIn != state) {
+                idleIn = state;
+                for (int i = 0; i < conjuncts.length; i++) {
+                    notIdle[i] = !conjuncts[i].holds(worker, state, state);
+                }
+            }
         }
     }
 
     /** A part of a formula. */
     interface Conjunct {
-        boolean holds(int[] before, int[] after);
+        boolean holds(Worker worker, int[] before, int[] after);
 
-        /** The cells that the conjunct has read so far, as a bit set. */
+        /** The bits of the cells that the conjunct has read so far, for any worker. */
         long cells();
 
         /** Those whose values it has read. Of the others, it only knows whether a step changes them. */
@@ -147,18 +139,18 @@ final class Formula {
     private final class Leaf extends Memo<Boolean> implements Conjunct {
         private final SemanticNode formula;
         private final Context context;
-        private long cells;
-        private long values;
+        private volatile long cells;
+        private volatile long values;
 
         Leaf(SemanticNode formula, Context context) {
-            super(evaluator.tracker, ofSteps);
+            super(formula, ofSteps, true);
             this.formula = formula;
             this.context = context;
         }
 
         @Override
-        public boolean holds(int[] before, int[] after) {
-            return on(before, after);
+        public boolean holds(Worker worker, int[] before, int[] after) {
+            return on(worker, before, after);
         }
 
         @Override
@@ -172,19 +164,21 @@ final class Formula {
         }
 
         @Override
-        void sees(Look look) {
-            cells |= 1L << look.cell;
-            values |= look.isComparison() ? 0 : 1L << look.cell;
+        synchronized void sees(Look look) {
+            long bit = Cell.bit(look.cell().index);
+            values = values | (look.isComparison() ? 0 : bit);
+            if ((cells & bit) == 0) {
+                cells = cells | bit;
+                expressions.readings.incrementAndGet();
+            }
         }
 
         @Override
-        Boolean evaluate(int[] before, int[] after) {
-            TLCState from = tracker().before(before);
-            TLCState to = ofSteps ? tracker().after(after) : TLCState.Empty;
-            Value value = evaluator
-                    .expressions()
-                    .tool()
-                    .eval(formula, context, from, to, EvalControl.Clear, CostModel.DO_NOT_RECORD);
+        Boolean evaluate(Worker worker) {
+            TLCState from = worker.tracker.before();
+            TLCState to = ofSteps ? worker.tracker.after() : TLCState.Empty;
+            Value value =
+                    expressions.tool().eval(formula, context, from, to, EvalControl.Clear, CostModel.DO_NOT_RECORD);
             // Calling getKind() on a hidden value counts as a look at it.
             if (value.getKind() != ValueConstants.BOOLVALUE) {
                 throw new EngineRefusal("a property that is neither true nor false, at " + formula);
@@ -193,95 +187,80 @@ final class Formula {
         }
     }
 
-    /**
-     * \A x \in v : P(x), where v is a variable that holds a set. The conjuncts for each element are created only once.
-     */
+    /** \A x \in v : P(x), where v is a variable that holds sets, or its domain. Each element has its conjuncts. */
     private final class ForEachElement implements Conjunct {
         private final OpApplNode formula;
         private final Context context;
-        private final int cell;
-        private final SetTable sets;
+        private final Cell cell;
         private final Slots<Conjunct[]> known = new Slots<>();
-        private long cells;
+        private final AtomicLong cells;
 
-        ForEachElement(OpApplNode formula, Context context, Variable variable) {
+        ForEachElement(OpApplNode formula, Context context, Cell cell) {
             this.formula = formula;
             this.context = context;
-            cell = variable.first();
-            sets = (SetTable) variable.table();
-            cells = 1L << cell;
+            this.cell = cell;
+            cells = new AtomicLong(Cell.bit(cell.index));
         }
 
         @Override
-        public boolean holds(int[] before, int[] after) {
-            for (int element : sets.members(before[cell])) {
-                Conjunct[] each = known.get(element);
+        public boolean holds(Worker worker, int[] before, int[] after) {
+            for (int member : cell.sets.members(before[cell.index])) {
+                int key = cell.sets.keyOf(member);
+                Conjunct[] each = known.get(key);
                 if (each == null) {
-                    each = create(element);
+                    each = create(worker, key);
                 }
-                long read = cells;
+                long read = 0;
                 boolean isConstant = false;
                 for (Conjunct conjunct : each) {
-                    if (!conjunct.holds(before, after)) {
+                    if (!conjunct.holds(worker, before, after)) {
                         return false;
                     }
                     read |= conjunct.cells();
                     isConstant |= conjunct.cells() == 0;
                 }
-                if (read != cells || isConstant) {
-                    learn(element, each, read);
+                if ((read & ~cells.get()) != 0) {
+                    cells.accumulateAndGet(read, (some, more) -> some | more);
+                }
+                if (isConstant) {
+                    // A conjunct that reads no part of the state holds everywhere, so it need not be evaluated again.
+                    known.set(
+                            key,
+                            Arrays.stream(each)
+                                    .filter(conjunct -> conjunct.cells() != 0)
+                                    .toArray(Conjunct[]::new));
                 }
             }
             return true;
         }
 
-        @Override
-        public long values() {
-            return cells;
-        }
-
-        private Conjunct[] create(int element) {
-            List<Conjunct> found = new ArrayList<>();
-            split(
-                    formula.getArgs()[0],
-                    context.cons(formula.getBdedQuantSymbolLists()[0][0], sets.elements.value(element)),
-                    found);
-            Conjunct[] each = found.toArray(Conjunct[]::new);
-            known.set(element, each);
+        private Conjunct[] create(Worker worker, int key) {
+            Value element = cell.sets.domains().elements.value(key);
+            Conjunct[] each =
+                    split(worker, formula.getArgs()[0], context.cons(formula.getBdedQuantSymbolLists()[0][0], element));
+            known.set(key, each);
             return each;
-        }
-
-        private void learn(int element, Conjunct[] each, long read) {
-            cells |= read;
-            // A conjunct that reads no part of the state has the same value everywhere, so it need not be evaluated
-            // again.
-            known.set(
-                    element,
-                    Arrays.stream(each)
-                            .filter(conjunct -> conjunct.cells() != 0)
-                            .toArray(Conjunct[]::new));
         }
 
         @Override
         public long cells() {
-            return cells;
+            return cells.get();
+        }
+
+        @Override
+        public long values() {
+            return cells.get();
         }
     }
 
-    /** The contexts that a quantifier creates, if they do not depend on the state; otherwise null. */
-    private List<Context> constantContexts(OpApplNode quantifier, Context context) {
-        int[] anyState = new int[evaluator.expressions.layout().cells.length];
-        evaluator.tracker.show(List.of());
-        try {
-            TLCState hidden = evaluator.tracker.before(anyState);
-            List<Context> contexts = evaluator.expressions.contexts(quantifier, context, hidden);
-            return evaluator.tracker.touched() == null ? contexts : null;
-        } catch (RuntimeException e) {
-            return null;
-        }
+    private Conjunct[] split(Worker worker, SemanticNode formula, Context context) {
+        List<Conjunct> found = new ArrayList<>();
+        split(worker, formula, context, found);
+        return found.toArray(Conjunct[]::new);
     }
 
-    private void split(SemanticNode formula, Context context, List<Conjunct> found) {
+    private void split(Worker worker, SemanticNode formula, Context context, List<Conjunct> found) {
+        Tool tool = expressions.tool();
         if (formula instanceof LetInNode let) {
             Context inside = context;
             for (OpDefNode definition : let.getLets()) {
@@ -290,44 +269,41 @@ final class Formula {
                             definition, new LazyValue(definition.getBody(), inside, false, CostModel.DO_NOT_RECORD));
                 }
             }
-            split(let.getBody(), inside, found);
-            return;
-        } else if (formula instanceof OpApplNode application) {
-            ExprOrOpArgNode[] arguments = application.getArgs();
-            switch (application.getOperator().getName().toString()) {
-                case "$ConjList", "\\land" -> {
-                    for (ExprOrOpArgNode argument : arguments) {
-                        split(argument, context, found);
-                    }
-                    return;
-                }
-                case "$BoundedForall" -> {
-                    Variable set = evaluator.expressions.setOf(application, context);
-                    if (set != null) {
-                        found.add(new ForEachElement(application, context, set));
-                        return;
-                    }
-                    List<Context> contexts = constantContexts(application, context);
-                    if (contexts != null) {
-                        contexts.forEach(each -> split(arguments[0], each, found));
-                        return;
-                    }
-                }
-                default -> {
-                    if (evaluator.expressions.tool().lookup(application.getOperator(), context, false)
-                                    instanceof OpDefNode definition
-                            && definition.getBody() != null
-                            && definition.getArity() == arguments.length
-                            && BuiltInOPs.getOpCode(definition.getName()) == 0) {
-                        split(
-                                definition.getBody(),
-                                evaluator.expressions.tool().getOpContext(definition, arguments, context, false),
-                                found);
-                        return;
-                    }
-                }
+            split(worker, let.getBody(), inside, found);
+        } else if (!(formula instanceof OpApplNode application)) {
+            found.add(new Leaf(formula, context));
+        } else if (Expressions.isConjunction(application)) {
+            for (ExprOrOpArgNode argument : application.getArgs()) {
+                split(worker, argument, context, found);
             }
+        } else if (Expressions.operatorOf(application).equals("$BoundedForall")) {
+            splitForAll(worker, application, context, found);
+        } else if (tool.lookup(application.getOperator(), context, false) instanceof OpDefNode definition
+                && definition.getBody() != null
+                && definition.getArity() == application.getArgs().length
+                && !Expressions.isBuiltIn(definition)) {
+            split(
+                    worker,
+                    definition.getBody(),
+                    tool.getOpContext(definition, application.getArgs(), context, false),
+                    found);
+        } else {
+            found.add(new Leaf(formula, context));
         }
-        found.add(new Leaf(formula, context));
+    }
+
+    private void splitForAll(Worker worker, OpApplNode forAll, Context context, List<Conjunct> found) {
+        Cell cell = expressions.setOf(forAll, context);
+        if (cell != null) {
+            found.add(new ForEachElement(forAll, context, cell));
+            return;
+        }
+        Optional<List<Context>> elements = worker.blindfold()
+                .evaluate((hidden, next) -> expressions.contexts(forAll, context, hidden).stream()
+                        .map(each -> Expressions.lasting(forAll, context, each))
+                        .toList());
+        elements.ifPresentOrElse(
+                all -> all.forEach(each -> split(worker, forAll.getArgs()[0], each, found)),
+                () -> found.add(new Leaf(forAll, context)));
     }
 }

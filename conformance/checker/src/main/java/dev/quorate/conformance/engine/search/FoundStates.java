@@ -18,7 +18,7 @@ final class FoundStates {
          * Pairs of a fingerprint and that of the state before it. 0 marks a free place. The last element is the number of
          * pairs. It is not a field, because the processor would then fetch this object again after each change.
          */
-        private long[] places = new long[64 + 1];
+        private volatile long[] places = new long[64 + 1];
 
         /** The index of a fingerprint, or of the free place where it belongs. */
         private static int find(long[] places, long fingerprint) {
@@ -76,8 +76,10 @@ final class FoundStates {
         return tableOf(fingerprint).add(fingerprint, from);
     }
 
+    /** Whether a state was added. Other threads may ask while one adds states, and may not see the latest ones. */
     boolean has(long fingerprint) {
-        return before(fingerprint) != 0;
+        long[] places = tableOf(fingerprint).places;
+        return places[Table.find(places, fingerprint)] == fingerprint;
     }
 
     /** The state from which a state was found. */

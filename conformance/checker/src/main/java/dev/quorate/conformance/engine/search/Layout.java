@@ -1,29 +1,35 @@
 package dev.quorate.conformance.engine.search;
 
+import dev.quorate.conformance.engine.search.Relayout.Fact;
+import dev.quorate.conformance.engine.search.Relayout.Trait;
 import dev.quorate.conformance.tlc.TlcValues;
 import dev.quorate.conformance.value.Fingerprint;
-import dev.quorate.conformance.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import tla2sany.semantic.OpDeclNode;
 import tlc2.tool.TLCState;
+import tlc2.value.impl.FcnLambdaValue;
 import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
 import util.UniqueString;
 
 /**
- * Splits a state into cells. A variable is one cell. If it is a function whose domain never changes, it has one cell
- * for each argument. A state is then an array that contains, for each cell, the number of its value.
+ * Splits a state into cells. A state is then an array that contains, for each cell, the number of its value.
+ *
+ * <p>A small function has a cell for each argument, and so has each function in it. A record has one for each field.
+ * Anything else is one cell. The layout takes the initial state for typical, and fails with a {@link Relayout} if it is not.
  */
 final class Layout {
-    /** The limit comes from storing sets of cells as the bits of a long. */
-    static final int MOST_CELLS = 64;
-
     /** A function with more arguments than this is kept in one cell. */
     private static final int MOST_ARGUMENTS = 12;
 
@@ -31,164 +37,40 @@ final class Layout {
     final Cell[] cells;
     final Symmetry symmetry;
 
-    /** The cells that hold sets, as a bit set. */
+    /** The bits of the cells that hold sets. */
     final long sets;
 
     private final TLCState initial;
-
-    /**
-     * The facts that the search has learned about the variables so far.
-     *
-     * @param whole the variables to keep in one cell
-     * @param unlike the variables that hold records with different fields
-     */
-    record Shapes(Set<String> whole, Set<String> unlike) {
-        /** Records why the current layout failed. Returns whether another layout can be tried. */
-        boolean learn(Relayout relayout) {
-            return unlike.add(relayout.variable) || whole.add(relayout.variable);
-        }
-    }
+    private final Set<Fact> facts;
+    private final boolean isPlain;
 
     /** Finds the representative that TLC chooses for a state. Null if it is never needed. */
     private final Representatives representatives;
 
     /** The cells that the VIEW shows, of variables that TLC compares after one that the VIEW hides. */
-    private final int[] late;
+    private final Cell[] late;
 
     /**
      * A variable of the spec.
      *
-     * @param first the index of its first cell
-     * @param domain its value in some state, if it has a cell for each argument; otherwise null
+     * @param cells those of its shape, which follow each other in a state
      */
-    record Variable(OpDeclNode declaration, int first, FcnRcdValue domain, ValueTable table) {
+    record Variable(OpDeclNode declaration, Shape shape, List<Cell> cells) {
         UniqueString name() {
             return declaration.getName();
         }
 
+        int first() {
+            return cells.get(0).index;
+        }
+
         int end() {
-            return first + (domain == null ? 1 : domain.values.length);
-        }
-    }
-
-    /** One cell of the layout. */
-    static final class Cell {
-        final ValueTable table;
-
-        /** The table if it holds sets; otherwise null. */
-        final SetTable sets;
-
-        /**
-         * The fingerprints of the cell's position in the state, one for each renaming. Null if the VIEW hides the cell.
-         */
-        private final long[] place;
-
-        /**
-         * The contribution of each value to the fingerprint of a state, for each renaming. A set contributes the sum
-         * over its elements.
-         */
-        private long[] weights = new long[0];
-
-        private Cell(ValueTable table, long[] place) {
-            this.table = table;
-            this.place = place;
-            sets = table instanceof SetTable found ? found : null;
+            return first() + cells.size();
         }
 
-        boolean isSeen() {
-            return place != null;
-        }
-
-        /** Prepares for a value. Must be called before a state gets it. */
-        void expect(int number) {
-            if (sets == null) {
-                weigh(number);
-            } else {
-                expectMembers(sets.members(number));
-            }
-        }
-
-        /** Prepares for sets with these elements. */
-        void expectMembers(int[] members) {
-            for (int member : members) {
-                weigh(member);
-            }
-        }
-
-        private void weigh(int number) {
-            if (place == null) {
-                return;
-            }
-            ValueTable weighed = sets == null ? table : sets.elements;
-            int at = number * place.length;
-            if (at + place.length > weights.length) {
-                weights = Arrays.copyOf(weights, Math.max(2 * weights.length, at + place.length));
-            }
-            for (int i = 0; i < place.length; i++) {
-                weights[at + i] = Fingerprint.pair(place[i], weighed.fingerprint(number, i));
-            }
-        }
-
-        /** Adds the contribution of a value to the fingerprints of a state. */
-        private void add(int number, long[] sums) {
-            if (sets == null) {
-                add(weights, number, sums, 1);
-            } else {
-                for (int member : sets.members(number)) {
-                    add(weights, member, sums, 1);
-                }
-            }
-        }
-
-        /** Replaces the contribution of one value by that of another. */
-        private void replace(int before, int after, long[] sums) {
-            long[] known = weights;
-            if (sets == null) {
-                add(known, after, sums, 1);
-                add(known, before, sums, -1);
-                return;
-            }
-            int[] old = sets.members(before);
-            int[] now = sets.members(after);
-            for (int member : now) {
-                if (!SetTable.contains(old, member)) {
-                    add(known, member, sums, 1);
-                }
-            }
-            for (int member : old) {
-                if (!SetTable.contains(now, member)) {
-                    add(known, member, sums, -1);
-                }
-            }
-        }
-
-        /** Whether a renaming changes the value. */
-        private boolean isRenamed(int number) {
-            if (sets == null) {
-                long[] known = weights;
-                int at = number * place.length;
-                for (int renaming = 1; renaming < place.length; renaming++) {
-                    if (known[at + renaming] != known[at]) {
-                        return true;
-                    }
-                }
-                return false;
-            }
-            long[] sums = new long[place.length];
-            add(number, sums);
-            for (long sum : sums) {
-                if (sum != sums[0]) {
-                    return true;
-                }
-            }
-            return false;
-        }
-
-        private static void add(long[] weights, int number, long[] sums, long factor) {
-            int at = number * sums.length;
-            for (int renaming = 0; renaming < sums.length; renaming++) {
-                sums[renaming] += factor * weights[at + renaming];
-            }
+        /** The table of the first cell. */
+        ValueTable table() {
+            return cells.get(0).table;
         }
     }
 
@@ -196,65 +78,146 @@ final class Layout {
      * Creates a layout from the values of the variables in an initial state.
      *
      * @param seen the variables that the VIEW shows
+     * @param facts what earlier layouts have got wrong
+     * @param isPlain whether each node, the network and the event must be one cell, as the recorders expect
      */
-    Layout(TLCState initial, OpDeclNode[] declared, Set<String> seen, Shapes shapes, Symmetry symmetry) {
+    Layout(TLCState initial, Set<String> seen, Set<Fact> facts, boolean isPlain, Symmetry symmetry) {
         this.initial = initial;
-
+        this.facts = facts;
+        this.isPlain = isPlain;
         this.symmetry = symmetry;
+        OpDeclNode[] declared = initial.getVars();
         variables = new Variable[declared.length];
         List<Cell> found = new ArrayList<>();
         for (int i = 0; i < declared.length; i++) {
-            UniqueString name = declared[i].getName();
-            boolean isSeen = seen.contains(name.toString());
-            long[] place = new long[symmetry.size()];
-            Arrays.fill(place, Fingerprint.ofString(name.toString()));
-            Object value = initial.lookup(name);
-            if (value instanceof tlc2.value.impl.FcnLambdaValue lazy) {
-                value = lazy.toFcnRcd();
-            }
-            boolean inOnePiece = shapes.whole.contains(name.toString());
-            boolean byField = !shapes.unlike.contains(name.toString());
-            if (!inOnePiece && value instanceof FcnRcdValue function && isSmall(function)) {
-                function.normalize();
-                ValueTable table = new ValueTable(name.toString(), symmetry, byField);
-                variables[i] = new Variable(declared[i], found.size(), function, table);
-                for (Object argument : TlcValues.keys(function)) {
-                    found.add(new Cell(table, isSeen ? pairs(place, (tlc2.value.impl.Value) argument) : null));
-                }
-            } else {
-                ValueTable table = !inOnePiece && value instanceof SetEnumValue
-                        ? new SetTable(name.toString(), symmetry)
-                        : new ValueTable(name.toString(), symmetry, byField);
-                variables[i] = new Variable(declared[i], found.size(), null, table);
-                found.add(new Cell(table, isSeen ? place : null));
-            }
+            String name = declared[i].getName().toString();
+            int first = found.size();
+            Shape shape =
+                    new Division(name, seen.contains(name), found).of((Value) initial.lookup(declared[i].getName()));
+            variables[i] = new Variable(declared[i], shape, List.copyOf(found.subList(first, found.size())));
         }
         cells = found.toArray(new Cell[0]);
-        if (cells.length > MOST_CELLS) {
-            throw new EngineRefusal("its states have more than " + MOST_CELLS + " parts");
-        }
-        long shown = 0;
-        long ofSets = 0;
-        for (int i = 0; i < cells.length; i++) {
-            shown |= cells[i].isSeen() ? 1L << i : 0;
-            ofSets |= cells[i].sets != null ? 1L << i : 0;
-        }
-        sets = ofSets;
-        int firstHidden = Long.numberOfTrailingZeros(~shown);
-        late = IntStream.range(0, cells.length)
-                .filter(i -> i > firstHidden && cells[i].isSeen())
-                .toArray();
-        representatives = late.length > 0 ? new Representatives(this) : null;
+        sets = found.stream()
+                .filter(cell -> cell.sets != null)
+                .mapToLong(cell -> Cell.bit(cell.index))
+                .reduce(0, (some, more) -> some | more);
+        late = found.stream()
+                .dropWhile(cell -> cell.isSeen)
+                .filter(cell -> cell.isSeen)
+                .toArray(Cell[]::new);
+        List<Cell> early = late.length == 0 || symmetry.size() == 1
+                ? List.of()
+                : found.subList(0, late[late.length - 1].index).stream()
+                        .filter(cell -> !cell.isSeen)
+                        .toList();
+        boolean isRenamed = early.stream().anyMatch(this::mayBeRenamed);
+        early.forEach(cell -> cell.isFixed = !isRenamed);
+        representatives = isRenamed ? new Representatives(this) : null;
     }
 
-    private static boolean isSmall(FcnRcdValue function) {
-        return function.values.length > 0 && function.values.length <= MOST_ARGUMENTS;
+    /** A record that the VIEW hides usually describes the last step, and so names a node. */
+    private boolean mayBeRenamed(Cell cell) {
+        return facts.contains(new Fact(cell.table.variable, Trait.RENAMED))
+                || Arrays.stream(cell.place).anyMatch(place -> place != cell.place[0])
+                || initial.lookup(cell.table.variable) instanceof RecordValue;
     }
 
-    private long[] pairs(long[] places, tlc2.value.impl.Value argument) {
-        long[] fingerprints = symmetry.fingerprints(argument);
-        Arrays.setAll(fingerprints, i -> Fingerprint.pair(places[i], fingerprints[i]));
-        return fingerprints;
+    /** Divides one variable into cells. */
+    private final class Division {
+        private final String name;
+        private final boolean isSeen;
+        private final List<Cell> found;
+
+        Division(String name, boolean isSeen, List<Cell> found) {
+            this.name = name;
+            this.isSeen = isSeen;
+            this.found = found;
+        }
+
+        private boolean is(Trait trait) {
+            return facts.contains(new Fact(name, trait));
+        }
+
+        Shape of(Value start) {
+            long[] place = new long[symmetry.size()];
+            Arrays.fill(place, Fingerprint.ofString(name));
+            Value value = sorted(start);
+            if (is(Trait.OPAQUE)) {
+                return single(values(), place);
+            } else if (value instanceof SetEnumValue) {
+                return single(new SetTable(name, symmetry), place);
+            } else if (is(Trait.DOMAIN_CHANGES)) {
+                return single(!isPlain && fitsPairs(value) ? new FunctionTable(name, symmetry) : values(), place);
+            } else if (isSmall(value)) {
+                // Renamings move values from one argument to another, so all cells have the same table.
+                ValueTable table = values();
+                boolean isNested = !isPlain && !is(Trait.INNER_DOMAIN_CHANGES);
+                return composite(
+                        value,
+                        place,
+                        Trait.DOMAIN_CHANGES,
+                        (result, at) -> isNested && isSmall(result)
+                                ? composite(
+                                        result, at, Trait.INNER_DOMAIN_CHANGES, (inner, there) -> single(table, there))
+                                : single(table, at));
+            } else if (value instanceof RecordValue record && record.names.length > 0 && isSeen && !isPlain) {
+                return composite(value, place, Trait.DOMAIN_CHANGES, (field, at) -> single(values(), at));
+            }
+            return single(!isPlain && fitsPairs(value) ? valuesUntilPairs() : values(), place);
+        }
+
+        private ValueTable values() {
+            return new ValueTable(name, symmetry, !is(Trait.UNLIKE_RECORDS));
+        }
+
+        /** An empty function may become a sequence, or a bag. */
+        private ValueTable valuesUntilPairs() {
+            return new ValueTable(name, symmetry, false) {
+                @Override
+                void admit(Value value) {
+                    if (value instanceof FcnRcdValue && fitsPairs(value)) {
+                        throw new Relayout(name, Trait.DOMAIN_CHANGES);
+                    }
+                }
+            };
+        }
+
+        private Shape single(ValueTable table, long[] place) {
+            Cell cell = new Cell(found.size(), table, isSeen, place);
+            found.add(cell);
+            return new Shape.Single(cell);
+        }
+
+        private Shape composite(Value value, long[] place, Trait otherwise, BiFunction<Value, long[], Shape> part) {
+            FcnRcdValue function = (FcnRcdValue) value.toFcnRcd();
+            Value[] arguments = function.getDomainAsValues();
+            List<Shape> parts = new ArrayList<>();
+            for (int i = 0; i < arguments.length; i++) {
+                long[] at = symmetry.fingerprints(arguments[i]);
+                Arrays.setAll(at, renaming -> Fingerprint.pair(place[renaming], at[renaming]));
+                parts.add(part.apply(sorted(function.values[i]), at));
+            }
+            return new Shape.Composite(value, parts, name, otherwise);
+        }
+    }
+
+    /** Sorted before the search, because TLC sorts in place, and the workers share the domains. */
+    private static Value sorted(Value value) {
+        Value whole = value instanceof FcnLambdaValue lazy ? lazy.toFcnRcd() : value;
+        whole.deepNormalize();
+        whole.normalize();
+        return whole;
+    }
+
+    private static boolean isSmall(Value value) {
+        return value instanceof FcnRcdValue function
+                && function.values.length > 0
+                && function.values.length <= MOST_ARGUMENTS;
+    }
+
+    private static boolean fitsPairs(Value value) {
+        return (value instanceof FcnRcdValue || value instanceof TupleValue)
+                && Arrays.stream(TlcValues.keys(value)).allMatch(FunctionTable::isArgument);
     }
 
     /** The initial state that this layout was created from. */
@@ -266,85 +229,50 @@ final class Layout {
     int[] numbers(TLCState state) {
         int[] numbers = new int[cells.length];
         for (Variable variable : variables) {
-            tlc2.value.impl.Value value = (tlc2.value.impl.Value) state.lookup(variable.name());
-            if (variable.domain == null) {
-                numbers[variable.first] = variable.table.number(value);
-            } else {
-                tlc2.value.impl.Value[] results = resultsOf(variable, value);
-                for (int i = 0; i < results.length; i++) {
-                    numbers[variable.first + i] = variable.table.number(results[i]);
-                }
-            }
+            variable.shape.split((Value) state.lookup(variable.name()), null, (cell, value) -> {
+                numbers[cell.index] = cell.table.number(value);
+                cell.expect(numbers[cell.index]);
+            });
         }
-        expect(numbers);
         return numbers;
     }
 
-    /** Prepares for a state that does not result from a {@link Move}. */
-    void expect(int[] state) {
-        for (int i = 0; i < state.length; i++) {
-            cells[i].expect(state[i]);
-        }
-    }
-
-    /** The results of a variable's function, in the order of its cells. */
-    static tlc2.value.impl.Value[] resultsOf(Variable variable, tlc2.value.impl.Value value) {
-        if (!(value.toFcnRcd() instanceof FcnRcdValue function) || !hasSameDomain(function, variable.domain)) {
-            throw new Relayout(variable.name().toString(), "it does not keep its domain: " + value);
-        }
-        return function.values;
-    }
-
-    private static boolean hasSameDomain(FcnRcdValue one, FcnRcdValue other) {
-        one.normalize();
-        return (one.domain != null && one.domain == other.domain)
-                || Arrays.equals(TlcValues.keys(one), TlcValues.keys(other));
-    }
-
     /** Converts a state to the values of the spec's variables. */
-    Map<String, Value> values(int[] state) {
-        Map<String, Value> values = new TreeMap<>();
+    Map<String, dev.quorate.conformance.value.Value> values(int[] state) {
+        TLCState whole = whole(state);
+        Map<String, dev.quorate.conformance.value.Value> values = new TreeMap<>();
         for (Variable variable : variables) {
-            values.put(variable.name().toString(), TlcValues.toValue(valueOf(variable, state)));
+            values.put(variable.name().toString(), TlcValues.toValue(whole.lookup(variable.name())));
         }
         return values;
     }
 
-    private static tlc2.value.impl.Value valueOf(Variable variable, int[] state) {
-        if (variable.domain == null) {
-            return variable.table.value(state[variable.first]);
-        }
-        tlc2.value.impl.Value[] results = new tlc2.value.impl.Value[variable.domain.values.length];
-        Arrays.setAll(results, i -> variable.table.value(state[variable.first + i]));
-        return function(variable, results);
-    }
-
     /** Converts a state to TLC's representation. */
     TLCState whole(int[] state) {
-        TLCState made = newState();
+        return assemble(cell -> cell.table.value(state[cell.index]));
+    }
+
+    /** The state of TLC whose cells have these values. */
+    TLCState assemble(Function<Cell, Value> values) {
+        TLCState made = initial.createEmpty();
         for (Variable variable : variables) {
-            made.bind(variable.name(), valueOf(variable, state));
+            made.bind(variable.name(), variable.shape.assemble(values));
         }
         return made;
     }
 
-    /** An empty state. The caller binds its values. */
-    TLCState newState() {
-        return initial.createEmpty();
-    }
-
-    /** A function with the variable's domain and new results. */
-    static FcnRcdValue function(Variable variable, tlc2.value.impl.Value[] results) {
-        return variable.domain.domain != null
-                ? new FcnRcdValue(variable.domain.domain, results, true)
-                : new FcnRcdValue(variable.domain.intv, results);
+    /** The cells that a set of bits stands for. */
+    int[] cellsOf(long bits) {
+        return IntStream.range(0, cells.length)
+                .filter(i -> (Cell.bit(i) & bits) != 0)
+                .toArray();
     }
 
     /** Computes the fingerprints of a state, one for each renaming. */
     void fingerprints(int[] state, long[] sums) {
         Arrays.fill(sums, 0);
         for (int i = 0; i < cells.length; i++) {
-            if (cells[i].isSeen()) {
+            if (cells[i].isSeen) {
                 cells[i].add(state[i], sums);
             }
         }
@@ -354,20 +282,23 @@ final class Layout {
     void fingerprints(int[] before, long[] sumsBefore, int[] state, long[] sums) {
         System.arraycopy(sumsBefore, 0, sums, 0, sums.length);
         for (int i = 0; i < cells.length; i++) {
-            if (state[i] != before[i] && cells[i].isSeen()) {
+            if (state[i] != before[i] && cells[i].isSeen) {
                 cells[i].replace(before[i], state[i], sums);
             }
         }
     }
 
-    /**
-     * Computes a fingerprint that is equal for all states that differ only by a renaming. It is never 0.
-     *
-     * @param sums the state's fingerprints
-     */
+    /** Computes a fingerprint that is equal for all states that differ only by a renaming. It is never 0. */
+    long fingerprint(int[] state) {
+        long[] sums = new long[symmetry.size()];
+        fingerprints(state, sums);
+        return fingerprint(state, sums);
+    }
+
+    /** The same, from the state's fingerprints for each renaming. */
     long fingerprint(int[] state, long[] sums) {
         long fingerprint = 0;
-        if (sums.length > 1 && dependsOnHidden(state)) {
+        if (representatives != null && dependsOnHidden(state)) {
             fingerprint = Fingerprint.mix(sums[representatives.of(state)]);
         } else {
             for (long sum : sums) {
@@ -379,29 +310,31 @@ final class Layout {
 
     /** Whether TLC's choice of a representative can differ for equivalent states, because it sees hidden variables. */
     private boolean dependsOnHidden(int[] state) {
-        for (int cell : late) {
-            if (cells[cell].isRenamed(state[cell])) {
+        for (Cell cell : late) {
+            if (cell.isRenamed(state[cell.index])) {
                 return true;
             }
         }
         return false;
     }
 
-    /** The cells in which two states differ, as a bit set. */
+    /** The bits of the cells in which two states differ. */
     static long changes(int[] before, int[] after) {
         long changes = 0;
         for (int i = 0; i < after.length; i++) {
-            changes |= after[i] == before[i] ? 0 : 1L << i;
+            changes |= after[i] == before[i] ? 0 : Cell.bit(i);
         }
         return changes;
     }
 
-    /** Gives each set of a state its lasting number. */
-    void settle(int[] state) {
-        for (int i = 0; i < cells.length; i++) {
-            if (cells[i].sets != null) {
-                state[i] = cells[i].sets.lasting(state[i]);
+    /** A copy of a state in which each set has its lasting number. */
+    int[] settled(int[] state) {
+        int[] copy = state.clone();
+        for (int i = 0; i < copy.length; i++) {
+            if (copy[i] < 0) {
+                copy[i] = cells[i].sets.lasting(copy[i]);
             }
         }
+        return copy;
     }
 }

@@ -15,7 +15,7 @@ final class LiveGraph {
     /** Adds a state. Initial states must be added first. */
     void add(long fingerprint, int[] state, boolean isInitial) {
         numbers.put(fingerprint, states.size());
-        states.add(state.clone());
+        states.add(state);
         // Every state has a stuttering step.
         successors.add(IntArrayList.of(states.size() - 1));
         initial += isInitial ? 1 : 0;

@@ -1,6 +1,5 @@
 package dev.quorate.conformance.engine.search;
 
-import dev.quorate.conformance.engine.search.Formula.Evaluator;
 import dev.quorate.conformance.tlc.TimeLimit;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import tlc2.tool.Action;
-import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.tool.liveness.FairCycle;
 import tlc2.tool.liveness.FairFormula;
@@ -32,7 +30,7 @@ import tlc2.tool.liveness.TBGraphNode;
  * class then searches for such a cycle in the strongly connected components of the product of graph and tableau.
  */
 final class Liveness {
-    private final Evaluator evaluator;
+    private final Worker worker;
     private final Relation next;
     private final LiveGraph graph;
     private final SelfCheck selfCheck;
@@ -70,21 +68,19 @@ final class Liveness {
         private final boolean ofSteps;
 
         Whole(LiveExprNode formula, boolean ofSteps) {
-            super(evaluator.tracker(), ofSteps);
+            super(formula, ofSteps, false);
             this.formula = formula;
             this.ofSteps = ofSteps;
         }
 
         @Override
-        Boolean evaluate(int[] before, int[] after) {
-            TLCState from = tracker().before(before);
-            return formula.eval(
-                    evaluator.expressions().tool(), from, ofSteps ? tracker().after(after) : null);
+        Boolean evaluate(Worker own) {
+            return formula.eval(own.expressions.tool(), own.tracker.before(), ofSteps ? own.tracker.after() : null);
         }
 
         @Override
         public boolean holds(int from, int to) {
-            return on(graph.state(from), graph.state(to));
+            return on(worker, graph.state(from), graph.state(to));
         }
     }
 
@@ -94,12 +90,12 @@ final class Liveness {
      */
     private final class Enabled implements Predicate {
         private final Relation steps;
-        private final long cells;
+        private final List<Cell> cells;
         private final Predicate byTlc;
         private final BitSet known = new BitSet();
         private final BitSet enabled = new BitSet();
 
-        Enabled(Relation steps, long cells, Predicate byTlc) {
+        Enabled(Relation steps, List<Cell> cells, Predicate byTlc) {
             this.steps = steps;
             this.cells = cells;
             this.byTlc = byTlc;
@@ -116,16 +112,18 @@ final class Liveness {
 
         private boolean isEnabled(int number) {
             int[] state = graph.state(number);
-            boolean[] found = new boolean[1];
+            List<Move> moves = new ArrayList<>();
+            boolean found = false;
             try {
-                steps.steps(
-                        state,
-                        move -> found[0] |= move.changes(evaluator.expressions().layout(), state, cells));
+                steps.steps(worker, state, moves);
+                for (Move move : moves) {
+                    found |= move.changes(worker, state, cells);
+                }
             } catch (EngineRefusal e) {
                 // For example, the action leaves a variable without a value in this state.
                 return byTlc.holds(number, number);
             }
-            return found[0];
+            return found;
         }
     }
 
@@ -134,14 +132,13 @@ final class Liveness {
      *
      * @param next the next-state relation that the graph was created with
      */
-    Liveness(Evaluator evaluator, Relation next, LiveGraph graph, SelfCheck selfCheck) {
-        this.selfCheck = selfCheck;
-        this.evaluator = evaluator;
+    Liveness(Worker worker, Relation next, LiveGraph graph) {
+        this.worker = worker;
+        selfCheck = worker.selfCheck;
         this.next = next;
         this.graph = graph;
         // Before the search, because TLC may refuse the formula.
-        solutions = tlc2.tool.liveness.Liveness.processLiveness(
-                evaluator.expressions().tool());
+        solutions = tlc2.tool.liveness.Liveness.processLiveness(worker.expressions.tool());
     }
 
     /** Returns the first counterexample that is found. */
@@ -184,7 +181,7 @@ final class Liveness {
     }
 
     private Predicate checked(LiveExprNode formula, Predicate predicate) {
-        Tool tool = evaluator.expressions().tool();
+        Tool tool = worker.expressions.tool();
         return (from, to) -> {
             boolean holds = predicate.holds(from, to);
             if (selfCheck.isDue()) {
@@ -211,13 +208,14 @@ final class Liveness {
         }
         Predicate whole = new Whole(formula, ofSteps);
         if (parts instanceof FairFormula.Enabled enabled) {
-            Expressions expressions = evaluator.expressions();
-            long cells = expressions.cellsOf(enabled.subscript(), enabled.context());
+            Expressions expressions = worker.expressions;
+            List<Cell> cells = expressions.cellsOf(enabled.subscript(), enabled.context());
             // In an instance, ENABLED asks for values of the instance's variables, which are not those of the spec.
-            if (cells != 0
+            if (!cells.isEmpty()
                     && !expressions.isSubstituted(List.of(enabled.action(), enabled.subscript()), enabled.context())) {
                 Action action = new Action(enabled.action(), enabled.context());
-                return new Enabled(expressions.isNext(action) ? next : new Relation(expressions, action), cells, whole);
+                return new Enabled(
+                        expressions.isNext(action) ? next : new Relation(worker, List.of(action), null), cells, whole);
             }
         }
         return whole;
@@ -276,16 +274,15 @@ final class Liveness {
         BitSet[] consistent = new BitSet[tableau.size()];
         for (int place = 0; place < consistent.length; place++) {
             TBGraphNode node = tableau.getNode(place);
-            Memo<Boolean> isConsistent = new Memo<>(evaluator.tracker(), false) {
+            Memo<Boolean> isConsistent = new Memo<>(node, false, false) {
                 @Override
-                Boolean evaluate(int[] state, int[] same) {
-                    return node.isConsistent(
-                            tracker().before(state), evaluator.expressions().tool());
+                Boolean evaluate(Worker own) {
+                    return node.isConsistent(own.tracker.before(), own.expressions.tool());
                 }
             };
             consistent[place] = new BitSet();
             for (int state = 0; state < graph.size(); state++) {
-                consistent[place].set(state, isConsistent.on(graph.state(state)));
+                consistent[place].set(state, isConsistent.on(worker, graph.state(state)));
             }
         }
         return consistent;

@@ -1,47 +1,42 @@
 package dev.quorate.conformance.engine.search;
 
-import dev.quorate.conformance.engine.search.ReadTracker.Look;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
- * Remembers the results of an evaluation by the parts of the state that it looked at.
+ * Remembers the results of an evaluation by the parts of the state that it looked at. Thread-safe.
  *
- * <p>The first part that an evaluation looks at is always the same. The next one depends on what it found there. So the
- * memory is a tree of looks. TLC evaluates once for each path through the tree, however many states share that path.
+ * <p>What an evaluation looks at next depends on what it has found so far. So the memory is a tree of looks. TLC evaluates
+ * once for each path through the tree, however many states share that path.
  *
  * @param <R> the result
  */
 abstract class Memo<R> {
-    /** A prediction is trusted after it was right this often. */
-    private static final int ENOUGH = 8;
+    /** This many results are remembered in any case. */
+    private static final int FEW = 1 << 12;
 
-    private final ReadTracker tracker;
+    /** Beyond these, so many are remembered for each one that was used again. */
+    private static final int FOR_EACH_REUSED = 8;
+
+    /** And one in so many, to notice if results begin to repeat. */
+    private static final int SAMPLE = 16;
+
+    private static final VarHandle NODES = MethodHandles.arrayElementVarHandle(Node[].class);
+
+    private final boolean byField;
     private final boolean hasStep;
 
-    /** For each look, what usually follows it. */
-    private final Map<Look, Prediction> predictions = new HashMap<>();
+    /** Stands for the text that is evaluated. Many memos have the same, with other arguments. */
+    private final Object text;
 
-    private Node root;
+    private volatile Node root;
+    private long evaluated;
+    private long remembered;
 
-    /** The look that has followed some other look in the most recent evaluations, and how many of them. */
-    private static final class Prediction {
-        /** Null if a result followed. */
-        private Look next;
-
-        private int count;
-
-        void add(Look look) {
-            count = look == next ? count + 1 : 1;
-            next = look;
-        }
-
-        boolean isKnown() {
-            return next != null && count >= ENOUGH;
-        }
-    }
+    /** Workers may lose each other's increments. That only changes what is remembered. */
+    private long reused;
 
     /** A look at one part of the state, or a result after the last look. */
     private static final class Node {
@@ -53,42 +48,53 @@ abstract class Memo<R> {
 
         final Object result;
 
-        /** The nodes that follow, by what this look finds. A hash table that is at most half full. */
-        private Node[] next;
+        /** The node that followed first, and what leads to it. Most nodes have no other. */
+        final Node first;
+
+        final int foundFirst;
+
+        /** The other nodes that follow, by what this look finds. A hash table that is at most half full, or null. */
+        private volatile Node[] others;
 
         private int size;
+        private boolean isReused;
 
-        private Node(int found, Look look, Object result) {
+        Node(int found, Look look, Node first, Object result) {
             this.found = found;
             this.look = look;
+            this.first = first;
             this.result = result;
-            next = look == null ? null : new Node[2];
+            foundFirst = first == null ? 0 : first.found;
         }
 
         /** Returns null if this was not found before. */
-        private Node after(int wanted) {
-            int mask = next.length - 1;
-            int at = wanted & mask;
-            Node node = next[at];
-            while (node != null && node.found != wanted) {
-                at = at + 1 & mask;
-                node = next[at];
+        Node after(int wanted) {
+            if (wanted == foundFirst) {
+                return first;
             }
-            return node;
+            Node[] nodes = others;
+            for (int at = wanted; nodes != null; at++) {
+                Node node = (Node) NODES.getAcquire(nodes, at & nodes.length - 1);
+                if (node == null || node.found == wanted) {
+                    return node;
+                }
+            }
+            return null;
         }
 
-        private void add(Node node) {
+        /** The caller has the memo's lock. */
+        void add(Node node) {
             size++;
-            if (2 * size > next.length) {
-                Node[] more = new Node[2 * next.length];
-                for (Node known : next) {
-                    if (known != null) {
-                        put(known, more);
+            if (others == null || 2 * size > others.length) {
+                Node[] more = new Node[others == null ? 2 : 2 * others.length];
+                for (int i = 0; others != null && i < others.length; i++) {
+                    if (others[i] != null) {
+                        put(others[i], more);
                     }
                 }
-                next = more;
+                others = more;
             }
-            put(node, next);
+            put(node, others);
         }
 
         private static void put(Node node, Node[] nodes) {
@@ -96,7 +102,7 @@ abstract class Memo<R> {
             while (nodes[at] != null) {
                 at = at + 1 & nodes.length - 1;
             }
-            nodes[at] = node;
+            NODES.setRelease(nodes, at, node);
         }
     }
 
@@ -104,88 +110,86 @@ abstract class Memo<R> {
      * An empty memory.
      *
      * @param hasStep whether the evaluation is about a step, not a state
+     * @param byField whether an evaluation can look at a field of a record, and not at the others
      */
-    Memo(ReadTracker tracker, boolean hasStep) {
-        this.tracker = tracker;
+    Memo(Object text, boolean hasStep, boolean byField) {
+        this.text = text;
         this.hasStep = hasStep;
+        this.byField = byField;
     }
 
-    /** Has TLC evaluate the result. Get the partly hidden states from {@link #tracker}. */
-    abstract R evaluate(int[] before, int[] after);
+    /** Has TLC evaluate the result. The worker's tracker has the partly hidden states. */
+    abstract R evaluate(Worker worker);
 
-    final ReadTracker tracker() {
-        return tracker;
+    /** Called for each part of the state that a result depends on, before that result is used. */
+    void sees(Look look) {}
+
+    /** Whether no evaluation may ever be repeated. */
+    boolean remembersAll() {
+        return false;
     }
 
     /** The result for a state. */
-    final R on(int[] state) {
-        return on(state, state);
+    final R on(Worker worker, int[] state) {
+        return on(worker, state, state);
     }
 
     /** The result for a step. */
     @SuppressWarnings("unchecked")
-    final R on(int[] before, int[] after) {
-        if (root == null) {
-            root = grow(0, List.of(), before, after);
-        }
+    final R on(Worker worker, int[] before, int[] after) {
         Node node = root;
-        while (node.look != null) {
-            Node next = node.after(tracker.find(node.look, before, after));
-            node = next == null ? afterNew(node, before, after) : next;
+        while (node != null && node.look != null) {
+            node = node.after(node.look.find(worker, before, after));
+        }
+        if (node == null) {
+            return learn(worker, before, after);
+        } else if (!node.isReused) {
+            node.isReused = true;
+            reused++;
         }
         return (R) node.result;
     }
 
-    /** The node that follows a look with a new result. */
-    private Node afterNew(Node node, int[] before, int[] after) {
-        Node next = grow(tracker.find(node.look, before, after), node, before, after);
-        node.add(next);
-        return next;
-    }
-
-    private Node grow(int found, Node node, int[] before, int[] after) {
-        List<Look> path = pathTo(node, before, after);
-        Prediction prediction = predictions.computeIfAbsent(node.look, look -> new Prediction());
-        if (prediction.isKnown() && !path.contains(prediction.next)) {
-            // Assume the usual look instead of evaluating to find out. An unnecessary look does no harm.
-            return node(found, prediction.next);
-        }
-        Node next = grow(found, path, before, after);
-        prediction.add(next.look);
-        return next;
-    }
-
-    /** The looks from the root to this node, including the node's own. */
-    private List<Look> pathTo(Node node, int[] before, int[] after) {
+    /** Evaluates the result, and remembers it below the last node that this step gets to. */
+    private R learn(Worker worker, int[] before, int[] after) {
         List<Look> path = new ArrayList<>();
-        for (Node at = root; at != node; at = at.after(tracker.find(at.look, before, after))) {
-            path.add(at.look);
+        Node last = null;
+        for (Node node = root;
+                node != null && node.look != null;
+                node = node.after(node.look.find(worker, before, after))) {
+            path.add(node.look);
+            last = node;
         }
-        path.add(node.look);
-        return path;
-    }
-
-    private Node grow(int found, List<Look> path, int[] before, int[] after) {
-        tracker.show(path);
-        try {
-            R result = evaluate(before, after);
-            return tracker.touched() == null ? new Node(found, null, result) : node(found, tracker.touched());
-        } catch (Relayout | EngineRefusal e) {
-            throw e;
-        } catch (RuntimeException | StackOverflowError e) {
-            Look look = tracker.touched() != null ? tracker.touched() : tracker.stillHidden(hasStep);
-            if (look == null) {
-                throw new EngineRefusal("TLC cannot evaluate a part of it: " + e.getMessage(), e);
+        ReadTracker tracker = worker.tracker;
+        tracker.begin(text, byField, before, hasStep ? after : null, path);
+        R result = tracker.run(() -> evaluate(worker));
+        List<Look> more = tracker.newLooks();
+        more.forEach(this::sees);
+        if (isWorthIt() || remembersAll()) {
+            Node node = null;
+            for (int i = more.size(); i >= 0; i--) {
+                Look previous = i > 0 ? more.get(i - 1) : last == null ? null : last.look;
+                int found = previous == null ? 0 : previous.find(worker, before, after);
+                node = node == null ? new Node(found, null, null, result) : new Node(found, more.get(i), node, null);
             }
-            return node(found, look);
+            remember(last, node);
+        }
+        return result;
+    }
+
+    /** If few results are used again, TLC just evaluates each one, as in its own search. That saves time and memory. */
+    private synchronized boolean isWorthIt() {
+        evaluated++;
+        return remembered < FEW + FOR_EACH_REUSED * reused + evaluated / SAMPLE;
+    }
+
+    /** Does nothing if another worker has been quicker. */
+    private synchronized void remember(Node last, Node node) {
+        remembered++;
+        if (last == null && root == null) {
+            root = node;
+        } else if (last != null && last.after(node.found) == null) {
+            last.add(node);
         }
     }
-
-    private Node node(int found, Look look) {
-        sees(look);
-        return new Node(found, look, null);
-    }
-
-    /** Called for each part of the state that the result may depend on. */
-    void sees(Look look) {}
 }

@@ -52,9 +52,9 @@ public final class ModelSearch implements StepEngine.Searcher {
     public Answer search(Task task, boolean comparesEverything) {
         long start = System.nanoTime();
         try {
-
             double share = comparesEverything ? SelfCheck.EVERYTHING : SelfCheck.SAMPLES;
-            return output.of(() -> inLayout(task, share, start, search -> answer(task, search, search.run(), start)));
+            boolean isPlain = task.records().isPresent();
+            return output.of(() -> inLayout(task, isPlain, share, start, search -> answer(task, search, search.run(), start)));
         } catch (TimeLimit.Over e) {
             return undecided(TimeLimit.message(task.limit()), start);
         } catch (OutOfMemoryError e) {
@@ -81,7 +81,8 @@ public final class ModelSearch implements StepEngine.Searcher {
     @Override
     public List<List<Map<String, Value>>> paths(Task task, List<Place> places) {
         try {
-            return inLayout(task, SelfCheck.SAMPLES, System.nanoTime(), search -> search.pathsTo(places));
+            // Places are fingerprints, so the layout must be that of the search that has recorded them.
+            return inLayout(task, true, SelfCheck.SAMPLES, System.nanoTime(), search -> search.pathsTo(places));
         } finally {
             EngineMode.set(false);
         }
@@ -108,14 +109,14 @@ public final class ModelSearch implements StepEngine.Searcher {
     }
 
     /** Restarts the search with a new layout each time a variable turns out to have a different shape. */
-    private <T> T inLayout(Task task, double share, long start, Function<StateSearch, T> work) {
+    private <T> T inLayout(Task task, boolean isPlain, double share, long start, Function<StateSearch, T> work) {
         // The same random initial states as TLC, which gets this seed.
         RandomEnumerableValues.setSeed(0);
         Tool tool = Specs.read(task.model(), task.library());
         EngineMode.set(true);
         refuseWhatTlcMustCheck(tool);
         Symmetry symmetry = Symmetry.of(tool);
-        Layout.Shapes shapes = new Layout.Shapes(new HashSet<>(), new HashSet<>());
+        Set<Relayout.Fact> facts = new HashSet<>();
         StateVec initials = tool.getInitStates();
         if (initials.size() == 0) {
             throw new EngineRefusal("it has no initial state");
@@ -124,12 +125,13 @@ public final class ModelSearch implements StepEngine.Searcher {
         TLCState initial = initials.elementAt(0);
         while (true) {
             try {
-                Layout layout = new Layout(initial, initial.getVars(), seen(tool, initial), shapes, symmetry);
-                current = new StateSearch(tool, initials, layout, new SelfCheck(tool, layout, share, start), task);
+                Layout layout = new Layout(initial, seen(tool, initial), facts, isPlain, symmetry);
+                current =
+                        new StateSearch(tool, initials, layout, () -> new SelfCheck(tool, layout, share, start), task);
                 return work.apply(current);
             } catch (Relayout e) {
-                if (!shapes.learn(e)) {
-                    throw new EngineRefusal("the variable " + e.variable + " changes its shape: " + e.getMessage());
+                if (!facts.add(e.fact)) {
+                    throw new EngineRefusal(e.getMessage());
                 }
             }
         }

@@ -3,6 +3,8 @@ package dev.quorate.conformance.engine.search;
 import dev.quorate.conformance.engine.search.SetTable.Change;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 
 /** The change that a step makes to a state: new values for some cells, and added or removed elements for some sets. */
 final class Move {
@@ -21,37 +23,22 @@ final class Move {
     /**
      * A step.
      *
-     * @param cells the cells that get a new value
-     * @param values the numbers of these values
-     * @param sets the cells whose sets change
-     * @param changes how they change
+     * @param values pairs of a cell and the number of its new value
+     * @param changes how the sets in other cells change
      */
-    Move(int[] cells, int[] values, int[] sets, Change[] changes) {
-        IntArrayList all = IntArrayList.of(1 + 2 * cells.length);
-        for (int i = 0; i < cells.length; i++) {
-            all.add(cells[i]);
-            all.add(values[i]);
-        }
-        for (int i = 0; i < sets.length; i++) {
-            all.add(sets[i]);
-            all.add(changes[i].added().length);
-            all.add(changes[i].removed().length);
-            all.addElements(all.size(), changes[i].added());
-            all.addElements(all.size(), changes[i].removed());
-        }
+    Move(IntArrayList values, Map<Cell, Change> changes) {
+        IntArrayList all = IntArrayList.of(1 + values.size());
+        all.addAll(values);
+        changes.forEach((cell, change) -> {
+            all.addElements(all.size(), new int[] {cell.index, change.added().length, change.removed().length});
+            all.addElements(all.size(), change.added());
+            all.addElements(all.size(), change.removed());
+        });
         numbers = all.toIntArray();
     }
 
-    /** Applies the step to a state. */
-    void apply(Layout layout, int[] from, int[] to) {
-        applyBriefly(layout, from, to);
-        layout.settle(to);
-    }
-
-    /**
-     * Applies the step to a state until the next step is applied. Sets that change get no number of their own.
-     */
-    void applyBriefly(Layout layout, int[] from, int[] to) {
+    /** Applies the step to a state. Sets that change keep their numbers only until the worker applies the next step. */
+    void apply(Worker worker, int[] from, int[] to) {
         System.arraycopy(from, 0, to, 0, from.length);
         int at = 1;
         for (; at < numbers[0]; at += 2) {
@@ -59,22 +46,29 @@ final class Move {
         }
         for (; at < numbers.length; at += 3 + numbers[at + 1] + numbers[at + 2]) {
             int cell = numbers[at];
-            to[cell] = layout.cells[cell].sets.after(from[cell], numbers, at + 1);
+            to[cell] = worker.expressions.layout().cells[cell].sets.after(from[cell], numbers, at + 1, worker);
         }
     }
 
-    /** Whether the step changes one of the given cells, which are a bit set. */
-    boolean changes(Layout layout, int[] from, long some) {
+    /** The state that the step leads to. */
+    int[] after(Worker worker, int[] from) {
         int[] to = new int[from.length];
-        applyBriefly(layout, from, to);
-        long changes = Layout.changes(from, to) & some;
-        for (long left = changes; left != 0; left &= left - 1) {
-            int cell = Long.numberOfTrailingZeros(left);
-            if (layout.cells[cell].table.difference(from[cell], to[cell]) == ValueTable.Difference.INCOMPARABLE) {
-                throw new EngineRefusal("a step changes the type of " + layout.cells[cell].table.variable);
+        apply(worker, from, to);
+        return worker.expressions.layout().settled(to);
+    }
+
+    /** Whether the step changes one of these cells. */
+    boolean changes(Worker worker, int[] from, List<Cell> some) {
+        int[] to = new int[from.length];
+        apply(worker, from, to);
+        boolean changes = false;
+        for (Cell cell : some) {
+            if (cell.table.difference(from[cell.index], to[cell.index]) == ValueTable.Difference.INCOMPARABLE) {
+                throw new EngineRefusal("a step changes the type of " + cell.table.variable);
             }
+            changes |= from[cell.index] != to[cell.index];
         }
-        return changes != 0;
+        return changes;
     }
 
     /** The cells that get a new value. */

@@ -1,114 +1,72 @@
 package dev.quorate.conformance.engine.search;
 
-import dev.quorate.conformance.engine.search.Layout.Variable;
+import dev.quorate.conformance.engine.search.Look.Kind;
+import dev.quorate.conformance.engine.search.Look.Time;
 import dev.quorate.conformance.engine.search.ValueTable.Difference;
-import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import tla2sany.semantic.SemanticNode;
 import tlc2.tool.TLCState;
+import tlc2.util.Context;
+import tlc2.value.impl.HiddenCollection;
+import tlc2.value.impl.HiddenFunction;
+import tlc2.value.impl.HiddenPart;
 import tlc2.value.impl.HiddenSet;
 import tlc2.value.impl.HiddenValue;
 import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.Value;
 
 /**
- * Controls which parts of a state, or of a step, an evaluation can see. Everything else is hidden.
+ * Finds out what an evaluation looks at. TLC gets states whose parts are hidden, and can see a part only by way of a
+ * {@link Look} that is recorded. So the result depends on nothing but these looks. Each worker has a tracker.
  *
- * <p>If the evaluation looks at a hidden part, it fails. The next attempt can see that part, too. So the result of a
- * successful attempt depends only on the parts that it was shown.
- *
- * <p>A {@link Look} reads one part: a cell, a field of the record in a cell, or whether the set in a cell contains an
- * element, either before or after the step. It can also ask whether the step leaves a cell or a field unchanged.
+ * <p>If TLC tries to use a hidden value as it is, the attempt fails, and the next one starts with that part shown. That is
+ * slow. So the tracker notes which expression had the hidden value, and from then on reveals the value of that expression
+ * at once. A wrong note can only add a look.
  */
 final class ReadTracker {
+    private final Worker worker;
     private final Layout layout;
 
-    /** Whether the fields of records are shown individually. */
-    private final boolean byField;
+    /** Each cell before the step, and after it. */
+    private final Part[] earlier;
 
-    /** The looks at each cell, before the step, after it, and at both. */
-    private final Map<Time, Place[]> places = new EnumMap<>(Time.class);
+    private final Part[] later;
 
+    /** For each text, the expressions whose values are revealed at once. */
+    private final IdentityHashMap<Object, Set<SemanticNode>> notes = new IdentityHashMap<>();
+
+    /** The looks of this evaluation: those that it was given, then the new ones. */
+    private final List<Look> looks = new ArrayList<>();
+
+    private int given;
+
+    /** Those of them that ask a question about a part, and do not show it. */
+    private final Set<Look> questions = new HashSet<>();
+
+    private Set<SemanticNode> revealing;
+    private boolean byField;
     private int[] before;
     private int[] after;
-    private int attempt;
-    private Look touched;
+    private long evaluation;
+    private long attempt;
 
-    /** Which state of a step to look at. */
-    private enum Time {
-        BEFORE,
-        AFTER,
-        /** Both states, to compare them. */
-        BOTH
-    }
+    /** The part that this attempt has failed on. TLC may catch the exception, or replace it. */
+    private Part touched;
 
-    /** A look at one part of a state or step. */
-    static final class Look {
-        private static final int ALL = -1;
+    private Relayout relayout;
 
-        /** Asks only for the number of elements. */
-        private static final int SIZE = -2;
-
-        private final Time time;
-
-        /** The cell that it reads. */
-        final int cell;
-
-        /** The field of the record in the cell; negative for the whole cell. */
-        private final int field;
-
-        /** The element to look for in the cell's set, or {@link #SIZE}; {@link #ALL} for the whole set. */
-        private final int element;
-
-        /** The last attempt that could see this part. */
-        private int shown;
-
-        /** The value that an attempt sees in place of this hidden part; null if no attempt has needed it yet. */
-        private Value hidden;
-
-        /** Whether it only asks if the step changes the cell. That does not tell whether it changes a certain field. */
-        boolean isComparison() {
-            return time == Time.BOTH && field < 0;
-        }
-
-        private Look(Time time, int cell, int field, int element) {
-            this.time = time;
-            this.cell = cell;
-            this.field = field;
-            this.element = element;
-        }
-    }
-
-    /** All looks at one cell. */
-    private final class Place {
-        final Look whole;
-        private Look[] fields;
-        private final Int2ObjectOpenHashMap<Look> elements = new Int2ObjectOpenHashMap<>();
-
-        Place(Time time, int cell) {
-            whole = new Look(time, cell, -1, Look.ALL);
-        }
-
-        Look field(int field) {
-            if (fields == null) {
-                fields = new Look[layout.cells[whole.cell].table.fields().length];
-                Arrays.setAll(fields, each -> new Look(whole.time, whole.cell, each, Look.ALL));
-            }
-            return fields[field];
-        }
-
-        Look element(int element) {
-            return elements.computeIfAbsent(element, wanted -> new Look(whole.time, whole.cell, -1, wanted));
-        }
-    }
-
-    /** Aborts an attempt that has looked at a hidden part. */
-    private static final class Touched extends RuntimeException {
+    /** Ends an attempt. */
+    static final class Touched extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        /** Shared and without a stack trace, because it is thrown very often. */
+        /** Shared and without a stack trace, because it is thrown often. */
         @SuppressWarnings("StaticAssignmentOfThrowable")
         static final Touched INSTANCE = new Touched();
 
@@ -117,177 +75,286 @@ final class ReadTracker {
         }
     }
 
-    ReadTracker(Layout layout, boolean byField) {
+    ReadTracker(Worker worker, Layout layout) {
+        this.worker = worker;
         this.layout = layout;
-        this.byField = byField;
-        for (Time time : Time.values()) {
-            Place[] each = new Place[layout.cells.length];
-            Arrays.setAll(each, cell -> new Place(time, cell));
-            places.put(time, each);
-        }
-    }
-
-    /** The result of a look, as a number. */
-    int find(Look look, int[] before, int[] after) {
-        return switch (look.time) {
-            case BEFORE -> find(look, before);
-            case AFTER -> find(look, after);
-            case BOTH -> difference(look, before, after).number;
-        };
-    }
-
-    private Difference difference(Look look, int[] before, int[] after) {
-        ValueTable table = layout.cells[look.cell].table;
-        return (look.field < 0 ? table : table.fields()[look.field]).difference(find(look, before), find(look, after));
-    }
-
-    private int find(Look look, int[] state) {
-        int number = state[look.cell];
-        if (look.field >= 0) {
-            return layout.cells[look.cell].table.fieldNumber(number, look.field);
-        } else if (look.element >= 0) {
-            return layout.cells[look.cell].sets.contains(number, look.element) ? 1 : 0;
-        } else if (look.element == Look.SIZE) {
-            return layout.cells[look.cell].sets.members(number).length;
-        }
-        SetTable sets = layout.cells[look.cell].sets;
-        return sets == null ? number : sets.lasting(number);
-    }
-
-    /** Starts an attempt that can see the given parts. */
-    void show(List<Look> looks) {
-        touched = null;
-        attempt++;
-        for (Look look : looks) {
-            look.shown = attempt;
-        }
-    }
-
-    /** Aborts the attempt unless it can see this cell. */
-    void require(int cell) {
-        Look look = places.get(Time.BEFORE)[cell].whole;
-        if (!isShown(look)) {
-            throw touch(look);
-        }
-    }
-
-    /** The hidden part that the attempt has looked at first; null if there is none. */
-    Look touched() {
-        return touched;
-    }
-
-    /** Some part that is still hidden, for an attempt that failed for another reason. Null if everything is visible. */
-    Look stillHidden(boolean hasStep) {
-        for (int cell = 0; cell < layout.cells.length; cell++) {
-            for (Time time : hasStep ? List.of(Time.BEFORE, Time.AFTER) : List.of(Time.BEFORE)) {
-                Look look = places.get(time)[cell].whole;
-                if (!isShown(look)) {
-                    return look;
-                }
-            }
-        }
-        return null;
-    }
-
-    private RuntimeException touch(Look look) {
-        touched = touched == null ? look : touched;
-        return Touched.INSTANCE;
-    }
-
-    /** The state before the step, as this attempt sees it. */
-    TLCState before(int[] state) {
-        before = state;
-        return state(state, Time.BEFORE);
-    }
-
-    /** The state after the step, as this attempt sees it. */
-    TLCState after(int[] state) {
-        after = state;
-        return state(state, Time.AFTER);
-    }
-
-    private TLCState state(int[] state, Time time) {
-        TLCState made = layout.newState();
-        Place[] cells = places.get(time);
-        for (Variable variable : layout.variables) {
-            if (variable.domain() == null) {
-                made.bind(variable.name(), part(state, cells[variable.first()]));
-                continue;
-            }
-            Value[] results = new Value[variable.domain().values.length];
-            for (int i = 0; i < results.length; i++) {
-                results[i] = part(state, cells[variable.first() + i]);
-            }
-            made.bind(variable.name(), Layout.function(variable, results));
-        }
-        return made;
-    }
-
-    private boolean isShown(Look look) {
-        return look.shown == attempt;
-    }
-
-    private Value part(int[] state, Place place) {
-        int cell = place.whole.cell;
-        ValueTable table = layout.cells[cell].table;
-        if (isShown(place.whole)) {
-            return table.value(state[cell]);
-        } else if (!byField || table.fields() == null) {
-            return hide(place.whole);
-        }
-        RecordValue shape = table.shape();
-        Value[] fields = new Value[shape.values.length];
-        for (int i = 0; i < fields.length; i++) {
-            Look field = place.field(i);
-            fields[i] = isShown(field) ? table.fields()[i].value(table.fieldNumber(state[cell], i)) : hide(field);
-        }
-        return new RecordValue(shape.names, fields, true);
-    }
-
-    private Value hide(Look look) {
-        if (look.hidden == null) {
-            SetTable sets = layout.cells[look.cell].sets;
-            look.hidden = sets != null
-                    ? new HiddenSet(
-                            () -> touch(look),
-                            element -> ask(look, sets.elements.number(element)) == 1,
-                            sets.elements::number,
-                            () -> ask(look, Look.SIZE),
-                            other -> isSame(look, other))
-                    : new HiddenValue(() -> touch(look), other -> isSame(look, other));
-        }
-        return look.hidden;
-    }
-
-    /** The same part at another time. */
-    private Look at(Time time, Look look) {
-        Place place = places.get(time)[look.cell];
-        return look.field >= 0 ? place.field(look.field) : place.whole;
+        earlier = new Part[layout.cells.length];
+        later = new Part[layout.cells.length];
+        Arrays.setAll(earlier, i -> new Part(new Look(Time.BEFORE, layout.cells[i], Kind.WHOLE, 0, null)));
+        Arrays.setAll(later, i -> new Part(new Look(Time.AFTER, layout.cells[i], Kind.WHOLE, 0, null)));
     }
 
     /**
-     * Whether two hidden parts are equal. Only known if they are the same part before and after the step; otherwise
-     * null.
+     * Begins an evaluation.
+     *
+     * @param text stands for what is evaluated
+     * @param next the state after the step; null if it is only about a state
+     * @param known the looks that are recorded already
      */
-    private Boolean isSame(Look look, Object other) {
-        if (other == null || other != at(look.time == Time.BEFORE ? Time.AFTER : Time.BEFORE, look).hidden) {
-            return null;
-        }
-        Look both = at(Time.BOTH, look);
-        if (!isShown(both)) {
-            throw touch(both);
-        }
-        // Let TLC see values of different types, so that it reports the error.
-        Difference found = difference(both, before, after);
-        return found == Difference.INCOMPARABLE ? null : found == Difference.SAME;
+    void begin(Object text, boolean fields, int[] state, int[] next, List<Look> known) {
+        revealing = notes.computeIfAbsent(text, unknown -> Collections.newSetFromMap(new IdentityHashMap<>(4)));
+        byField = fields;
+        before = state;
+        after = next;
+        evaluation++;
+        looks.clear();
+        questions.clear();
+        known.forEach(this::record);
+        given = looks.size();
     }
 
-    /** The answer to an evaluation's question about a hidden set. */
-    private int ask(Look set, int element) {
-        Look look = places.get(set.time)[set.cell].element(element);
-        if (!isShown(look)) {
-            throw touch(look);
+    /**
+     * Repeats the evaluation until it gets by with what it may see.
+     *
+     * @throws EngineRefusal if it fails although it sees everything
+     */
+    <R> R run(Supplier<R> evaluate) {
+        boolean seesAll = false;
+        while (true) {
+            attempt++;
+            touched = null;
+            relayout = null;
+            try {
+                R result = evaluate.get();
+                if (touched == null && relayout == null) {
+                    return result;
+                }
+            } catch (RuntimeException | StackOverflowError e) {
+                if (touched == null && relayout == null) {
+                    giveUp(e, seesAll);
+                    seesAll = true;
+                }
+            }
+            if (touched != null) {
+                touched.takeNote();
+                record(touched.look);
+            } else if (relayout != null) {
+                throw relayout;
+            }
         }
-        return find(look, set.time == Time.AFTER ? after : before);
+    }
+
+    /** An error may be due to a hidden value that has gone unnoticed. So there is one more attempt, with none. */
+    private void giveUp(Throwable error, boolean seesAll) {
+        if (error instanceof Relayout || error instanceof EngineRefusal) {
+            throw (RuntimeException) error;
+        } else if (seesAll) {
+            throw new EngineRefusal("TLC cannot evaluate a part of it: " + error.getMessage(), error);
+        }
+        for (Cell cell : layout.cells) {
+            record(earlier[cell.index].look);
+            if (after != null) {
+                record(later[cell.index].look);
+            }
+        }
+    }
+
+    /** The looks that the evaluation has added, in order. */
+    List<Look> newLooks() {
+        return List.copyOf(looks.subList(given, looks.size()));
+    }
+
+    private void record(Look look) {
+        if (look.time() == Time.BOTH || (look.kind() != Kind.WHOLE && look.kind() != Kind.FIELD)) {
+            if (questions.add(look)) {
+                looks.add(look);
+            }
+        } else if (!partOf(look.time(), look).isShown()) {
+            partOf(look.time(), look).shown = evaluation;
+            looks.add(look);
+        }
+    }
+
+    private Part partOf(Time time, Look look) {
+        Part cell = (time == Time.BEFORE ? earlier : later)[look.cell().index];
+        return look.kind() == Kind.FIELD ? cell.fields()[look.argument()] : cell;
+    }
+
+    /** The state before the step, as this attempt sees it. */
+    TLCState before() {
+        return layout.assemble(cell -> earlier[cell.index].value());
+    }
+
+    /** The state after the step, as this attempt sees it. */
+    TLCState after() {
+        return layout.assemble(cell -> later[cell.index].value());
+    }
+
+    /** The state before the step, in numbers. */
+    int[] state() {
+        return before;
+    }
+
+    /** A cell before the step. */
+    Part cell(int index) {
+        return earlier[index];
+    }
+
+    /** A cell or a field, before or after the step. */
+    final class Part implements HiddenPart.Keyed {
+        private final Look look;
+        private final SetTable sets;
+        private final HiddenValue hidden;
+        private Part[] fields;
+
+        /** The last evaluation that could see the part. */
+        private long shown;
+
+        /** The real value, in the attempt {@link #realIn}. Sets are costly to put together. */
+        private Value real;
+
+        private long realIn;
+
+        /** The last expression whose value was the hidden part, in the attempt {@link #sourceIn}. */
+        private SemanticNode source;
+
+        private long sourceIn;
+
+        private Part(Look look) {
+            this.look = look;
+            sets = look.cell().sets;
+            hidden = sets == null
+                    ? new HiddenValue(this)
+                    : sets instanceof FunctionTable ? new HiddenFunction(this) : new HiddenSet(this);
+        }
+
+        private Part[] fields() {
+            if (fields == null) {
+                fields = new Part[look.cell().table.fields().length];
+                Arrays.setAll(fields, i -> new Part(new Look(look.time(), look.cell(), Kind.FIELD, i, null)));
+            }
+            return fields;
+        }
+
+        boolean isShown() {
+            return shown == evaluation;
+        }
+
+        /** Whether a value is the part itself, hidden or revealed. */
+        @SuppressWarnings("ReferenceEquality") // Comparing the values would look at them.
+        boolean is(Value value) {
+            return value == hidden || (realIn == attempt && value == real);
+        }
+
+        /** Whether a value was made by changing some elements or results of the part, and is still of its kind. */
+        boolean isSourceOf(Value value) {
+            return value instanceof HiddenCollection made
+                    && made.part() == this
+                    && !(made instanceof HiddenSet set && set.isOfFunction());
+        }
+
+        /** The value at the beginning of an attempt. */
+        private Value value() {
+            ValueTable table = look.cell().table;
+            if (isShown()) {
+                return reveal();
+            } else if (!byField || look.kind() == Kind.FIELD || table.fields() == null) {
+                return hidden;
+            }
+            Value[] values = new Value[fields().length];
+            Arrays.setAll(values, i -> fields[i].value());
+            return new RecordValue(table.shape().names, values, true);
+        }
+
+        @Override
+        public Value reveal() {
+            if (realIn != attempt) {
+                record(look);
+                int number = (look.time() == Time.BEFORE ? before : after)[look.cell().index];
+                ValueTable table = look.cell().table;
+                real = look.kind() == Kind.WHOLE
+                        ? table.value(number)
+                        : table.fields()[look.argument()].value(table.fieldNumber(number, look.argument()));
+                realIn = attempt;
+            }
+            return real;
+        }
+
+        @Override
+        public RuntimeException touch() {
+            touched = touched == null ? this : touched;
+            return Touched.INSTANCE;
+        }
+
+        private void takeNote() {
+            // If the twin is shown, TLC has probably just compared the two. Another time, it may need neither.
+            if (sourceIn == attempt && !twin().isShown()) {
+                revealing.add(source);
+            }
+        }
+
+        /** The same part at the other time. */
+        private Part twin() {
+            return partOf(look.time() == Time.BEFORE ? Time.AFTER : Time.BEFORE, look);
+        }
+
+        @Override
+        public Value standIn(HiddenValue value, SemanticNode expression, Context context) {
+            if (value.isOriginal() && (isShown() || revealing.contains(expression))) {
+                return reveal();
+            } else if (value instanceof HiddenSet set && set.changes().isEmpty() && !isShown()) {
+                Filter filter = worker.expressions.filters().of(sets, expression, context);
+                if (filter != null) {
+                    return sets.domains().value(ask(Kind.FILTER, 0, filter));
+                }
+            }
+            if (value.isOriginal() && touched == null) {
+                source = expression;
+                sourceIn = attempt;
+            }
+            return value;
+        }
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // Comparing the values would look at them.
+        public Boolean isSame(Object other) {
+            if (other != twin().hidden) {
+                return null;
+            }
+            Look both = new Look(Time.BOTH, look.cell(), look.kind(), look.argument(), null);
+            record(both);
+            int found = both.find(worker, before, after);
+            // Let TLC see values of different types, so that it reports the error.
+            return found == Difference.INCOMPARABLE.number ? null : found == Difference.SAME.number;
+        }
+
+        private int ask(Kind kind, int argument, Filter filter) {
+            Look question = new Look(look.time(), look.cell(), kind, argument, filter);
+            if (!isShown()) {
+                record(question);
+            }
+            return question.find(worker, before, after);
+        }
+
+        /** The member of the set that stands for an element or an argument; negative if there is none. */
+        int member(int key) {
+            return ask(Kind.MEMBER, key, null);
+        }
+
+        @Override
+        public int number(Value key) {
+            try {
+                return sets.key(key);
+            } catch (Relayout e) {
+                relayout = e;
+                throw e;
+            }
+        }
+
+        @Override
+        public Value find(int key) {
+            int member = member(key);
+            return member < 0 ? null : sets.resultOf(member);
+        }
+
+        @Override
+        public int size() {
+            return ask(Kind.SIZE, 0, null);
+        }
+
+        @Override
+        public boolean isBag() {
+            return ask(Kind.BAG, 0, null) == 1;
+        }
     }
 }

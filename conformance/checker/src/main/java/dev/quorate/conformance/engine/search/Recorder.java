@@ -53,6 +53,11 @@ final class Recorder {
     private final Map<ValueTable, Map<Integer, Value>> trees = new HashMap<>();
     private long from;
 
+    /** The steps within the model's constraints. */
+    private long edges;
+
+    private long environmentEdges;
+
     /** All outcomes that the spec allows for one event in one state of a node. */
     private record Entry(int before, int event, int network, List<Move> moves, long from) {}
 
@@ -61,10 +66,10 @@ final class Recorder {
         nodes = variable("nodes");
         network = variable("network");
         event = variable("event");
-        if (nodes.domain() == null) {
+        if (!(nodes.shape() instanceof Shape.Composite function)) {
             throw new EngineRefusal("its variable nodes is no function that keeps its domain");
         }
-        names = TlcValues.keys(nodes.domain());
+        names = TlcValues.keys(function.sample());
         heads = new ValueTable("network", layout.symmetry.none(), false);
     }
 
@@ -120,7 +125,8 @@ final class Recorder {
      * @param source names the part
      * @param tracker what the evaluation has seen. It must include the acting node, because the code sees that, too.
      */
-    void record(String source, ReadTracker tracker, int[] state, Move[] moves) {
+    void record(String source, ReadTracker tracker, Move[] moves) {
+        int[] state = tracker.state();
         Map<Long, List<Move>> byEvent = new LinkedHashMap<>();
         for (Move move : moves) {
             int happening = move.valueOf(event.first());
@@ -136,9 +142,9 @@ final class Recorder {
                 }
             }
             if (acting >= 0) {
-                tracker.require(nodes.first() + acting);
+                tracker.cell(nodes.first() + acting).reveal();
                 if (!(network.table() instanceof SetTable)) {
-                    tracker.require(network.first());
+                    tracker.cell(network.first()).reveal();
                 }
                 move.isLocal = true;
                 byEvent.computeIfAbsent(
@@ -181,8 +187,15 @@ final class Recorder {
         throw new EngineRefusal("an event at " + node + ", which is not in the domain of nodes, at " + source);
     }
 
+    /** Called for each step within the model's constraints. */
+    void count(Move move) {
+        move.isWithin = true;
+        edges++;
+        environmentEdges += move.isLocal ? 0 : 1;
+    }
+
     /** Everything that was recorded. */
-    SpecSteps steps(int[] initial, long edges, long environmentEdges) {
+    SpecSteps steps(int[] initial) {
         List<NodeState> starts = new ArrayList<>();
         for (int i = 0; i < names.length; i++) {
             starts.add(new NodeState(name(i), tree(nodes.table(), initial[nodes.first() + i]), 0));

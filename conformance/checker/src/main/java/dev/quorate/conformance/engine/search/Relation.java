@@ -5,30 +5,38 @@ import dev.quorate.conformance.engine.search.SetTable.Change;
 import dev.quorate.conformance.tlc.TlcValues;
 import dev.quorate.conformance.value.Fingerprint;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
-import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
+import tlc2.tool.impl.EngineMode;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.BoolValue;
-import tlc2.value.impl.Hidden;
-import tlc2.value.impl.HiddenSet;
+import tlc2.value.impl.HiddenCollection;
 import tlc2.value.impl.Value;
 
 /**
  * The next-state relation, split into branches: one for each disjunct and for each value that a quantifier can take.
- * The branches yield the steps of a state in the same order as TLC.
+ * The branches yield the steps of a state in the same order as TLC. Thread-safe.
  */
 final class Relation {
     private static final Set<String> COMPARISONS =
@@ -37,124 +45,164 @@ final class Relation {
     private final Expressions expressions;
     private final Tool tool;
     private final Layout layout;
-    private final ReadTracker tracker;
-    private final Formula.Evaluator guards;
-    private final List<Branch> branches = new ArrayList<>();
+    private final Branch[] branches;
     private final Recorder recorder;
 
-    /** The relation of a single action. */
-    Relation(Expressions expressions, Action action) {
-        this(expressions, List.of(action), null);
-    }
-
     /**
-     * The next-state relation of a spec.
+     * Splits the disjunction of some actions.
      *
      * @param recorder records each local step; null if they are not needed
      */
-    Relation(Expressions expressions, Recorder recorder) {
-        this(expressions, List.of(expressions.tool().getActions()), recorder);
-    }
-
-    private Relation(Expressions expressions, List<Action> actions, Recorder recorder) {
+    Relation(Worker worker, List<Action> actions, Recorder recorder) {
         this.recorder = recorder;
-        this.expressions = expressions;
+        expressions = worker.expressions;
         tool = expressions.tool();
         layout = expressions.layout();
-        tracker = new ReadTracker(layout, false);
-        guards = Formula.Evaluator.of(expressions);
+        List<Branch> found = new ArrayList<>();
         for (Action action : actions) {
-            split(action.pred, action.con, action, branches);
+            split(worker, new Conjunction(action.pred, action.con, null), found);
         }
+        branches = found.toArray(new Branch[0]);
     }
 
     /** Finds every step from a state. */
-    void steps(int[] state, Consumer<Move> steps) {
-        for (Branch branch : branches) {
-            branch.steps(state, steps);
+    void steps(Worker worker, int[] state, List<Move> steps) {
+        stepsOf(branches, worker, state, steps);
+    }
+
+    private static void stepsOf(Branch[] some, Worker worker, int[] state, List<Move> steps) {
+        for (Branch branch : some) {
+            branch.steps(worker, state, steps);
+        }
+    }
+
+    /**
+     * A formula, and the conjuncts that TLC continues with after it.
+     *
+     * @param rest null if there are none
+     */
+    record Conjunction(SemanticNode first, Context context, Conjunction rest) {
+        Conjunction with(SemanticNode part, Context inside) {
+            return new Conjunction(part, inside, rest);
         }
     }
 
     /** One branch of the relation. */
     private interface Branch {
-        void steps(int[] state, Consumer<Move> steps);
+        void steps(Worker worker, int[] state, List<Move> steps);
     }
 
     /** A branch that TLC evaluates as a whole. */
     private final class Leaf extends Memo<Move[]> implements Branch {
-        private final Action action;
+        private final Conjunction formula;
 
-        Leaf(SemanticNode formula, Context context, Action whole) {
-            super(tracker, false);
-            action = new Action(formula, context, whole.getOpDef());
+        Leaf(Conjunction formula) {
+            super(formula.first, false, false);
+            this.formula = formula;
         }
 
         @Override
-        public void steps(int[] state, Consumer<Move> steps) {
-            for (Move move : on(state)) {
-                steps.accept(move);
+        public void steps(Worker worker, int[] state, List<Move> steps) {
+            for (Move move : on(worker, state)) {
+                steps.add(move);
             }
         }
 
         @Override
-        Move[] evaluate(int[] state, int[] same) {
-            TLCState from = tracker.before(state);
-            StateVec next = tool.getNextStates(action, from);
+        Move[] evaluate(Worker worker) {
+            List<Action> conjuncts = new ArrayList<>();
+            for (Conjunction left = formula; left != null; left = left.rest) {
+                conjuncts.add(new Action(left.first, left.context));
+            }
+            TLCState from = worker.tracker.before();
+            StateVec next = EngineMode.nextStates(tool, conjuncts, from);
             Move[] moves = new Move[next.size()];
             for (int i = 0; i < moves.length; i++) {
-                moves[i] = move(from, next.elementAt(i), action.pred);
+                moves[i] = move(worker.tracker, from, next.elementAt(i), formula.first);
             }
             if (recorder != null && moves.length > 0) {
-                recorder.record(action.pred.getLocation() + " " + action.con, tracker, state, moves);
+                recorder.record(formula.first.getLocation() + " " + formula.context, worker.tracker, moves);
             }
             return moves;
         }
+
+        @Override
+        boolean remembersAll() {
+            return recorder != null;
+        }
     }
 
-    /** \E x \in S : P(x), where S depends on the state. The branches for each element are created only once. */
+    /** \E x \in v : A(x), where v is a variable that holds sets, or its domain. Each element has its branches. */
+    private final class EachElement implements Branch {
+        private final Conjunction formula;
+        private final Cell cell;
+        private final Slots<Branch[]> known = new Slots<>();
+
+        EachElement(Conjunction formula, Cell cell) {
+            this.formula = formula;
+            this.cell = cell;
+        }
+
+        @Override
+        public void steps(Worker worker, int[] state, List<Move> steps) {
+            for (int member : cell.sets.members(state[cell.index])) {
+                int key = cell.sets.keyOf(member);
+                Branch[] found = known.get(key);
+                stepsOf(found == null ? create(worker, key) : found, worker, state, steps);
+            }
+        }
+
+        private synchronized Branch[] create(Worker worker, int key) {
+            if (known.get(key) == null) {
+                OpApplNode exists = (OpApplNode) formula.first;
+                Value element = cell.sets.domains().elements.value(key);
+                Context inside = formula.context.cons(exists.getBdedQuantSymbolLists()[0][0], element);
+                known.set(key, split(worker, formula.with(exists.getArgs()[0], inside)));
+            }
+            return known.get(key);
+        }
+    }
+
+    /** \E x \in S : A(x), where S depends on the state in another way. Each element has its branches, too. */
     private final class Choice extends Memo<Branch[]> implements Branch {
-        private final OpApplNode formula;
-        private final Context context;
-        private final Action whole;
+        private final Conjunction formula;
+        private final OpApplNode exists;
 
         /** The branches for each element, by its fingerprint. */
-        private final Long2ObjectOpenHashMap<Branch[]> known = new Long2ObjectOpenHashMap<>();
+        private final Map<Long, Branch[]> known = new ConcurrentHashMap<>();
 
-        Choice(OpApplNode formula, Context context, Action whole) {
-            super(tracker, false);
+        Choice(Conjunction formula) {
+            super(formula.first, false, false);
             this.formula = formula;
-            this.context = context;
-            this.whole = whole;
+            exists = (OpApplNode) formula.first;
         }
 
         @Override
-        public void steps(int[] state, Consumer<Move> steps) {
-            for (Branch branch : on(state)) {
-                branch.steps(state, steps);
-            }
+        public void steps(Worker worker, int[] state, List<Move> steps) {
+            stepsOf(on(worker, state), worker, state, steps);
         }
 
         @Override
-        Branch[] evaluate(int[] state, int[] same) {
+        Branch[] evaluate(Worker worker) {
             List<Branch> found = new ArrayList<>();
-            for (Context each : expressions.contexts(formula, context, tracker.before(state))) {
-                found.addAll(List.of(known.computeIfAbsent(fingerprintOf(each), fingerprint -> of(each))));
+            for (Context each : expressions.contexts(exists, formula.context, worker.tracker.before())) {
+                Collections.addAll(
+                        found,
+                        known.computeIfAbsent(
+                                fingerprintOf(each),
+                                unknown -> split(
+                                        worker,
+                                        formula.with(
+                                                exists.getArgs()[0],
+                                                Expressions.lasting(exists, formula.context, each)))));
             }
-            return found.toArray(new Branch[0]);
-        }
-
-        private Branch[] of(Context element) {
-            List<Branch> found = new ArrayList<>();
-            split(formula.getArgs()[0], element, whole, found);
             return found.toArray(new Branch[0]);
         }
 
         private long fingerprintOf(Context element) {
             long fingerprint = 0;
-            for (FormalParamNode[] names : formula.getBdedQuantSymbolLists()) {
-                for (FormalParamNode name : names) {
-                    fingerprint = Fingerprint.pair(fingerprint, TlcValues.fingerprint(element.lookup(name)));
-                }
+            for (FormalParamNode name : Expressions.namesOf(exists)) {
+                fingerprint = Fingerprint.pair(fingerprint, TlcValues.fingerprint(element.lookup(name)));
             }
             return fingerprint;
         }
@@ -163,158 +211,159 @@ final class Relation {
     /** g /\ A, where g is about the state before the step. So A is not evaluated again for each state that g reads. */
     private final class Guarded implements Branch {
         private final Formula guard;
-        private final SemanticNode others;
-        private final Context context;
-        private final Action whole;
+        private final Conjunction others;
 
         /** Null until the guard holds. Splitting A may take long, or fail. */
-        private List<Branch> rest;
+        private volatile Branch[] rest;
 
-        Guarded(OpApplNode conjunction, List<ExprOrOpArgNode> parts, Context context, Action whole) {
-            guard = Formula.ofStates(guards, parts.get(0), context);
-            others = new OpApplNode(
-                    conjunction.getOperator().getName(),
-                    parts.subList(1, parts.size()).toArray(ExprOrOpArgNode[]::new),
-                    conjunction.getTreeNode(),
-                    null);
-            this.context = context;
-            this.whole = whole;
+        Guarded(Worker worker, Conjunction formula) {
+            guard = Formula.ofStates(worker, formula.first, formula.context);
+            others = formula.rest;
         }
 
         @Override
-        public void steps(int[] state, Consumer<Move> steps) {
-            if (guard.holds(state)) {
+        public void steps(Worker worker, int[] state, List<Move> steps) {
+            if (guard.holds(worker, state)) {
                 if (rest == null) {
-                    List<Branch> found = new ArrayList<>();
-                    split(others, context, whole, found);
-                    rest = found;
+                    rest = split(worker, others);
                 }
-                rest.forEach(branch -> branch.steps(state, steps));
+                stepsOf(rest, worker, state, steps);
             }
         }
     }
 
-    /** Whether TLC finds a conjunct either true or false. For others, such as \E, it may repeat the steps. */
-    private boolean isGuard(ExprOrOpArgNode conjunct) {
-        return conjunct.getLevel() == LevelConstants.VariableLevel
-                && expressions.bodyOf(conjunct) instanceof OpApplNode application
-                && COMPARISONS.contains(application.getOperator().getName().toString());
+    private Branch[] split(Worker worker, Conjunction formula) {
+        List<Branch> found = new ArrayList<>();
+        split(worker, formula, found);
+        return found.toArray(new Branch[0]);
     }
 
-    private void split(SemanticNode formula, Context context, Action whole, List<Branch> found) {
-        if (formula instanceof OpApplNode application) {
-            ExprOrOpArgNode[] arguments = application.getArgs();
-            String operator = application.getOperator().getName().toString();
-            switch (operator) {
-                case "$DisjList", "\\lor" -> {
-                    for (ExprOrOpArgNode argument : arguments) {
-                        split(argument, context, whole, found);
-                    }
-                    return;
-                }
-                case "$ConjList", "\\land" -> {
-                    // TLC evaluates conjuncts in order, and one of them may fail. So only the first ones can be left
-                    // out.
-                    List<ExprOrOpArgNode> left = List.of(arguments);
-                    while (left.size() > 1 && expressions.isConstant(left.get(0))) {
-                        int solutions = expressions.solutions(left.get(0), context);
-                        if (solutions == 0) {
-                            return;
-                        } else if (solutions > 1) {
-                            break;
-                        }
-                        left = left.subList(1, left.size());
-                    }
-                    if (left.size() == 1) {
-                        split(left.get(0), context, whole, found);
-                        return;
-                    } else if (recorder == null && isGuard(left.get(0))) {
-                        // Not with a recorder, which has to see everything that a step depends on.
-                        found.add(new Guarded(application, left, context, whole));
-                        return;
-                    }
-                }
-                case "$BoundedExists" -> {
-                    if (expressions.isConstant(application.getBdedQuantBounds())) {
-                        for (Context each : expressions.contexts(application, context, TLCState.Empty)) {
-                            split(arguments[0], each, whole, found);
-                        }
-                    } else {
-                        found.add(new Choice(application, context, whole));
-                    }
-                    return;
-                }
-                default -> {
-                    if (tool.lookup(application.getOperator(), context, false) instanceof OpDefNode definition
-                            && definition.getBody() != null
-                            && definition.getArity() == arguments.length
-                            && expressions.isConstant(arguments)
-                            && !Expressions.isBuiltIn(definition)) {
-                        Context inside = context;
-                        boolean hasFormula = false;
-                        for (int i = 0; i < arguments.length; i++) {
-                            Value value = expressions.value(arguments[i], context);
-                            inside = inside.cons(definition.getParams()[i], value);
-                            // TLC may use a formula as a part of the action, and continue once for each way in which it
-                            // holds.
-                            hasFormula |= value instanceof BoolValue;
-                        }
-                        if (!hasFormula) {
-                            split(definition.getBody(), inside, whole, found);
-                            return;
-                        }
-                    }
-                }
+    /** Does what TLC does with the first formula, as far as that is the same in all states. */
+    private void split(Worker worker, Conjunction formula, List<Branch> found) {
+        SemanticNode first = formula.first;
+        if (formula.rest != null && first instanceof ExprNode conjunct && expressions.isConstant(conjunct)) {
+            // TLC evaluates conjuncts in order, and one of them may fail. So only the first one can be left out.
+            int solutions = expressions.solutions(conjunct, formula.context);
+            if (solutions > 1) {
+                found.add(new Leaf(formula));
+            } else if (solutions == 1) {
+                split(worker, formula.rest, found);
             }
+        } else if (recorder != null && (formula.rest != null || !(first instanceof OpApplNode))) {
+            // A recorder has to see everything that a step depends on, and one branch for each event.
+            found.add(new Leaf(formula));
+        } else if (first instanceof OpApplNode application) {
+            split(worker, formula, application, found);
+        } else if (first instanceof SubstInNode instance && isAction(instance.getBody())) {
+            Context inside = formula.context;
+            for (Subst each : instance.getSubsts()) {
+                inside = inside.cons(each.getOp(), tool.getVal(each.getExpr(), formula.context, false));
+            }
+            split(worker, formula.with(instance.getBody(), inside), found);
+        } else if (first instanceof LetInNode let
+                && Expressions.operatorOf(let.getBody()).equals("$BoundedExists")) {
+            // In other cases, it is better to evaluate the definitions once for all branches.
+            split(worker, formula.with(let.getBody(), formula.context), found);
+        } else {
+            found.add(new Leaf(formula));
         }
-        found.add(new Leaf(formula, context, whole));
+    }
+
+    private void split(Worker worker, Conjunction formula, OpApplNode first, List<Branch> found) {
+        String operator = Expressions.operatorOf(first);
+        ExprOrOpArgNode[] arguments = first.getArgs();
+        // Alternatives in a condition would only repeat the same action.
+        boolean hasBranches = formula.rest == null || isAction(first);
+        if (Expressions.isConjunction(first)) {
+            Conjunction all = formula.rest;
+            for (int i = arguments.length - 1; i >= 0; i--) {
+                all = new Conjunction(arguments[i], formula.context, all);
+            }
+            split(worker, all, found);
+        } else if (hasBranches && (operator.equals("$DisjList") || operator.equals("\\lor"))) {
+            for (ExprOrOpArgNode argument : arguments) {
+                split(worker, formula.with(argument, formula.context), found);
+            }
+        } else if (hasBranches && operator.equals("$BoundedExists")) {
+            splitExists(worker, formula, first, found);
+        } else if (formula.rest != null
+                && first.getLevel() == LevelConstants.VariableLevel
+                && COMPARISONS.contains(operator)) {
+            // TLC finds these either true or false. After others, such as \E, it may repeat the steps.
+            found.add(new Guarded(worker, formula));
+        } else {
+            expand(formula, first)
+                    .ifPresentOrElse(body -> split(worker, body, found), () -> found.add(new Leaf(formula)));
+        }
+    }
+
+    private void splitExists(Worker worker, Conjunction formula, OpApplNode exists, List<Branch> found) {
+        if (expressions.isConstant(exists.getBdedQuantBounds())) {
+            for (Context each : expressions.contexts(exists, formula.context, TLCState.Empty)) {
+                Expressions.namesOf(exists).forEach(name -> Expressions.shared(each.lookup(name)));
+                split(worker, formula.with(exists.getArgs()[0], each), found);
+            }
+        } else {
+            Cell cell = expressions.setOf(exists, formula.context);
+            found.add(cell == null ? new Choice(formula) : new EachElement(formula, cell));
+        }
+    }
+
+    /** Replaces an operator with constant arguments by its definition. */
+    private Optional<Conjunction> expand(Conjunction formula, OpApplNode first) {
+        ExprOrOpArgNode[] arguments = first.getArgs();
+        if (!(tool.lookup(first.getOperator(), formula.context, false) instanceof OpDefNode definition)
+                || definition.getBody() == null
+                || definition.getArity() != arguments.length
+                || !expressions.isConstant(arguments)
+                || Expressions.isBuiltIn(definition)) {
+            return Optional.empty();
+        }
+        Context inside = formula.context;
+        for (int i = 0; i < arguments.length; i++) {
+            Value value = expressions.value(arguments[i], formula.context);
+            if (value == null || value instanceof BoolValue) {
+                // TLC may use a formula as a part of the action, and continue once for each way in which it holds.
+                return Optional.empty();
+            }
+            inside = inside.cons(definition.getParams()[i], Expressions.shared(value));
+        }
+        return Optional.of(formula.with(definition.getBody(), inside));
+    }
+
+    private static boolean isAction(ExprNode formula) {
+        return formula.getLevel() == LevelConstants.ActionLevel;
     }
 
     /** The difference between two states. The first one may be partly hidden. */
-    private Move move(TLCState from, TLCState to, SemanticNode action) {
-        List<int[]> values = new ArrayList<>();
-        IntArrayList sets = new IntArrayList();
-        List<Change> changes = new ArrayList<>();
+    private Move move(ReadTracker tracker, TLCState from, TLCState to, SemanticNode action) {
+        IntArrayList values = new IntArrayList();
+        Map<Cell, Change> changes = new LinkedHashMap<>();
+        BiConsumer<Cell, Value> assign = (cell, value) -> {
+            ReadTracker.Part part = tracker.cell(cell.index);
+            if (part.is(value)) {
+                return;
+            } else if (part.isSourceOf(value)) {
+                changes.put(cell, cell.sets.change(((HiddenCollection) value).changes(), part));
+                cell.expectMembers(changes.get(cell).added());
+                return;
+            }
+            int number = cell.table.number(value);
+            cell.expect(number);
+            // With a recorder, every cell counts that gets a value.
+            if (recorder != null || !part.isShown() || number != tracker.state()[cell.index]) {
+                values.add(cell.index);
+                values.add(number);
+            }
+        };
         for (Variable variable : layout.variables) {
-            Value before = (Value) from.lookup(variable.name());
             Value after = (Value) to.lookup(variable.name());
             if (after == null) {
                 throw new EngineRefusal(
                         "the action at " + action.getLocation() + " leaves " + variable.name() + " without a value");
-            } else if (after != before && variable.domain() != null) {
-                Value[] old = Layout.resultsOf(variable, before);
-                Value[] now = Layout.resultsOf(variable, after);
-                for (int i = 0; i < old.length; i++) {
-                    if (isChange(variable, old[i], now[i])) {
-                        values.add(new int[] {
-                            variable.first() + i, variable.table().number(now[i])
-                        });
-                    }
-                }
-            } else if (after != before && after instanceof HiddenSet set && set.original() == before) {
-                Change change = ((SetTable) variable.table()).change(set.added(), set.removed());
-                layout.cells[variable.first()].expectMembers(change.added());
-                sets.add(variable.first());
-                changes.add(change);
-            } else if (isChange(variable, before, after)) {
-                values.add(new int[] {variable.first(), variable.table().number(after)});
             }
+            variable.shape().split(after, (Value) from.lookup(variable.name()), assign);
         }
-        for (int[] value : values) {
-            layout.cells[value[0]].expect(value[1]);
-        }
-        return new Move(column(values, 0), column(values, 1), sets.toIntArray(), changes.toArray(Change[]::new));
-    }
-
-    /** Whether a part may change. With a recorder, every part counts that gets a value. */
-    private boolean isChange(Variable variable, Value before, Value after) {
-        return before != after
-                && (recorder != null
-                        || before instanceof Hidden
-                        || variable.table().number(before) != variable.table().number(after));
-    }
-
-    private static int[] column(List<int[]> rows, int column) {
-        return rows.stream().mapToInt(row -> row[column]).toArray();
+        return new Move(values, changes);
     }
 }

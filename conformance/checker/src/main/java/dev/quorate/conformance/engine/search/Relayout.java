@@ -1,16 +1,29 @@
 package dev.quorate.conformance.engine.search;
 
-/**
- * A variable has changed its shape, so it cannot be split into cells as assumed. The search starts again with a new
- * layout.
- */
+/** Ends a search whose layout has assumed too much about a variable. The next one knows better. */
 final class Relayout extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    final String variable;
+    final transient Fact fact;
 
-    Relayout(String variable, String message) {
-        super(message);
-        this.variable = variable;
+    /** What a search can learn about a variable. */
+    enum Trait {
+        /** It holds records with different fields. */
+        UNLIKE_RECORDS,
+        /** It is a function of functions, and one of those changes its domain. */
+        INNER_DOMAIN_CHANGES,
+        /** It is a function that changes its domain. */
+        DOMAIN_CHANGES,
+        /** The VIEW hides it, and a renaming changes its value. */
+        RENAMED,
+        /** Its values have no parts that can be kept apart. */
+        OPAQUE
+    }
+
+    record Fact(String variable, Trait trait) {}
+
+    Relayout(String variable, Trait trait) {
+        super("the variable " + variable + " changes its shape", null, false, false);
+        fact = new Fact(variable, trait);
     }
 }

@@ -1,9 +1,8 @@
 package dev.quorate.conformance.engine.search;
 
-import dev.quorate.conformance.engine.search.Layout.Variable;
-import dev.quorate.conformance.tlc.TlcValues;
+import dev.quorate.conformance.engine.search.Relayout.Trait;
+import java.util.Arrays;
 import java.util.stream.IntStream;
-import tlc2.value.impl.Value;
 
 /**
  * Finds the state that TLC chooses to represent all states that differ only by a renaming.
@@ -13,41 +12,37 @@ import tlc2.value.impl.Value;
  * engine must report the same count.
  */
 final class Representatives {
-    private final Layout layout;
+    private final Cell[] cells;
+    private final int[] all;
 
-    /** For each variable and renaming, which argument of the function gets to each position. */
-    private final int[][][] places;
+    /** For each renaming and cell, the cell whose value gets there. */
+    private final int[][] sources;
+
+    /** Whether the first cell is a variable that holds no sets. A set may have no lasting number yet. */
+    private final boolean startsPlain;
 
     /** For each value of the first variable, the renamings that make it smallest. Often, this is only one. */
     private final Slots<int[]> candidates = new Slots<>();
 
     Representatives(Layout layout) {
-        this.layout = layout;
-        places = new int[layout.variables.length][][];
-        for (int i = 0; i < places.length; i++) {
-            places[i] = placesOf(layout.variables[i]);
-        }
-    }
-
-    private int[][] placesOf(Variable variable) {
-        Object[] arguments = variable.domain() == null ? new Object[] {""} : TlcValues.keys(variable.domain());
-        int[][] found = new int[layout.symmetry.size()][arguments.length];
-        for (int renaming = 0; renaming < found.length && variable.domain() != null; renaming++) {
-            for (int from = 0; from < arguments.length; from++) {
-                Value renamed = layout.symmetry.rename((Value) arguments[from], renaming);
-                for (int to = 0; to < arguments.length; to++) {
-                    if (renamed.equals(arguments[to])) {
-                        found[renaming][to] = from;
-                    }
-                }
+        cells = layout.cells;
+        all = IntStream.range(0, layout.symmetry.size()).toArray();
+        startsPlain = layout.variables[0].shape() instanceof Shape.Single && cells[0].sets == null;
+        sources = new int[all.length][cells.length];
+        for (int renaming : all) {
+            for (Cell cell : cells) {
+                sources[renaming][cell.index] = Arrays.stream(cells)
+                        .filter(source -> source.place[renaming] == cell.place[0])
+                        .findFirst()
+                        .orElseThrow(() -> new Relayout(cell.table.variable, Trait.OPAQUE))
+                        .index;
             }
         }
-        return found;
     }
 
     /** The renaming that gives the smallest state. */
     int of(int[] state) {
-        int[] left = candidates(state);
+        int[] left = startsPlain ? candidates(state) : all;
         int least = left[0];
         for (int i = 1; i < left.length; i++) {
             if (compare(state, left[i], least) < 0) {
@@ -58,16 +53,10 @@ final class Representatives {
     }
 
     private int[] candidates(int[] state) {
-        // A set may have no number of its own yet.
-        boolean isPlain = layout.variables[0].domain() == null && layout.cells[0].sets == null;
-        int[] known = isPlain ? candidates.get(state[0]) : null;
+        int[] known = candidates.get(state[0]);
         if (known == null) {
-            int[] all = IntStream.range(0, layout.symmetry.size()).toArray();
-            if (!isPlain) {
-                return all;
-            }
             known = IntStream.of(all)
-                    .filter(one -> IntStream.of(all).allMatch(other -> compare(state, 0, one, other) <= 0))
+                    .filter(one -> IntStream.of(all).allMatch(other -> compare(state, cells[0], one, other) <= 0))
                     .toArray();
             candidates.set(state[0], known);
         }
@@ -76,28 +65,22 @@ final class Representatives {
 
     private int compare(int[] state, int one, int other) {
         int order = 0;
-        for (int variable = 0; variable < places.length && order == 0; variable++) {
-            order = compare(state, variable, one, other);
+        for (int i = 0; i < cells.length && order == 0; i++) {
+            order = compare(state, cells[i], one, other);
         }
         return order;
     }
 
-    /** Compares a variable's values after two renamings. */
-    private int compare(int[] state, int number, int one, int other) {
-        Variable variable = layout.variables[number];
-        SetTable sets = layout.cells[variable.first()].sets;
-        if (sets != null) {
-            int[] members = sets.members(state[variable.first()]);
-            return compare(sets.elements, renamed(sets.elements, members, one), renamed(sets.elements, members, other));
+    /** Compares a cell's values after two renamings. */
+    private int compare(int[] state, Cell cell, int one, int other) {
+        if (cell.sets != null) {
+            ValueTable elements = cell.sets.elements;
+            int[] members = cell.sets.members(state[cell.index]);
+            return compare(elements, renamed(elements, members, one), renamed(elements, members, other));
         }
-        int order = 0;
-        for (int place = 0; place < places[number][one].length && order == 0; place++) {
-            order = variable.table()
-                    .compare(
-                            variable.table().renamed(state[variable.first() + places[number][one][place]], one),
-                            variable.table().renamed(state[variable.first() + places[number][other][place]], other));
-        }
-        return order;
+        return cell.table.compare(
+                cell.table.renamed(state[sources[one][cell.index]], one),
+                cell.table.renamed(state[sources[other][cell.index]], other));
     }
 
     private static int[] renamed(ValueTable elements, int[] members, int renaming) {

@@ -44,7 +44,7 @@ final class SelfCheck {
     private int pause;
 
     /**
-     * Prepares the comparisons of one search.
+     * Prepares the comparisons of one worker.
      *
      * @param start when the check of the model began, by {@link System#nanoTime}
      */
@@ -65,12 +65,12 @@ final class SelfCheck {
     }
 
     /** Checks that these are the steps from a state. Their order and repetitions cannot change a verdict. */
-    void ofSteps(int[] state, List<Move> moves) {
+    void ofSteps(Worker worker, int[] state, List<Move> moves) {
         long begin = System.nanoTime();
         Set<Step> known = moves.stream()
                 .map(move -> {
                     int[] to = new int[state.length];
-                    move.applyBriefly(layout, state, to);
+                    move.apply(worker, state, to);
                     return new Step(layout.whole(to));
                 })
                 .collect(Collectors.toCollection(LinkedHashSet::new));

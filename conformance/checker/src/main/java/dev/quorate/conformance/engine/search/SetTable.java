@@ -1,6 +1,10 @@
 package dev.quorate.conformance.engine.search;
 
+import dev.quorate.conformance.engine.search.Relayout.Trait;
+import it.unimi.dsi.fastutil.ints.IntArrayList;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLongArray;
 import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.Value;
 
@@ -8,22 +12,23 @@ import tlc2.value.impl.Value;
  * Numbers the sets that a variable holds, and their elements. Elements can be added and removed by number, without
  * looking at the rest of the set. This makes steps on a large network of messages cheap.
  *
- * <p>Most steps lead to a state that is known, or beyond the model's bounds. Their sets need no number of their own.
- * Instead, 0 is the number of the set that the search is looking at.
+ * <p>Most steps lead to a state that is known, or beyond the model's bounds. Their sets need no lasting number. They get
+ * a negative one, which is valid until the same worker changes a set of this table again.
  */
-final class SetTable extends ValueTable {
+class SetTable extends ValueTable {
+    /** In the order of TLC, which can compare all of them. */
     final ValueTable elements;
 
     /** For each set, the numbers of its elements, in the order in which TLC enumerates them. */
-    private int[][] sets = new int[64][];
+    private final Slots<int[]> sets = new Slots<>();
 
     private int size = 1;
 
     /** The sets by hash: half of each entry is the hash, the other half the number. 0 marks a free place. */
-    private long[] index = new long[128];
+    private volatile AtomicLongArray index = new AtomicLongArray(128);
 
-    /** One array of each length for the set with number 0, because new arrays take most of the time. */
-    private int[][] spare = new int[16][];
+    /** The sets with negative numbers: one array for each worker and length, because new arrays take most of the time. */
+    private final Slots<int[]> brief = new Slots<>();
 
     /** The elements that a step adds and removes. */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -39,95 +44,137 @@ final class SetTable extends ValueTable {
                 try {
                     place(element);
                 } catch (RuntimeException e) {
-                    throw new Relayout(variable, "TLC cannot compare its elements: " + e.getMessage());
+                    throw new Relayout(variable, Trait.OPAQUE);
                 }
             }
 
             @Override
             void added(int number) {
                 rank(number);
+                addedElement(number);
             }
         };
     }
 
+    /** Called before the number of a new element is handed out. */
+    void addedElement(int element) {}
+
+    /** The table of the sets that a quantifier ranges over: these, or for functions their domains. */
+    SetTable domains() {
+        return this;
+    }
+
+    /** The element of a domain that a member of a set stands for. */
+    int keyOf(int member) {
+        return member;
+    }
+
+    /** The number of a possible element of a domain. */
+    int key(Value key) {
+        return elements.number(key);
+    }
+
+    /** The member of a set that stands for an element of a domain; negative if there is none. */
+    int find(int set, int key) {
+        return contains(members(set), key) ? key : -1;
+    }
+
+    /** What an evaluation finds for this member: the element, or the function's result. */
+    Value resultOf(int member) {
+        return elements.value(member);
+    }
+
+    /** The change that an evaluation has made to a hidden set. */
+    Change change(Map<Integer, Value> changes, ReadTracker.Part part) {
+        IntArrayList added = new IntArrayList();
+        IntArrayList removed = new IntArrayList();
+        changes.forEach((key, element) -> (element == null ? removed : added).add((int) key));
+        return new Change(added.toIntArray(), removed.toIntArray());
+    }
+
     @Override
-    Difference difference(int one, int other) {
-        // The set with number 0 results from a change, so it differs from the one before.
+    final Difference difference(int one, int other) {
+        // A set with a negative number results from a change, so it differs from the one before.
         return one == other ? Difference.SAME : Difference.DIFFERENT;
     }
 
     @Override
     int number(Value value) {
         if (!(value.toSetEnum() instanceof SetEnumValue set)) {
-            throw new Relayout(variable, "it was a set, and is now " + value);
+            throw new Relayout(variable, Trait.OPAQUE);
         }
         set.normalize();
         int[] members = new int[set.elems.size()];
         for (int i = 0; i < members.length; i++) {
             members[i] = elements.number(set.elems.elementAt(i));
         }
-        return number(members);
+        return number(members, members.length);
     }
 
     /** The lasting number of a set. */
-    int lasting(int set) {
-        return set == 0 ? number(sets[0]) : set;
+    final int lasting(int set) {
+        return set < 0 ? number(members(set), members(set).length) : set;
     }
 
-    private int number(int[] members) {
-        long mixed = members.length;
-        for (int member : members) {
-            mixed = (mixed ^ member) * 0x9E3779B97F4A7C15L;
+    /** The lasting number of the set that consists of the first of some elements. These must be sorted. */
+    final int number(int[] members, int length) {
+        long mixed = length;
+        for (int i = 0; i < length; i++) {
+            mixed = (mixed ^ members[i]) * 0x9E3779B97F4A7C15L;
             mixed ^= mixed >>> Integer.SIZE;
         }
-        int hash = (int) mixed;
-        int known = find(hash, members);
-        return known > 0 ? known : add(hash, members);
+        int known = find((int) mixed, members, length);
+        return known > 0 ? known : add((int) mixed, Arrays.copyOf(members, length));
     }
 
     /** The number of a set; 0 if it has none. */
-    private int find(int hash, int[] members) {
-        int mask = index.length - 1;
+    private int find(int hash, int[] members, int length) {
+        AtomicLongArray places = index;
+        int mask = places.length() - 1;
         for (int at = hash & mask; ; at = at + 1 & mask) {
-            long entry = index[at];
-            if (entry == 0 || ((int) (entry >>> Integer.SIZE) == hash && Arrays.equals(sets[(int) entry], members))) {
+            long entry = places.getAcquire(at);
+            if (entry == 0 || ((int) (entry >>> Integer.SIZE) == hash && isSet((int) entry, members, length))) {
                 return (int) entry;
             }
         }
     }
 
-    private int add(int hash, int[] members) {
-        if (size == sets.length) {
-            sets = Arrays.copyOf(sets, 2 * size);
-            long[] more = new long[2 * index.length];
-            for (long entry : index) {
-                if (entry != 0) {
-                    put(more, entry);
+    private boolean isSet(int set, int[] members, int length) {
+        int[] known = sets.get(set);
+        return Arrays.equals(known, 0, known.length, members, 0, length);
+    }
+
+    private synchronized int add(int hash, int[] members) {
+        // Another worker may have been quicker.
+        int known = find(hash, members, members.length);
+        if (known > 0) {
+            return known;
+        } else if (2 * size >= index.length()) {
+            AtomicLongArray more = new AtomicLongArray(2 * index.length());
+            for (int i = 0; i < index.length(); i++) {
+                if (index.getPlain(i) != 0) {
+                    put(more, index.getPlain(i));
                 }
             }
             index = more;
         }
-        sets[size] = members.clone();
+        sets.set(size, members);
         put(index, (long) hash << Integer.SIZE | size);
         return size++;
     }
 
-    private static void put(long[] places, long entry) {
-        int mask = places.length - 1;
+    private static void put(AtomicLongArray places, long entry) {
+        int mask = places.length() - 1;
         int at = (int) (entry >>> Integer.SIZE) & mask;
-        while (places[at] != 0) {
+        while (places.getPlain(at) != 0) {
             at = at + 1 & mask;
         }
-        places[at] = entry;
+        places.setRelease(at, entry);
     }
 
     /** The numbers of a set's elements, in TLC's order. */
-    int[] members(int set) {
-        return sets[set];
-    }
-
-    boolean contains(int set, int element) {
-        return contains(members(set), element);
+    final int[] members(int set) {
+        return set < 0 ? brief.get(~set) : sets.get(set);
     }
 
     static boolean contains(int[] members, int element) {
@@ -143,64 +190,55 @@ final class SetTable extends ValueTable {
         return false;
     }
 
-    Change change(Value[] added, Value[] removed) {
-        return new Change(
-                Arrays.stream(added).mapToInt(elements::number).toArray(),
-                Arrays.stream(removed).mapToInt(elements::number).toArray());
-    }
-
     /**
      * The set that results from a change.
      *
      * @param change contains, from an index on, how many elements are added and removed, and these elements
-     * @return the number of the same set if nothing changes; otherwise 0
+     * @return the number of the same set if nothing changes; otherwise a negative one
      */
-    int after(int set, int[] change, int from) {
+    final int after(int set, int[] change, int from, Worker worker) {
         int[] members = members(set);
         int firstAdded = from + 2;
         int firstRemoved = firstAdded + change[from];
         int end = firstRemoved + change[from + 1];
-        int[] after = spare(members.length + change[from]);
-        int size = 0;
+        int[] after = worker.buffer(members.length + change[from]);
+        int length = 0;
         for (int member : members) {
             if (!contains(change, firstRemoved, end, member)) {
-                after[size++] = member;
+                after[length++] = member;
             }
         }
+        boolean isChanged = length < members.length;
         for (int i = firstAdded; i < firstRemoved; i++) {
-            int added = change[i];
-            int at = size;
-            int order = 1;
-            while (at > 0 && (order = elements.compare(after[at - 1], added)) > 0) {
-                at--;
-            }
-            if (at == 0 || order != 0) {
-                for (int moved = size++; moved > at; moved--) {
-                    after[moved] = after[moved - 1];
-                }
-                after[at] = added;
+            if (!contains(after, 0, length, change[i])) {
+                insert(after, length++, change[i]);
+                isChanged = true;
             }
         }
-        if (Arrays.equals(after, 0, size, members, 0, members.length)) {
+        if (!isChanged) {
             return set;
         }
-        if (size < after.length) {
-            int[] shorter = spare(size);
-            System.arraycopy(after, 0, shorter, 0, size);
-            after = shorter;
+        int number = worker.own(length);
+        if (brief.get(number) == null) {
+            brief.set(number, new int[length]);
         }
-        sets[0] = after;
-        return 0;
+        System.arraycopy(after, 0, brief.get(number), 0, length);
+        return ~number;
     }
 
-    private int[] spare(int length) {
-        if (length >= spare.length) {
-            spare = Arrays.copyOf(spare, 2 * length);
+    private void insert(int[] sorted, int length, int element) {
+        int from = 0;
+        int to = length;
+        while (from < to) {
+            int middle = (from + to) >>> 1;
+            if (elements.compare(element, sorted[middle]) < 0) {
+                to = middle;
+            } else {
+                from = middle + 1;
+            }
         }
-        if (spare[length] == null) {
-            spare[length] = new int[length];
-        }
-        return spare[length];
+        System.arraycopy(sorted, from, sorted, from + 1, length - from);
+        sorted[from] = element;
     }
 
     @Override

@@ -1,21 +1,25 @@
 package dev.quorate.conformance.engine.search;
 
-import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/** Values by number. */
+/** Values by number. Thread-safe, and quick to read. */
 final class Slots<T> {
-    private Object[] values = new Object[16];
+    private volatile AtomicReferenceArray<T> values = new AtomicReferenceArray<>(16);
 
     /** Returns null if there is no value yet. */
-    @SuppressWarnings("unchecked")
     T get(int number) {
-        return number < values.length ? (T) values[number] : null;
+        AtomicReferenceArray<T> known = values;
+        return number < known.length() ? known.getAcquire(number) : null;
     }
 
-    void set(int number, T value) {
-        if (number >= values.length) {
-            values = Arrays.copyOf(values, 2 * number);
+    synchronized void set(int number, T value) {
+        if (number >= values.length()) {
+            AtomicReferenceArray<T> more = new AtomicReferenceArray<>(2 * number);
+            for (int i = 0; i < values.length(); i++) {
+                more.setPlain(i, values.getPlain(i));
+            }
+            values = more;
         }
-        values[number] = value;
+        values.setRelease(number, value);
     }
 }

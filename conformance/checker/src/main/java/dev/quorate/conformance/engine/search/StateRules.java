@@ -1,21 +1,27 @@
 package dev.quorate.conformance.engine.search;
 
 import dev.quorate.conformance.engine.search.Formula.Conjunct;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
- * Several formulas about states. Remembers that the conjuncts that read no sets hold together, under the values of all
- * cells that they read. Many states differ only in other cells, or in sets such as the network, which have too many values
- * to remember.
+ * Several formulas about states, for one worker. Remembers that the conjuncts that read no sets hold together, under the
+ * values of all cells that they read. Many states differ only in other cells, or in sets such as the network, which have
+ * too many values to remember.
  */
 final class StateRules {
+    private final Worker worker;
+    private final Layout layout;
     private final Conjunct[] conjuncts;
 
-    /** The cells that hold sets, as a bit set. */
-    private final long sets;
+    /** The bits of the cells that the conjuncts without sets had read at the time of {@link #readings}. */
+    private long bits;
 
-    /** The cells that the conjuncts without sets have read so far, as a bit set. */
-    private long cells;
+    /** The count of {@link Expressions#readings}. Another worker may have checked the state before, and read more. */
+    private int readings;
+
+    private int[] cells;
 
     /** The conjuncts that have read sets. */
     private Conjunct[] ofSets;
@@ -23,17 +29,17 @@ final class StateRules {
     /** The values of {@link #cells} for which the other conjuncts hold. Null until the formulas have held once. */
     private KeyCache known;
 
-    StateRules(Formula[] formulas, Layout layout) {
-        conjuncts = Arrays.stream(formulas)
+    StateRules(Worker worker, List<Formula> formulas) {
+        this.worker = worker;
+        layout = worker.expressions.layout();
+        conjuncts = formulas.stream()
                 .flatMap(formula -> Arrays.stream(formula.conjuncts()))
                 .toArray(Conjunct[]::new);
-        sets = layout.sets;
     }
 
     /** Whether all formulas hold in a state, given that they held in the previous one. */
     boolean stillHold(int[] after, long changes) {
-
-        if (known != null && ((cells & changes) == 0 || keyOf(after).contains())) {
+        if (known != null && (isUnaffected(changes) || keyOf(after).contains())) {
             return stillHold(ofSets, after, changes);
         } else if (!stillHold(conjuncts, after, changes)) {
             return false;
@@ -42,9 +48,13 @@ final class StateRules {
         return true;
     }
 
-    private static boolean stillHold(Conjunct[] some, int[] after, long changes) {
+    private boolean isUnaffected(long changes) {
+        return (bits & changes) == 0 && readings == worker.expressions.readings.get();
+    }
+
+    private boolean stillHold(Conjunct[] some, int[] after, long changes) {
         for (Conjunct conjunct : some) {
-            if ((conjunct.cells() & changes) != 0 && !conjunct.holds(after, after)) {
+            if ((conjunct.cells() & changes) != 0 && !conjunct.holds(worker, after, after)) {
                 return false;
             }
         }
@@ -52,30 +62,31 @@ final class StateRules {
     }
 
     private void learn(int[] state) {
+        readings = worker.expressions.readings.get();
         long read = 0;
-        int withSets = 0;
+        List<Conjunct> withSets = new ArrayList<>();
         for (Conjunct conjunct : conjuncts) {
-            if ((conjunct.cells() & sets) == 0) {
-                read |= conjunct.cells();
+            // Only once, because another worker may add to them.
+            long own = conjunct.cells();
+            if ((own & layout.sets) == 0) {
+                read |= own;
             } else {
-                withSets++;
+                withSets.add(conjunct);
             }
         }
-        if (known == null || read != cells || withSets != ofSets.length) {
+        if (known == null || read != bits || withSets.size() != ofSets.length) {
             // Old keys are about other cells, so they must go.
-            cells = read;
-            known = new KeyCache(Long.bitCount(read));
-            ofSets = Arrays.stream(conjuncts)
-                    .filter(conjunct -> (conjunct.cells() & sets) != 0)
-                    .toArray(Conjunct[]::new);
+            bits = read;
+            cells = layout.cellsOf(read);
+            known = new KeyCache(cells.length);
+            ofSets = withSets.toArray(Conjunct[]::new);
         }
         keyOf(state).add();
     }
 
     private KeyCache keyOf(int[] state) {
-        int at = 0;
-        for (long left = cells; left != 0; left &= left - 1) {
-            known.key[at++] = state[Long.numberOfTrailingZeros(left)];
+        for (int i = 0; i < cells.length; i++) {
+            known.key[i] = state[cells[i]];
         }
         return known;
     }

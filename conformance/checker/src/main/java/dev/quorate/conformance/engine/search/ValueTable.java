@@ -1,12 +1,13 @@
 package dev.quorate.conformance.engine.search;
 
+import dev.quorate.conformance.engine.search.Relayout.Trait;
 import dev.quorate.conformance.tlc.TlcMaker;
 import dev.quorate.conformance.tlc.TlcValues;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLongArray;
 import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.Value;
 
@@ -14,37 +15,42 @@ import tlc2.value.impl.Value;
  * Numbers the values that a part of the state can have, so that a state is an array of integers. Values are
  * distinguished by 64-bit fingerprints. If all values are records with the same fields, the values of each field are
  * numbered as well.
+ *
+ * <p>Thread-safe. Everything about a value is stored before its number is handed out, so it is read without a lock.
  */
 class ValueTable {
     /** The distance between ranks, which leaves room for values in between. */
     private static final long DISTANCE = 1L << 40;
 
     final Symmetry symmetry;
+
+    /** The variable that holds the values. */
+    final String variable;
+
+    private final boolean byField;
     private final Long2IntOpenHashMap numbers = new Long2IntOpenHashMap();
-    private final List<Value> values = new ArrayList<>();
+    private final Slots<Entry> entries = new Slots<>();
 
-    /** For all values in a row, the number after each renaming, plus 1; 0 if it is not known yet. */
-    private int[] renamed = new int[0];
-
-    /** The fingerprints of all values in a row. Each value has one fingerprint for each renaming. */
-    private long[] fingerprints = new long[64];
-
-    /** Values are in TLC's order if their ranks are. A rank is 0 if it is not known yet. */
-    private long[] ranks = new long[0];
+    /** Values are in TLC's order if their ranks are. A rank is 0 if it is not known yet, and never changes in an array. */
+    private volatile AtomicLongArray ranks = new AtomicLongArray(0);
 
     /** The numbers of the values with a rank, in TLC's order. */
     private final IntArrayList ranked = new IntArrayList();
 
     /** One table for each field; null if the values are not all records with the same fields. */
-    private ValueTable[] fields;
+    private volatile ValueTable[] fields;
 
     /** The numbers of the fields' values, for all records in a row. */
-    private int[] fieldNumbers = new int[64];
+    private volatile int[] fieldNumbers = new int[64];
 
-    private final boolean byField;
-
-    /** The variable that holds the values. */
-    final String variable;
+    /**
+     * A value.
+     *
+     * @param fingerprints one for each renaming
+     * @param renamed its number after each renaming, plus 1; 0 if it is not known yet
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record Entry(Value value, long[] fingerprints, AtomicIntegerArray renamed) {}
 
     /**
      * An empty table.
@@ -61,8 +67,10 @@ class ValueTable {
     /** The number of a value. A new value gets the next free number. */
     int number(Value value) {
         long fingerprint = TlcValues.fingerprint(value);
-        int known = numbers.get(fingerprint);
-        return known >= 0 ? known : add((Value) TlcMaker.whole(value, null));
+        synchronized (this) {
+            int known = numbers.get(fingerprint);
+            return known >= 0 ? known : add((Value) TlcMaker.whole(value, null));
+        }
     }
 
     private int add(Value value) {
@@ -70,21 +78,18 @@ class ValueTable {
         admit(value);
         long[] renamings = symmetry.fingerprints(value);
         int number = numbers.size();
-        numbers.put(renamings[0], number);
-        int at = number * renamings.length;
-        if (at + renamings.length > fingerprints.length) {
-            fingerprints = Arrays.copyOf(fingerprints, Math.max(fingerprints.length * 2, at + renamings.length));
-        }
-        System.arraycopy(renamings, 0, fingerprints, at, renamings.length);
-        values.add(value);
+        entries.set(
+                number,
+                new Entry(value, renamings, renamings.length > 1 ? new AtomicIntegerArray(renamings.length) : null));
         added(number);
+        numbers.put(renamings[0], number);
         return number;
     }
 
     /** Throws a {@link Relayout} if a new value does not fit the table. It has no number yet, so this may be repeated. */
     void admit(Value value) {
         if (fields != null && !(value instanceof RecordValue record && Arrays.equals(record.names, shape().names))) {
-            throw new Relayout(variable, "records of different shapes: " + values.get(0) + " and " + value);
+            throw new Relayout(variable, Trait.UNLIKE_RECORDS);
         }
     }
 
@@ -101,12 +106,14 @@ class ValueTable {
         }
         RecordValue record = (RecordValue) value;
         int at = number * fields.length;
-        if (at + fields.length > fieldNumbers.length) {
-            fieldNumbers = Arrays.copyOf(fieldNumbers, Math.max(fieldNumbers.length * 2, at + fields.length));
+        int[] all = fieldNumbers;
+        if (at + fields.length > all.length) {
+            all = Arrays.copyOf(all, Math.max(all.length * 2, at + fields.length));
         }
         for (int i = 0; i < fields.length; i++) {
-            fieldNumbers[at + i] = fields[i].number(record.values[i]);
+            all[at + i] = fields[i].number(record.values[i]);
         }
+        fieldNumbers = all;
     }
 
     /** The tables of the fields; null if the fields are not numbered individually. */
@@ -121,28 +128,27 @@ class ValueTable {
 
     /** Some record, which has the same fields as all others. */
     final RecordValue shape() {
-        return (RecordValue) values.get(0);
+        return (RecordValue) value(0);
     }
 
     Value value(int number) {
-        return values.get(number);
+        return entries.get(number).value;
+    }
+
+    /** The fingerprint of a value after a renaming. Renaming 0 is the identity. */
+    final long fingerprint(int number, int renaming) {
+        return entries.get(number).fingerprints[renaming];
     }
 
     /** The number of a value after a renaming. */
     final int renamed(int number, int renaming) {
-        int at = number * symmetry.size() + renaming;
-        int[] known = renamed;
-        return at < known.length && known[at] != 0 ? known[at] - 1 : rename(number, renaming);
-    }
-
-    private int rename(int number, int renaming) {
-        int at = number * symmetry.size() + renaming;
-        int after = number(symmetry.rename(value(number), renaming));
-        if (at >= renamed.length) {
-            renamed = Arrays.copyOf(renamed, fingerprints.length);
+        Entry entry = entries.get(number);
+        int known = entry.renamed.get(renaming) - 1;
+        if (known < 0) {
+            known = number(symmetry.rename(entry.value, renaming));
+            entry.renamed.set(renaming, known + 1);
         }
-        renamed[at] = after + 1;
-        return after;
+        return known;
     }
 
     /** What TLC finds if it asks whether two values are equal. */
@@ -178,18 +184,17 @@ class ValueTable {
         if (one == other) {
             return 0;
         }
-        long[] known = ranks;
-        return one < known.length && other < known.length && known[one] != 0 && known[other] != 0
-                ? Long.compare(known[one], known[other])
-                : compareNew(one, other);
+        AtomicLongArray known = ranks;
+        long first = one < known.length() ? known.getOpaque(one) : 0;
+        long second = other < known.length() ? known.getOpaque(other) : 0;
+        return first != 0 && second != 0 ? Long.compare(first, second) : compareNew(one, other);
     }
 
-    private int compareNew(int one, int other) {
+    private synchronized int compareNew(int one, int other) {
         try {
             rank(one);
             rank(other);
-            rank(one);
-            return Long.compare(ranks[one], ranks[other]);
+            return Long.compare(ranks.get(one), ranks.get(other));
         } catch (RuntimeException e) {
             // TLC cannot compare one of them with some third value.
             return value(one).compareTo(value(other));
@@ -211,22 +216,23 @@ class ValueTable {
         return from;
     }
 
+    /** Gives a value its rank. The caller has the table's lock. */
     final void rank(int number) {
-        if (number >= ranks.length) {
-            ranks = Arrays.copyOf(ranks, Math.max(64, 2 * number));
-        } else if (ranks[number] != 0) {
+        if (number < ranks.length() && ranks.get(number) != 0) {
             return;
         }
         int from = place(value(number));
         ranked.add(from, number);
-        long before = from == 0 ? 0 : ranks[ranked.getInt(from - 1)];
-        long after = from + 1 == ranked.size() ? before + 2 * DISTANCE : ranks[ranked.getInt(from + 1)];
-        if (after - before > 1) {
-            ranks[number] = before + (after - before) / 2;
+        long before = from == 0 ? 0 : ranks.get(ranked.getInt(from - 1));
+        long after = from + 1 == ranked.size() ? before + 2 * DISTANCE : ranks.get(ranked.getInt(from + 1));
+        if (number < ranks.length() && after - before > 1) {
+            ranks.set(number, before + (after - before) / 2);
         } else {
+            long[] spread = new long[Math.max(ranks.length(), 2 * numbers.size() + 64)];
             for (int i = 0; i < ranked.size(); i++) {
-                ranks[ranked.getInt(i)] = (i + 1) * DISTANCE;
+                spread[ranked.getInt(i)] = (i + 1) * DISTANCE;
             }
+            ranks = new AtomicLongArray(spread);
         }
     }
 
@@ -241,10 +247,5 @@ class ValueTable {
             }
             some[at] = moved;
         }
-    }
-
-    /** The fingerprint of a value after a renaming. Renaming 0 is the identity. */
-    final long fingerprint(int number, int renaming) {
-        return fingerprints[number * symmetry.size() + renaming];
     }
 }

@@ -6,13 +6,13 @@ import dev.quorate.conformance.value.Fingerprint;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Map;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.SemanticNode;
-import tlc2.tool.Action;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
@@ -20,7 +20,7 @@ import tlc2.value.impl.Value;
 
 /** Bugs that are planted in the engine. */
 public final class EngineBugs {
-    private static final IdentityHashMap<Object, Object> FIRST = new IdentityHashMap<>();
+    private static final Map<Object, Object> FIRST = Collections.synchronizedMap(new IdentityHashMap<>());
 
     private EngineBugs() {}
 
@@ -40,18 +40,18 @@ public final class EngineBugs {
     }
 
     /** Of several steps from a state, only the first two are found. */
-    static void lostStep(Original<Void> steps, Relation relation, int[] state, Consumer<Move> found) {
+    static void lostStep(Original<Void> steps, Relation relation, Worker worker, int[] state, List<Move> found) {
         List<Move> all = new ArrayList<>();
-        steps.call(state, (Consumer<Move>) all::add);
-        all.stream().limit(2).forEach(found);
+        steps.call(worker, state, all);
+        all.stream().limit(2).forEach(found::add);
     }
 
     /** No step is found. */
-    static void noSteps(Relation relation, int[] state, Consumer<Move> found) {}
+    static void noSteps(Relation relation, Worker worker, int[] state, List<Move> found) {}
 
     /** A table has the same result for all states. */
-    static Object firstEntry(Original<Object> on, Memo<?> memo, int[] state) {
-        return FIRST.computeIfAbsent(memo, each -> on.call((Object) state));
+    static Object firstEntry(Original<Object> on, Memo<?> memo, Worker worker, int[] state) {
+        return FIRST.computeIfAbsent(memo, each -> on.call(worker, state));
     }
 
     /** Only one renaming is used. */
@@ -63,18 +63,18 @@ public final class EngineBugs {
         return true;
     }
 
-    static boolean uncheckedStep(Formula formula, int[] before, int[] after, long changes) {
+    static boolean uncheckedStep(Formula.Steps formula, int[] before, int[] after, long changes) {
         return true;
     }
 
     /** A property that asks whether a field changes is remembered by whether its cell changes. */
-    static boolean fieldAsCell(ReadTracker.Look look) {
-        return field(look, "time").toString().equals("BOTH");
+    static boolean fieldAsCell(Look look) {
+        return look.time() == Look.Time.BOTH;
     }
 
     /** The key of a verdict is a hash of a sum of small numbers, and outlives the cells that it is about. */
     static KeyCache keyAsSum(StateRules rules, int[] state) {
-        long cells = (long) field(rules, "cells");
+        long cells = (long) field(rules, "bits");
         long hash = cells;
         for (long left = cells; left != 0; left &= left - 1) {
             long two = state[Long.numberOfTrailingZeros(left)];
@@ -102,20 +102,37 @@ public final class EngineBugs {
 
     /** A branch with a false constant conjunct is dropped, together with the conjuncts before it. */
     static void constantsFirst(
-            Original<Void> split,
-            Relation relation,
-            SemanticNode formula,
-            Context context,
-            Action whole,
-            List<?> found) {
-        Expressions expressions = (Expressions) field(relation, "expressions");
-        boolean isDropped = formula instanceof OpApplNode conjunction
-                && conjunction.getOperator().getName().toString().equals("$ConjList")
+            Original<Void> split, Relation relation, Worker worker, Relation.Conjunction formula, List<?> found) {
+        Expressions expressions = worker.expressions;
+        boolean isDropped = formula.first() instanceof OpApplNode conjunction
+                && Expressions.isConjunction(conjunction)
                 && Arrays.stream(conjunction.getArgs())
-                        .anyMatch(each -> expressions.isConstant(each) && expressions.solutions(each, context) == 0);
+                        .anyMatch(each ->
+                                expressions.isConstant(each) && expressions.solutions(each, formula.context()) == 0);
         if (!isDropped) {
-            split.call(formula, context, whole, found);
+            split.call(worker, formula, found);
         }
+    }
+
+    /** Cells beyond the 64th are in no set of cells. */
+    static long only64Cells(int index) {
+        return index < Long.SIZE ? 1L << index : 0;
+    }
+
+    /** A filter leaves out an element for which the body holds, although TLC counts each way in which it does. */
+    static boolean holdsTwice(Filters filters, OpApplNode forAll, Context element, TLCState state) {
+        return true;
+    }
+
+    /** Filters for the same expression are shared, whatever its arguments are. */
+    static Context sameFilter(
+            Original<Context> extract, Filters filters, SemanticNode expression, Context context, List<Object> key) {
+        return extract.call(expression, context, new ArrayList<>());
+    }
+
+    /** Every function is taken for a bag. */
+    static boolean alwaysBag(FunctionTable table, int function) {
+        return true;
     }
 
     /** A string may be looked for among numbers. */
@@ -139,12 +156,17 @@ public final class EngineBugs {
 
     /** A variable that an action leaves without a value keeps its old one. */
     static Move unassignedVariable(
-            Original<Move> move, Relation relation, TLCState from, TLCState to, SemanticNode action) {
+            Original<Move> move,
+            Relation relation,
+            ReadTracker tracker,
+            TLCState from,
+            TLCState to,
+            SemanticNode action) {
         for (OpDeclNode variable : to.getVars()) {
             if (to.lookup(variable.getName()) == null) {
                 to.bind(variable.getName(), from.lookup(variable.getName()));
             }
         }
-        return move.call(from, to, action);
+        return move.call(tracker, from, to, action);
     }
 }
