@@ -6,7 +6,7 @@ import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Project;
 import dev.quorate.conformance.tlc.GraphState;
 import dev.quorate.conformance.tlc.Routes;
-import dev.quorate.conformance.tlc.SpecEvaluator;
+import dev.quorate.conformance.tlc.TlcMessages;
 import dev.quorate.conformance.validation.LogSearch;
 import dev.quorate.conformance.validation.Validation;
 import dev.quorate.conformance.validation.ValidationProgress;
@@ -52,8 +52,7 @@ final class MappedCheck implements Function<LogCheck.Job, LogCheck> {
         } catch (BadInputException e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new BadInputException(
-                    mapping.spec() + ": TLC cannot evaluate the spec: " + SpecEvaluator.message(e), e);
+            throw new BadInputException(mapping.spec() + ": TLC cannot evaluate the spec: " + TlcMessages.of(e), e);
         }
     }
 

@@ -11,6 +11,7 @@ import dev.quorate.conformance.tlc.SpecActions.Branch;
 import dev.quorate.conformance.tlc.SpecActions.Call;
 import dev.quorate.conformance.tlc.SpecEvaluator;
 import dev.quorate.conformance.tlc.TlcMaker;
+import dev.quorate.conformance.tlc.TlcMessages;
 import dev.quorate.conformance.tlc.TlcValues;
 import dev.quorate.conformance.validation.GeneratedModule;
 import dev.quorate.conformance.value.Likeness;
@@ -218,7 +219,7 @@ final class MappedSpec {
         } catch (RuntimeException e) {
             throw new BadInputException(
                     "%s: start: cannot list the states that satisfy %s: %s"
-                            .formatted(mapping.file(), start.text(), SpecEvaluator.message(e)),
+                            .formatted(mapping.file(), start.text(), TlcMessages.of(e)),
                     e);
         }
     }
@@ -256,7 +257,7 @@ final class MappedSpec {
                             .formatted(what.get(), e.getMessage(), mapping.file()),
                     e);
         } catch (RuntimeException e) {
-            String problem = SpecEvaluator.message(e);
+            String problem = TlcMessages.of(e);
             String advice = problem.contains("non-enumerable quantifier bound")
                     ? "\nA log can give only the arguments of an action. Move this quantifier out of the action."
                     : "";
@@ -426,7 +427,7 @@ final class MappedSpec {
         } catch (RuntimeException e) {
             throw new BadInputException(
                     "%s: %s: TLC cannot evaluate it for this line: %s"
-                            .formatted(mapping.file(), definition.expression.filled(line), SpecEvaluator.message(e)),
+                            .formatted(mapping.file(), definition.expression.filled(line), TlcMessages.of(e)),
                     e);
         }
     }

@@ -81,17 +81,6 @@ public final class SpecEvaluator {
         }
     }
 
-    /** What an exception of TLC says. TLC wraps some of them, and then puts the name of a class before the text. */
-    public static String message(RuntimeException failure) {
-        Throwable cause = failure;
-        while (cause.getMessage() == null && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return String.valueOf(cause.getMessage())
-                .replaceAll("(?:[a-z]\\w*\\.)+[\\w$]+Exception: ", "")
-                .strip();
-    }
-
     /** A definition of the root module, which can be evaluated for any arguments. */
     public final class Definition {
         private final OpDefNode definition;

@@ -54,7 +54,8 @@ public final class ModelSearch implements StepEngine.Searcher {
         try {
             double share = comparesEverything ? SelfCheck.EVERYTHING : SelfCheck.SAMPLES;
             boolean isPlain = task.records().isPresent();
-            return output.of(() -> inLayout(task, isPlain, share, start, search -> answer(task, search, search.run(), start)));
+            return output.of(
+                    () -> inLayout(task, isPlain, share, start, search -> answer(task, search, search.run(), start)));
         } catch (TimeLimit.Over e) {
             return undecided(TimeLimit.message(task.limit()), start);
         } catch (OutOfMemoryError e) {
