@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Shares the states of one level of the search among the workers, in blocks. Their findings are handed on in the order of
+ * Shares states of one level of the search among the workers, in blocks. Their findings are handed on in the order of
  * the states, one at a time. So the search goes exactly as with one worker.
  */
 final class Level {

@@ -1,6 +1,5 @@
 package dev.quorate.conformance.engine.search;
 
-import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +21,6 @@ abstract class Memo<R> {
 
     /** And one in so many, to notice if results begin to repeat. */
     private static final int SAMPLE = 16;
-
-    private static final VarHandle NODES = MethodHandles.arrayElementVarHandle(Node[].class);
 
     private final boolean byField;
     private final boolean hasStep;
@@ -74,7 +71,7 @@ abstract class Memo<R> {
             }
             Node[] nodes = others;
             for (int at = wanted; nodes != null; at++) {
-                Node node = (Node) NODES.getAcquire(nodes, at & nodes.length - 1);
+                Node node = nodes[at & nodes.length - 1];
                 if (node == null || node.found == wanted) {
                     return node;
                 }
@@ -102,7 +99,9 @@ abstract class Memo<R> {
             while (nodes[at] != null) {
                 at = at + 1 & nodes.length - 1;
             }
-            NODES.setRelease(nodes, at, node);
+            // See Slots.
+            VarHandle.releaseFence();
+            nodes[at] = node;
         }
     }
 

@@ -2,9 +2,9 @@ package dev.quorate.conformance.engine.search;
 
 import dev.quorate.conformance.engine.search.Relayout.Trait;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
+import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLongArray;
 import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.Value;
 
@@ -25,7 +25,7 @@ class SetTable extends ValueTable {
     private int size = 1;
 
     /** The sets by hash: half of each entry is the hash, the other half the number. 0 marks a free place. */
-    private volatile AtomicLongArray index = new AtomicLongArray(128);
+    private volatile long[] index = new long[128];
 
     /** The sets with negative numbers: one array for each worker and length, because new arrays take most of the time. */
     private final Slots<int[]> brief = new Slots<>();
@@ -129,10 +129,10 @@ class SetTable extends ValueTable {
 
     /** The number of a set; 0 if it has none. */
     private int find(int hash, int[] members, int length) {
-        AtomicLongArray places = index;
-        int mask = places.length() - 1;
+        long[] places = index;
+        int mask = places.length - 1;
         for (int at = hash & mask; ; at = at + 1 & mask) {
-            long entry = places.getAcquire(at);
+            long entry = places[at];
             if (entry == 0 || ((int) (entry >>> Integer.SIZE) == hash && isSet((int) entry, members, length))) {
                 return (int) entry;
             }
@@ -141,7 +141,7 @@ class SetTable extends ValueTable {
 
     private boolean isSet(int set, int[] members, int length) {
         int[] known = sets.get(set);
-        return Arrays.equals(known, 0, known.length, members, 0, length);
+        return known != null && Arrays.equals(known, 0, known.length, members, 0, length);
     }
 
     private synchronized int add(int hash, int[] members) {
@@ -149,11 +149,11 @@ class SetTable extends ValueTable {
         int known = find(hash, members, members.length);
         if (known > 0) {
             return known;
-        } else if (2 * size >= index.length()) {
-            AtomicLongArray more = new AtomicLongArray(2 * index.length());
-            for (int i = 0; i < index.length(); i++) {
-                if (index.getPlain(i) != 0) {
-                    put(more, index.getPlain(i));
+        } else if (2 * size >= index.length) {
+            long[] more = new long[2 * index.length];
+            for (int i = 0; i < index.length; i++) {
+                if (index[i] != 0) {
+                    put(more, index[i]);
                 }
             }
             index = more;
@@ -163,13 +163,15 @@ class SetTable extends ValueTable {
         return size++;
     }
 
-    private static void put(AtomicLongArray places, long entry) {
-        int mask = places.length() - 1;
+    private static void put(long[] places, long entry) {
+        int mask = places.length - 1;
         int at = (int) (entry >>> Integer.SIZE) & mask;
-        while (places.getPlain(at) != 0) {
+        while (places[at] != 0) {
             at = at + 1 & mask;
         }
-        places.setRelease(at, entry);
+        // See Slots.
+        VarHandle.releaseFence();
+        places[at] = entry;
     }
 
     /** The numbers of a set's elements, in TLC's order. */

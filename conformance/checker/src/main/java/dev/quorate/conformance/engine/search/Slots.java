@@ -1,25 +1,28 @@
 package dev.quorate.conformance.engine.search;
 
-import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.lang.invoke.VarHandle;
+import java.util.Arrays;
 
-/** Values by number. Thread-safe, and quick to read. */
+/**
+ * Values by number, for several threads. A reader may miss a new value, but never sees an unfinished one.
+ *
+ * <p>That needs only a fence before the value is stored, as for a final field. Atomic arrays would do, too, but they are
+ * slow until the JVM has fully compiled their callers, which is most of a short search. The other tables do the same.
+ */
 final class Slots<T> {
-    private volatile AtomicReferenceArray<T> values = new AtomicReferenceArray<>(16);
+    private volatile Object[] values = new Object[16];
 
     /** Returns null if there is no value yet. */
+    @SuppressWarnings("unchecked")
     T get(int number) {
-        AtomicReferenceArray<T> known = values;
-        return number < known.length() ? known.getAcquire(number) : null;
+        Object[] known = values;
+        return number < known.length ? (T) known[number] : null;
     }
 
     synchronized void set(int number, T value) {
-        if (number >= values.length()) {
-            AtomicReferenceArray<T> more = new AtomicReferenceArray<>(2 * number);
-            for (int i = 0; i < values.length(); i++) {
-                more.setPlain(i, values.getPlain(i));
-            }
-            values = more;
-        }
-        values.setRelease(number, value);
+        Object[] all = number < values.length ? values : Arrays.copyOf(values, 2 * number);
+        VarHandle.releaseFence();
+        all[number] = value;
+        values = all;
     }
 }

@@ -31,6 +31,9 @@ final class StateSearch {
     /** The name for a violated temporal property, because TLC does not tell which one it was. */
     static final String TEMPORAL = "a temporal property";
 
+    /** The number of threads is chosen anew after this many states. */
+    private static final int PORTION = 1 << 13;
+
     private final Tool tool;
     private final StateVec initial;
     private final Layout layout;
@@ -132,18 +135,15 @@ final class StateSearch {
 
     /** Searches the whole graph, or up to the first violation. */
     Optional<Violation> run() {
-        try (Crew crew = new Crew()) {
+        try (Crew crew = new Crew(task)) {
             begin();
             while (!found.isEmpty()) {
                 level++;
-                Level last = new Level(found, this::add, this::checkLimits);
+                List<int[]> last = found;
                 found = new ArrayList<>();
-                int size = Math.min(task.threads(), last.blocks());
-                while (expanders.size() < size) {
-                    expanders.add(new Expander(workers.apply(expanders.size()), graph));
+                for (int i = 0; i < last.size(); i += PORTION) {
+                    expand(last.subList(i, Math.min(i + PORTION, last.size())), crew);
                 }
-                crew.run(expanders.subList(0, size), last::work);
-                last.rethrow();
             }
         } catch (Stop e) {
             isStopped = e.violation == null;
@@ -160,6 +160,16 @@ final class StateSearch {
                                 .map(number -> layout.values(live.state(number)))
                                 .toList(),
                         OptionalInt.of(lasso.loop())));
+    }
+
+    private void expand(List<int[]> some, Crew crew) {
+        Level work = new Level(some, this::add, this::checkLimits);
+        int size = Math.min(crew.size(), work.blocks());
+        while (expanders.size() < size) {
+            expanders.add(new Expander(workers.apply(expanders.size()), graph));
+        }
+        crew.run(expanders.subList(0, size), work::work);
+        work.rethrow();
     }
 
     private void checkLimits() {

@@ -7,7 +7,6 @@ import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.concurrent.atomic.AtomicLongArray;
 import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.Value;
 
@@ -32,7 +31,7 @@ class ValueTable {
     private final Slots<Entry> entries = new Slots<>();
 
     /** Values are in TLC's order if their ranks are. A rank is 0 if it is not known yet, and never changes in an array. */
-    private volatile AtomicLongArray ranks = new AtomicLongArray(0);
+    private volatile long[] ranks = new long[0];
 
     /** The numbers of the values with a rank, in TLC's order. */
     private final IntArrayList ranked = new IntArrayList();
@@ -184,9 +183,9 @@ class ValueTable {
         if (one == other) {
             return 0;
         }
-        AtomicLongArray known = ranks;
-        long first = one < known.length() ? known.getOpaque(one) : 0;
-        long second = other < known.length() ? known.getOpaque(other) : 0;
+        long[] known = ranks;
+        long first = one < known.length ? known[one] : 0;
+        long second = other < known.length ? known[other] : 0;
         return first != 0 && second != 0 ? Long.compare(first, second) : compareNew(one, other);
     }
 
@@ -194,7 +193,7 @@ class ValueTable {
         try {
             rank(one);
             rank(other);
-            return Long.compare(ranks.get(one), ranks.get(other));
+            return Long.compare(ranks[one], ranks[other]);
         } catch (RuntimeException e) {
             // TLC cannot compare one of them with some third value.
             return value(one).compareTo(value(other));
@@ -218,21 +217,21 @@ class ValueTable {
 
     /** Gives a value its rank. The caller has the table's lock. */
     final void rank(int number) {
-        if (number < ranks.length() && ranks.get(number) != 0) {
+        if (number < ranks.length && ranks[number] != 0) {
             return;
         }
         int from = place(value(number));
         ranked.add(from, number);
-        long before = from == 0 ? 0 : ranks.get(ranked.getInt(from - 1));
-        long after = from + 1 == ranked.size() ? before + 2 * DISTANCE : ranks.get(ranked.getInt(from + 1));
-        if (number < ranks.length() && after - before > 1) {
-            ranks.set(number, before + (after - before) / 2);
+        long before = from == 0 ? 0 : ranks[ranked.getInt(from - 1)];
+        long after = from + 1 == ranked.size() ? before + 2 * DISTANCE : ranks[ranked.getInt(from + 1)];
+        if (number < ranks.length && after - before > 1) {
+            ranks[number] = before + (after - before) / 2;
         } else {
-            long[] spread = new long[Math.max(ranks.length(), 2 * numbers.size() + 64)];
+            long[] spread = new long[Math.max(ranks.length, 2 * numbers.size() + 64)];
             for (int i = 0; i < ranked.size(); i++) {
                 spread[ranked.getInt(i)] = (i + 1) * DISTANCE;
             }
-            ranks = new AtomicLongArray(spread);
+            ranks = spread;
         }
     }
 
