@@ -155,7 +155,7 @@ final class Coverage {
                 begun.size(),
                 moves.initial().size(),
                 actions,
-                moves.notPassed());
+                List.copyOf(moves.notPassed().values()));
     }
 
     /** The choices that the spec leaves to the code, and that the code never made. */

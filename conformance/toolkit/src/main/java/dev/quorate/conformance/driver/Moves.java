@@ -9,7 +9,6 @@ import dev.quorate.conformance.engine.SpecGraph.Step;
 import dev.quorate.conformance.value.Value;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -270,21 +269,23 @@ final class Moves {
     }
 
     /** One sentence for each method that does not take a choice of its action. */
-    List<String> notPassed() {
-        List<String> sentences = new ArrayList<>();
+    Map<Method, String> notPassed() {
+        Map<Method, String> sentences = new LinkedHashMap<>();
         notPassed.forEach((method, ways) -> {
             Action action = ways.get(0).action();
             List<String> names = action.parameters()
                     .subList(method.getParameterCount(), action.parameters().size());
             JavaSketch sketch = new JavaSketch();
             String declaration = sketch.method(action, ways);
-            sentences.add("%s chooses %s, which %s does not take. To try every choice, write %s"
-                    .formatted(
-                            action.simpleName(),
-                            String.join(", ", names),
-                            method.getName(),
-                            Stream.concat(Stream.of(declaration), sketch.records().stream())
-                                    .collect(Collectors.joining(" with "))));
+            sentences.put(
+                    method,
+                    "%s chooses %s, which %s does not take. To try every choice, write %s"
+                            .formatted(
+                                    action.simpleName(),
+                                    String.join(", ", names),
+                                    method.getName(),
+                                    Stream.concat(Stream.of(declaration), sketch.records().stream())
+                                            .collect(Collectors.joining(" with "))));
         });
         return sentences;
     }

@@ -60,8 +60,8 @@ import java.util.stream.Stream;
  * {@code with}, or in {@code x' \in S}. Its method can take these values as further parameters, in the order of the
  * spec: {@code receive(n, m)}. It is then called with each, and must reach the state for that choice. {@code \E <<a,
  * b>> \in S} gives two parameters. A quantifier without primes is a guard, and gives none. If the branches of an action
- * make different choices, overload the method. If the method leaves out a choice, the code may take any outcome, and
- * the report says that the others were not tested.
+ * make different choices, overload the method. A method that leaves out a choice is refused, unless you write {@link
+ * #choosingIn} or {@link #asRefinement}.
  *
  * <p><b>Results.</b> What a method returns is compared with the first of these that exists:
  *
@@ -93,6 +93,7 @@ public final class Spec {
     private boolean usesThreads;
     private boolean isRefinement;
     private List<String> leftOut = List.of();
+    private List<String> choosing = List.of();
 
     /** For names of methods: what gives their result, or empty if it is ignored. */
     private final Map<String, Optional<String>> results = new HashMap<>();
@@ -113,6 +114,7 @@ public final class Spec {
         copy.usesThreads = usesThreads;
         copy.isRefinement = isRefinement;
         copy.leftOut = leftOut;
+        copy.choosing = choosing;
         copy.results.putAll(results);
         copy.seed = seed;
         copy.timeLimit = timeLimit;
@@ -181,7 +183,8 @@ public final class Spec {
 
     /**
      * Lets the code do less than the spec allows: it may refuse an action that is enabled. What it does must still be a
-     * step of the spec. This works with every step, with random steps, and with threads.
+     * step of the spec. It may also make choices itself, as with {@link #choosingIn}. This works with every
+     * step, with random steps, and with threads.
      *
      * <p>To refuse, a method changes nothing. If it returns something, it must also say so: with an exception, with
      * {@code false}, or with an empty result for an action that would change the state. An exception such as {@link
@@ -201,6 +204,17 @@ public final class Spec {
             copy.isRefinement = true;
             copy.leftOut = List.of(neverCarriedOut);
         });
+    }
+
+    /**
+     * Says that these methods make the choices of their actions themselves, as a pool chooses which connection to hand
+     * out. They may take any outcome that the spec allows, and the report says that the others were not tested.
+     *
+     * <p>Do not use this for what the environment chooses, such as the message that arrives next.
+     */
+    public Spec choosingIn(String... methods) {
+        return with(copy -> copy.choosing =
+                Stream.concat(choosing.stream(), Stream.of(methods)).toList());
     }
 
     /**
@@ -280,8 +294,11 @@ public final class Spec {
                 refuseIdle(setting, coverage.neverDone(leftOut), report);
             }
             String threads = usesThreads ? "\n" + callFromThreads(setting, coverage) : "";
-            // This comes last, because a failure tells more.
+            // These come last, because a failure tells more.
             moves.results().refuseUnexplained();
+            if (!isRefinement) {
+                refuseOwnChoices(moves);
+            }
             System.out.println(report + threads);
             return report;
         }
@@ -321,6 +338,20 @@ public final class Spec {
             setting.watch().over(() -> new Refusals(setting).audit(coverage.doubts()), Divergence::hanging);
         } catch (Divergence e) {
             throw error(setting, e, List.of(), "");
+        }
+    }
+
+    /** A method that always makes the convenient choice would hide what the code does with the others. */
+    private void refuseOwnChoices(Moves moves) {
+        List<String> lines = new ArrayList<>();
+        moves.notPassed().forEach((method, sentence) -> {
+            if (choosing.stream().noneMatch(method.getName()::equalsIgnoreCase)) {
+                lines.add("%s\nIf that choice is up to the code, write .choosingIn(\"%s\")"
+                        .formatted(sentence, method.getName()));
+            }
+        });
+        if (!lines.isEmpty()) {
+            throw new BadInputException(String.join("\n", lines));
         }
     }
 

@@ -85,9 +85,20 @@ class ChoicesAndResultsTest {
     }
 
     @Test
-    void aChoiceThatTheMethodDoesNotTakeIsReportedInEachMode() {
+    void aMethodThatDoesNotTakeAChoiceIsRefused() {
         Spec spec = MAILBOX.returning("read", "n");
-        for (Spec mode : List.of(spec, spec.underRandomSteps(1), spec.asRefinement())) {
+        for (Spec mode : List.of(spec, spec.underRandomSteps(1), spec.choosingIn("post"))) {
+            assertHas(
+                    "write void Read(int n) {}\nIf that choice is up to the code, write .choosingIn(\"read\")",
+                    assertThrows(BadInputException.class, () -> mode.isFollowedBy(InOrder::new))
+                            .getMessage());
+        }
+    }
+
+    @Test
+    void aChoiceThatIsUpToTheCodeIsReported() {
+        Spec spec = MAILBOX.returning("read", "n");
+        for (Spec mode : List.of(spec.choosingIn("read"), spec.asRefinement())) {
             assertHas(
                     "not tested: Read chooses n, which read does not take. To try every choice, write void Read(int n)",
                     mode.isFollowedBy(InOrder::new));

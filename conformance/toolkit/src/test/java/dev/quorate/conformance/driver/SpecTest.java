@@ -89,7 +89,7 @@ class SpecTest {
 
     @Test
     void theCodeMayTakeAnyChoiceOfTheSpec() throws IOException {
-        Report report = spec(REGISTER, FEW).isFollowedBy(Register::new);
+        Report report = spec(REGISTER, FEW).choosingIn("choose").isFollowedBy(Register::new);
         assertEquals(Set.of("turns"), report.notCompared());
         assertEquals(List.of("Choose with x = 1", "Choose with x = 3"), report.notTaken());
     }
@@ -203,7 +203,7 @@ class SpecTest {
                 }
             }
         }
-        spec(REGISTER, FEW).isFollowedBy(Tired::new);
+        spec(REGISTER, FEW).choosingIn("choose").isFollowedBy(Tired::new);
         assertFails("""
                 violated  Tired does not follow Register.tla: choose does not do what the spec does (the closest of 3 outcomes is
                           shown)
@@ -260,7 +260,9 @@ class SpecTest {
 
     @Test
     void theCodeBeginsInEachInitialState() throws IOException {
-        Report report = spec(LAMPS, "INIT Init\nNEXT Next\nCONSTANT N = 3\n").isFollowedBy(Lamps::new);
+        Report report = spec(LAMPS, "INIT Init\nNEXT Next\nCONSTANT N = 3\n")
+                .choosingIn("next")
+                .isFollowedBy(Lamps::new);
         assertEquals(List.of(0L, 2L), List.of(report.notTried(), report.refused()));
         assertEquals(8 + 4, report.states());
     }
@@ -281,7 +283,10 @@ class SpecTest {
         }
         assertEquals(
                 List.of("Choose with x = 1", "Choose with x = 2"),
-                spec(REGISTER, FEW).isFollowedBy((Integer n) -> new Sized(n)).notTaken());
+                spec(REGISTER, FEW)
+                        .choosingIn("choose")
+                        .isFollowedBy((Integer n) -> new Sized(n))
+                        .notTaken());
     }
 
     private void assertFails(String story, Spec spec, Supplier<?> code) {
