@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -65,9 +65,9 @@ final class ContentHash {
      * A module.
      *
      * @param hash different each time if the module's values depend on more than the spec, so that no key equals another
-     * @param uses the modules that it refers to
+     * @param words all its words, among them the names of the modules that it refers to
      */
-    private record Module(String hash, List<Path> uses) {}
+    private record Module(String hash, Set<String> words) {}
 
     /**
      * A class.
@@ -98,7 +98,7 @@ final class ContentHash {
             return this;
         }
 
-        /** Adds a module and the modules that it refers to, found beside it or in the library. */
+        /** Adds a module and the modules that it refers to, directly or not. They are beside it or in the library. */
         Growing addModules(Path module) {
             parts.append(once("module " + module, () -> modules(module)));
             return this;
@@ -175,6 +175,7 @@ final class ContentHash {
     }
 
     private String modules(Path root) {
+        Map<String, Path> visible = visibleFrom(root);
         Map<String, String> found = new TreeMap<>();
         Deque<Path> todo = new ArrayDeque<>(List.of(root));
         while (!todo.isEmpty()) {
@@ -182,11 +183,23 @@ final class ContentHash {
             if (Files.isReadable(next)) {
                 Module module = modules.computeIfAbsent(next, this::moduleOf);
                 if (found.put(next.getFileName().toString(), module.hash()) == null) {
-                    module.uses().forEach(todo::push);
+                    visible.keySet().stream()
+                            .filter(module.words()::contains)
+                            .map(visible::get)
+                            .forEach(todo::push);
                 }
             }
         }
         return root.getFileName() + " " + found + "\n";
+    }
+
+    /** The file for each name of a module. As in TLC, that depends on the root, and not on the module that uses the name. */
+    private Map<String, Path> visibleFrom(Path root) {
+        Map<String, Path> visible = new HashMap<>();
+        Stream.concat(Stream.of(root.getParent()), library.stream())
+                .forEach(folder -> namesIn(folder, ".tla")
+                        .forEach(name -> visible.computeIfAbsent(name, first -> folder.resolve(name + ".tla"))));
+        return visible;
     }
 
     private Module moduleOf(Path file) {
@@ -195,18 +208,7 @@ final class ContentHash {
                 .map(MatchResult::group)
                 .collect(Collectors.toSet());
         boolean isPure = Collections.disjoint(words, IMPURE) && !hasJavaCode(file);
-        List<Path> places = new ArrayList<>(List.of(file.getParent()));
-        places.addAll(library);
-        List<Path> uses = new ArrayList<>();
-        for (Path folder : places) {
-            for (String name : namesIn(folder, ".tla")) {
-                // The first folder that has a module hides those of the same name in the others.
-                if (words.remove(name)) {
-                    uses.add(folder.resolve(name + ".tla"));
-                }
-            }
-        }
-        return new Module(isPure ? hashOf(file) : UUID.randomUUID().toString(), uses);
+        return new Module(isPure ? hashOf(file) : UUID.randomUUID().toString(), words);
     }
 
     /**

@@ -65,6 +65,16 @@ class PublishedSpecsTest {
     }
 
     @Test
+    void theCacheFollowsAModuleThatOnlyTheLibraryUses() throws IOException {
+        module("lib/Scale", "EXTENDS Sizes");
+        module("lib/Sizes", "Marks == 2");
+        module("specs/Sizes", "Marks == 3");
+        check("specs", "--library", at("lib")).assertEnds(0, " 3 states");
+        module("specs/Sizes", "Marks == 40");
+        check("specs", "--library", at("lib")).assertEnds(0, " 40 states");
+    }
+
+    @Test
     void aLibraryHidesNoModuleThatTlcImplementsAndServesToNameTheSteps() throws IOException {
         module("lib/FiniteSets", "Cardinality(S) == 1\nMarks == 1");
         module("lib/Scale", "EXTENDS FiniteSets\nMarks == Cardinality({4, 5, 6})");
