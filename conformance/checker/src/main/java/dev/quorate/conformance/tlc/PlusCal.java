@@ -76,8 +76,10 @@ final class PlusCal {
         String what = "the translation differs from the PlusCal algorithm in "
                 + String.join(", ", changed.subList(0, Math.min(changed.size(), MOST_NAMES)));
         Optional<String> excuse = excuse(syntax, module, fresh, changed);
-        return Optional.of(
-                new Difference(excuse.isEmpty(), what + excuse.map("; "::concat).orElse("")));
+        String remark = excuse.or(() -> adviceOnOptions(syntax, module))
+                .map("; "::concat)
+                .orElse("");
+        return Optional.of(new Difference(excuse.isEmpty(), what + remark));
     }
 
     /** Why a translation may differ although the algorithm is the same as then. */
@@ -98,15 +100,19 @@ final class PlusCal {
         } else if (isEdited && !after.isEmpty() && Collections.disjoint(changed, after.keySet())) {
             return Optional.of("the algorithm lacks this, so it may have been added by hand");
         }
+        return Optional.empty();
+    }
+
+    /** An option that would give this translation is no excuse: it looks the same if the author has removed {@code fair}. */
+    private static Optional<String> adviceOnOptions(Syntax syntax, String module) {
         return OPTIONS.stream()
                 .filter(option -> translate(syntax, module, List.of(option))
                         .text()
                         .filter(other -> changed(syntax, module, other).isEmpty())
                         .isPresent())
                 .findFirst()
-                .map(option ->
-                        "it is stale, unless it was translated with the option %s. In that case, add the comment  PlusCal options (%s)"
-                                .formatted(option, option));
+                .map(option -> "if it was translated with the option %s, add the comment  PlusCal options (%s)"
+                        .formatted(option, option));
     }
 
     private static boolean hasChecksumOf(String module, String fresh) {

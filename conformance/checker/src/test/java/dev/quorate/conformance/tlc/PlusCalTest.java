@@ -66,12 +66,19 @@ class PlusCalTest {
     void aDifferenceThatMayBeIntendedIsAWarning() throws IOException {
         assertWarns("edited by hand", changed(TRANSLATED, "' = level \\+ 7", "' = 7"));
         assertWarns("added by hand", changed(PLAIN, "Spec ==", "Full == level = 7\nSpec =="));
-        assertWarns("PlusCal options (-wf)", translated(PUMP, "-wf"));
         assertWarns(
                 "its first line allows that",
                 PLAIN.replace("BEGIN TRANSLATION", "BEGIN TRANSLATION " + PlusCal.UNCHECKED)
                         .replace(":= level + 7", ":= 7"));
         assertWarns("algorithm is ignored", PUMP.replace("Dry ==", "VARIABLE level\nDry =="));
+    }
+
+    @Test
+    void fairnessThatIsOnlyInTheTranslationIsStale() throws IOException {
+        assertStale(
+                "in Spec",
+                translated(PUMP.replace("--algorithm", "--fair algorithm")).replace("--fair ", "--"));
+        assertStale("PlusCal options (-wf)", translated(PUMP, "-wf"));
         assertCurrent(translated(PUMP, "-wf").replace("EXTENDS", "\\* PlusCal options (-wf)\nEXTENDS"));
     }
 
