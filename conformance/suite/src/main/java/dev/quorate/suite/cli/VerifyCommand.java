@@ -78,6 +78,9 @@ final class VerifyCommand implements Callable<Integer> {
                 models.stream().map(Model::spec).distinct().count(),
                 specsWithCode(models, spec -> Binding.of(spec).isPresent()),
                 specsWithCode(models, spec -> MachineBinding.of(spec).isPresent()));
+        if (!checks.tlc().jars().isEmpty()) {
+            console.line("The logs of the simulations are checked with the bundled TLC, not with that of --tla2tools.");
+        }
         List<Model> confirmed = toConfirm(models, checks);
         ModelTasks modelTasks = new ModelTasks(
                 models,
