@@ -45,8 +45,25 @@ import java.util.function.Supplier;
  * @param tlc the options for TLC
  * @param output the folder for the traces of failed checks
  * @param engine the model checker that searches
+ * @param threads the number of the engine's threads; if empty, the running searches share the cores
+ * @param isAlone whether TLC may use all cores, although its options say one, if it turns out to take long
  */
-public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path output, Engine engine) {
+public record Checks(
+        List<Path> library,
+        Traces traces,
+        TlcOptions tlc,
+        Path output,
+        Engine engine,
+        OptionalInt threads,
+        boolean isAlone) {
+    /** Most mistakes show within this time, and one worker finds the shortest trace to them. */
+    private static final Duration SHORT = Duration.ofSeconds(5);
+
+    /** Checks in which the engine has as many threads as TLC has workers. */
+    public Checks(List<Path> library, Traces traces, TlcOptions tlc, Path output, Engine engine) {
+        this(library, traces, tlc, output, engine, tlc.workers(), false);
+    }
+
     /** Checks with the engine, and with TLC only where the engine cannot check a model. */
     public Checks(List<Path> library, Traces traces, TlcOptions tlc, Path output) {
         this(library, traces, tlc, output, Engine.STEPS);
@@ -68,13 +85,22 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
 
     /** The same checks with one worker of TLC, unless the user chose a number. */
     public Checks withOneWorker() {
-        return tlc.workers().isPresent() ? this : new Checks(library, traces, tlc.withWorkers(1), output, engine);
+        return tlc.workers().isPresent()
+                ? this
+                : new Checks(library, traces, tlc.withWorkers(1), output, engine, threads, isAlone);
+    }
+
+    /** The same checks for the only model of a run, whose counterexample need not be the shortest. */
+    public Checks alone() {
+        boolean mayGrow = threads.isEmpty() && tlc.workers().isPresent() && ParallelTasks.CORES > 1;
+        return new Checks(library, traces, tlc, output, engine, threads, mayGrow);
     }
 
     /** The same checks for the specs of a project. Its library and properties give way to those of these checks. */
     public Checks in(Project project) {
         Project both = project.under(library, tlc.properties());
-        return new Checks(both.library(), traces, tlc.withProperties(both.properties()), output, engine);
+        return new Checks(
+                both.library(), traces, tlc.withProperties(both.properties()), output, engine, threads, isAlone);
     }
 
     /** The same checks, in which both the engine and TLC search. Only with one worker does TLC count as the engine does. */
@@ -160,7 +186,8 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
             return Answer.refused("the library has Java overrides");
         }
         return ownTlc()
-                ? StepEngine.check(new StepEngine.Task(model, library, kind, tlc.timeout(), progress))
+                ? StepEngine.check(
+                        new StepEngine.Task(model, library, kind, tlc.timeout(), Long.MAX_VALUE, threads, progress))
                 : Answer.refused("--tla2tools selects another TLC");
     }
 
@@ -170,11 +197,27 @@ public record Checks(List<Path> library, Traces traces, TlcOptions tlc, Path out
 
     /** The search of the engine if its answer is final, and otherwise one of TLC. */
     private Search searched(Model model, Answer answer, Optional<SpecSteps.Kind> kind, Consumer<String> progress) {
+        if (!isAlone
+                || isFinal(answer)
+                || tlc.timeout().filter(limit -> limit.compareTo(SHORT) <= 0).isPresent()) {
+            return searched(model, answer, kind, progress, tlc);
+        }
+        Search first = searched(model, answer, kind, progress, tlc.withTimeout(SHORT));
+        boolean isCutOff = first.result().verdict() == TlcResult.Verdict.UNDECIDED
+                && first.result().time().compareTo(SHORT) >= 0;
+        return isCutOff ? searched(model, answer, kind, progress, tlc.withWorkers(ParallelTasks.CORES)) : first;
+    }
+
+    private Search searched(
+            Model model, Answer answer, Optional<SpecSteps.Kind> kind, Consumer<String> progress, TlcOptions options) {
         try (Printout printout = new Printout(fileOf(model, ".printed.txt"))) {
             Search found = isFinal(answer)
                     ? new Search(answer.result().orElseThrow(), answer.steps(), StepEngine.paths(model, library))
                     : Search.byTlc(
-                            new TlcRun(model, library, tlc).reporting(progress).printing(printout::add), kind);
+                            new TlcRun(model, library, options)
+                                    .reporting(progress)
+                                    .printing(printout::add),
+                            kind);
             found.result().details().printed().forEach(printout::add);
             // If the parser has failed, what looked like its warnings were its errors.
             List<String> lines = found.result().verdict() == TlcResult.Verdict.INVALID ? List.of() : printout.lines();

@@ -37,6 +37,11 @@ public record TlcOptions(
         return new TlcOptions(jars, timeout, memory, workers, others);
     }
 
+    /** The same options with another time limit. */
+    public TlcOptions withTimeout(Duration limit) {
+        return new TlcOptions(jars, Optional.of(limit), memory, workers, properties);
+    }
+
     /** The same options with another number of workers. */
     public TlcOptions withWorkers(int number) {
         return new TlcOptions(jars, timeout, memory, OptionalInt.of(number), properties);

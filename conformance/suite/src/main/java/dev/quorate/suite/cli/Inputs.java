@@ -48,7 +48,7 @@ public final class Inputs {
     @Option(
             names = "--workers",
             paramLabel = "N",
-            description = "Number of workers whenever TLC searches, unless the model sets it. Default: one per core.")
+            description = "Number of threads for each model. Default: the models that run at a time share the cores.")
     private Integer workers;
 
     @Option(

@@ -73,9 +73,14 @@ public final class FolderChecks {
             Function<Checks, ResultCache> caches) {
         this.recording = recording;
         Map<Checks, Setting> known = new HashMap<>();
-        for (SpecFolder.Configuration found : SpecFolder.read(given, recursive)) {
-            Checks own = checks.in(Project.around(found.file().getParent()));
+        List<SpecFolder.Configuration> all = SpecFolder.read(given, recursive);
+        for (SpecFolder.Configuration found : all) {
             Tags tags = Tags.ofPlain(relative(found.file()));
+            // A recorded counterexample is the shortest one, which only a single worker of TLC is sure to find.
+            boolean isAlone =
+                    all.size() == 1 && !recording && tags.get("length").isEmpty();
+            Checks own = (isAlone ? checks.alone() : checks)
+                    .in(Project.around(found.file().getParent()));
             if (tags.get("skip").isPresent()) {
                 skipped.put(found.name(), tags.get("skip").get());
             } else {
