@@ -147,7 +147,7 @@ final class Expressions {
     }
 
     /** The variable that an expression stands for, after all substitutions; null if it is something else. */
-    private Variable variableOf(SemanticNode expression, Context context) {
+    Variable variableOf(SemanticNode expression, Context context) {
         SymbolNode declaration = tool.getVar(expression, context, false, tool.getId());
         for (Variable variable : layout.variables) {
             if (variable.declaration().equals(declaration)) {

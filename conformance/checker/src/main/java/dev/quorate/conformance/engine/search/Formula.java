@@ -1,5 +1,6 @@
 package dev.quorate.conformance.engine.search;
 
+import dev.quorate.conformance.tlc.TlcValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +19,11 @@ import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.ValueConstants;
 import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SetOfFcnsValue;
 import tlc2.value.impl.Value;
 
 /**
@@ -136,7 +141,7 @@ final class Formula {
     }
 
     /** A conjunct that TLC evaluates as a whole. */
-    private final class Leaf extends Memo<Boolean> implements Conjunct {
+    private class Leaf extends Memo<Boolean> implements Conjunct {
         private final SemanticNode formula;
         private final Context context;
         private volatile long cells;
@@ -184,6 +189,23 @@ final class Formula {
                 throw new EngineRefusal("a property that is neither true nor false, at " + formula);
             }
             return ((BoolValue) value).val;
+        }
+    }
+
+    /** One cell of v in {@code v \in [S -> T]}, as type invariants have it. */
+    private final class InRange extends Leaf {
+        private final Cell cell;
+        private final Value range;
+
+        InRange(SemanticNode formula, Cell cell, Value range) {
+            super(formula, Context.Empty);
+            this.cell = cell;
+            this.range = range;
+        }
+
+        @Override
+        Boolean evaluate(Worker worker) {
+            return range.member(worker.tracker.cell(cell.index).reveal());
         }
     }
 
@@ -278,6 +300,8 @@ final class Formula {
             }
         } else if (Expressions.operatorOf(application).equals("$BoundedForall")) {
             splitForAll(worker, application, context, found);
+        } else if (Expressions.operatorOf(application).equals("\\in")) {
+            splitMembership(application, context, found);
         } else if (tool.lookup(application.getOperator(), context, false) instanceof OpDefNode definition
                 && definition.getBody() != null
                 && definition.getArity() == application.getArgs().length
@@ -290,6 +314,31 @@ final class Formula {
         } else {
             found.add(new Leaf(formula, context));
         }
+    }
+
+    private void splitMembership(OpApplNode in, Context context, List<Conjunct> found) {
+        // With a context, a name that looks constant may stand for a variable.
+        boolean isConstant = context.equals(Context.Empty) && expressions.isConstant(in.getArgs()[1]);
+        Layout.Variable variable = isConstant ? expressions.variableOf(in.getArgs()[0], context) : null;
+        List<Conjunct> cells = new ArrayList<>();
+        boolean isSplit = variable != null
+                && variable.shape() instanceof Shape.Composite
+                && splitRange(in, variable.shape(), expressions.value(in.getArgs()[1], context), cells);
+        found.addAll(isSplit ? cells : List.of(new Leaf(in, context)));
+    }
+
+    /** Returns whether the set consists of the functions with the domains that the shape has. */
+    private boolean splitRange(OpApplNode in, Shape shape, Value set, List<Conjunct> found) {
+        if (shape instanceof Shape.Single single) {
+            return found.add(new InRange(in, single.cell(), Expressions.shared(set)));
+        }
+        Shape.Composite function = (Shape.Composite) shape;
+        return set instanceof SetOfFcnsValue functions
+                && (functions.domain instanceof SetEnumValue || functions.domain instanceof IntervalValue)
+                && function.sample() instanceof FcnRcdValue sample
+                && functions.domain.size() == sample.size()
+                && TlcValues.fingerprint(functions.domain) == TlcValues.fingerprint(sample.getDomain())
+                && function.parts().stream().allMatch(part -> splitRange(in, part, functions.range, found));
     }
 
     private void splitForAll(Worker worker, OpApplNode forAll, Context context, List<Conjunct> found) {
