@@ -336,7 +336,25 @@ final class SpecGenerator {
                 () -> "Rule", () -> "[][%s]_vars".formatted(stepCondition()), () -> "Abs!Step", () -> "Abs!Rule");
     }
 
+    /** Mostly with the right domains, and with ranges that a later state may leave. */
+    private String typeInvariant() {
+        Name variable = choices.any(variables);
+        String nodes = choices.chance(90) ? "Node" : "{}";
+        return variable.text() + " \\in "
+                + switch (variable.type()) {
+                    case FUNCTION -> "[%s -> %s]".formatted(nodes, choices.any("0..1", "0..2", "Nat"));
+                    case ROW -> "[1..%d -> 0..%d]".formatted(choices.chance(90) ? 12 : 11, 1 + choices.below(2));
+                    case CHANNELS ->
+                        "[Node -> [%s -> %s]]"
+                                .formatted(nodes, choices.any("Seq(Nat)", "Seq(0..1)", "{<<>>, <<0>>, <<1>>}"));
+                    default -> "{" + variable.text() + "}";
+                };
+    }
+
     private String invariant() {
+        if ((theme == Theme.NESTED || theme == Theme.MANY_CELLS) && choices.chance(30)) {
+            return typeInvariant();
+        }
         return choices.oneOf(
                 () -> mostlyTrue(states),
                 () -> mostlyTrue(states),

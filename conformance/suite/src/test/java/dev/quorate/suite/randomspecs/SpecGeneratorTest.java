@@ -49,6 +49,7 @@ class SpecGeneratorTest {
                     NESTED; inner domains differ; \\[m \\\\in (Node \\\\ )?\\{n}
                     NESTED; an inner domain changes; Take\\(@|@@ @
                     NESTED; a record is rebuilt; \\\\in DOMAIN recorder\\d \\|->
+                    NESTED; a type invariant; chan\\d \\\\in \\[Node -> \\[
                     MANY_CELLS; more than 64 variables; VARIABLES (\\w+, ){64}
                     MANY_CELLS; the first 60 cells never change; padding == <<xaa
                     MANY_CELLS; symmetry; SYMMETRY
