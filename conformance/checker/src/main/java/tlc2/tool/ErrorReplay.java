@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -200,7 +199,7 @@ public final class ErrorReplay {
         List<SemanticNode> nodes = Arrays.stream((SemanticNode[]) field(calls, "stack"))
                 .filter(Objects::nonNull)
                 .toList();
-        Map<SemanticNode, Integer> counts = new IdentityHashMap<>();
+        IdentityHashMap<SemanticNode, Integer> counts = new IdentityHashMap<>();
         nodes.forEach(node -> counts.merge(node, 1, Integer::sum));
         int most = counts.values().stream().max(Integer::compare).orElse(0);
         return nodes.stream()

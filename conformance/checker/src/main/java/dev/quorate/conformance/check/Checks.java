@@ -36,6 +36,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Checks models and compares the results with what each model expects.
@@ -197,9 +198,11 @@ public record Checks(
 
     /** The search of the engine if its answer is final, and otherwise one of TLC. */
     private Search searched(Model model, Answer answer, Optional<SpecSteps.Kind> kind, Consumer<String> progress) {
-        if (!isAlone
-                || isFinal(answer)
-                || tlc.timeout().filter(limit -> limit.compareTo(SHORT) <= 0).isPresent()) {
+        boolean hasTime =
+                tlc.timeout().filter(limit -> limit.compareTo(SHORT) <= 0).isEmpty();
+        // Each worker has its own registers, so a spec that uses them may rely on there being only one.
+        boolean hasRegisters = Stream.of("TLCGet", "TLCSet", "POSTCONDITION").anyMatch(answer.refusal()::contains);
+        if (!isAlone || isFinal(answer) || !hasTime || hasRegisters) {
             return searched(model, answer, kind, progress, tlc);
         }
         Search first = searched(model, answer, kind, progress, tlc.withTimeout(SHORT));

@@ -82,8 +82,10 @@ final class RandomSpec implements Shrinkable<RandomSpec> {
         StepEngine.Answer answer = StepEngine.check(new StepEngine.Task(
                 model, List.of(), Optional.empty(), Optional.empty(), MOST_STATES, OptionalInt.of(3), line -> {}));
         if (answer.result().isEmpty()) {
+            boolean isInvalid =
+                    answer.refusal().startsWith("TLC") || answer.refusal().startsWith(StepEngine.Answer.FAILED);
             // TLC checks the model instead, so there is nothing to compare.
-            return new Comparison(answer.refusal().startsWith("TLC") ? "invalid" : "refused", 0, "");
+            return new Comparison(isInvalid ? "invalid" : "refused", 0, "");
         }
         TlcResult engine = answer.result().get();
         if (engine.verdict() == Verdict.UNDECIDED) {

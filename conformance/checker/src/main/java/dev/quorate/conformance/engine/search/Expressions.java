@@ -7,10 +7,9 @@ import dev.quorate.conformance.tlc.TlcMaker;
 import dev.quorate.conformance.tlc.TlcValues;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ExprNode;
@@ -35,7 +34,7 @@ final class Expressions {
 
     private final Tool tool;
     private final Layout layout;
-    private final Map<SemanticNode, Boolean> constants = Collections.synchronizedMap(new IdentityHashMap<>());
+    private final Map<SemanticNode, Boolean> constants = new ConcurrentHashMap<>();
     private Filters filters;
 
     Expressions(Tool tool, Layout layout) {

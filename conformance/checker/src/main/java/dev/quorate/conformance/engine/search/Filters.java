@@ -3,7 +3,6 @@ package dev.quorate.conformance.engine.search;
 import dev.quorate.conformance.tlc.TlcValues;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +40,7 @@ final class Filters {
     /** The expressions that go through a set, by the expression for that set. */
     private final IdentityHashMap<SemanticNode, OpApplNode> users = new IdentityHashMap<>();
 
-    private final Map<SemanticNode, List<SymbolNode>> symbols = Collections.synchronizedMap(new IdentityHashMap<>());
+    private final Map<SemanticNode, List<SymbolNode>> symbols = new ConcurrentHashMap<>();
     private final Map<List<Object>, Filter> known = new ConcurrentHashMap<>();
 
     Filters(Tool tool) {

@@ -136,7 +136,7 @@ final class GraphEvaluator implements SpecGraph {
             Set<Step> steps = new LinkedHashSet<>();
             Set<List<Call>> disabled = new LinkedHashSet<>();
             GraphState before = new GraphState(from);
-            Map<SpecActions.Call, Call> known = new IdentityHashMap<>();
+            IdentityHashMap<SpecActions.Call, Call> known = new IdentityHashMap<>();
             Map<Call, List<SpecActions.Call>> formulas = new HashMap<>();
             Function<SpecActions.Call, Call> named = formula -> known.computeIfAbsent(formula, unknown -> {
                 Call call = call(formula);

@@ -70,13 +70,15 @@ abstract class Memo<R> {
                 return first;
             }
             Node[] nodes = others;
-            for (int at = wanted; nodes != null; at++) {
+            if (nodes == null) {
+                return null;
+            }
+            for (int at = wanted; ; at++) {
                 Node node = nodes[at & nodes.length - 1];
                 if (node == null || node.found == wanted) {
                     return node;
                 }
             }
-            return null;
         }
 
         /** The caller has the memo's lock. */
