@@ -26,10 +26,10 @@ class PlantedFaultsTest {
 
     @Tag("long")
     @ParameterizedTest(name = "{0}")
-    @CsvSource("constantsFirst, Relation, split")
-    void aRandomSpecShowsTheFault(String bug, String type, String method) {
+    @CsvSource("constantsFirst, Relation, split, GENERAL")
+    void aRandomSpecShowsTheFault(String bug, String type, String method, String theme) {
         String spec = (String) EngineBugs.plant(type, method, bug)
-                .call("dev.quorate.", Value.class, PlantedFaultsTest.class, "find", folder);
+                .call("dev.quorate.", Value.class, PlantedFaultsTest.class, "find", folder, theme);
         System.out.println(bug + spec);
         assertFalse(spec.isEmpty(), "no spec shows the fault");
         assertTrue(spec.lines().count() <= MOST_LINES, spec);
@@ -38,24 +38,24 @@ class PlantedFaultsTest {
     @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "fieldAsCell, Look, isComparison",
-        "keyAsSum, StateRules, keyOf",
-        "livenessWithView, ModelSearch, mergesStates",
-        "ignoredSubstitution, Expressions, isSubstituted",
-        "only64Cells, Cell, bit",
-        "holdsTwice, Filters, holdsOnce",
-        "sameFilter, Filters, extract",
-        "alwaysBag, FunctionTable, isBag",
-        "everythingComparable, ValueTable, place"
+        "fieldAsCell, Look, isComparison, GENERAL",
+        "keyAsSum, StateRules, keyOf, GENERAL",
+        "livenessWithView, ModelSearch, mergesStates, GENERAL",
+        "ignoredSubstitution, Expressions, isSubstituted, GENERAL",
+        "only64Cells, Cell, bit, MANY_CELLS",
+        "holdsTwice, Filters, holdsOnce, FILTERS",
+        "sameFilter, Filters, extract, FILTERS",
+        "alwaysBag, FunctionTable, isBag, MAPS",
+        "everythingComparable, ValueTable, place, GENERAL"
     })
-    void aRandomSpecShowsTheRarerFault(String bug, String type, String method) {
-        aRandomSpecShowsTheFault(bug, type, method);
+    void aRandomSpecShowsTheRarerFault(String bug, String type, String method, String theme) {
+        aRandomSpecShowsTheFault(bug, type, method, theme);
     }
 
     /** The first spec on which the engine and TLC differ, shrunk; empty if there is none. */
-    public static String find(Path folder) {
+    public static String find(Path folder, String theme) {
         return LongStream.range(0, MOST_SPECS)
-                .mapToObj(seed -> new RandomSpec(Theme.GENERAL, seed, Set.of()))
+                .mapToObj(seed -> new RandomSpec(Theme.valueOf(theme), seed, Set.of()))
                 .filter(spec -> differs(spec, folder))
                 .findFirst()
                 .map(spec -> shrunk(spec, folder, new HashSet<>()).toString())

@@ -252,13 +252,19 @@ final class SpecGenerator {
 
     private String guard(Terms terms) {
         return choices.part(() -> {
-            if (choices.chance(assertions)) {
+            if (theme == Theme.FILTERS && choices.chance(70)) {
+                return scan(terms);
+            } else if (choices.chance(assertions)) {
                 return "Assert(%s, \"failed\")".formatted(mostlyTrue(terms));
             } else if (choices.chance(constants)) {
                 return choices.any("Flag", "~Flag", "N > 1", "(Flag \\/ N = 2)", "(\\E i \\in 1..N : i > 0)");
             }
             return terms.condition();
         });
+    }
+
+    private String scan(Terms terms) {
+        return new Scans(choices, module, states).condition(terms);
     }
 
     private String fairness() {
@@ -368,6 +374,9 @@ final class SpecGenerator {
     private String mostlyTrue(Terms terms) {
         List<String> cases =
                 choices.some(3, 65, () -> choices.chance(70) ? terms.deep(1).atom() : terms.condition());
+        if (theme == Theme.FILTERS) {
+            cases.add(0, scan(terms));
+        }
         if (choices.chance(80)) {
             // True at the start, so that later states decide.
             cases.add(0, choices.any(start));

@@ -45,6 +45,17 @@ class SpecGeneratorTest {
                     CONJUNCTIONS; a primed argument; Is\\(\\w+'
                     CONJUNCTIONS; ENABLED in an action; \\(~?ENABLED D\\d+ .*\\n(.*\\n)*Next ==
                     CONJUNCTIONS; an instance in an action; !Write
+                    FILTERS; a test against a bound name; r \\\\in \\S+ : \\\\[AE] s \\\\in
+                    FILTERS; a set variable; s \\\\in jobs
+                    FILTERS; the domain of a map; s \\\\in DOMAIN map
+                    FILTERS; a primed set; s \\\\in (DOMAIN )?\\w+'
+                    FILTERS; CHOOSE; CHOOSE s \\\\in
+                    FILTERS; a subset by a condition; \\{s \\\\in
+                    FILTERS; a disjunction that holds twice; ELSE \\(s #
+                    FILTERS; an operator with two arguments in turn; (D\\d+)\\(.*\\) /\\\\ ~\\1\\(
+                    FILTERS; a set as an argument; s \\\\in R
+                    FILTERS; a superset; \\\\subseteq \\{r,
+                    FILTERS; a set of subsets; \\\\in SUBSET \\{r,
                     NESTED; a function of functions changes; EXCEPT !\\[\\w+]\\[\\w+]
                     NESTED; inner domains differ; \\[m \\\\in (Node \\\\ )?\\{n}
                     NESTED; an inner domain changes; Take\\(@|@@ @

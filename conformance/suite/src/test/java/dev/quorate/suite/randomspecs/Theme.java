@@ -21,11 +21,13 @@ import java.util.List;
 
 /** The shortcuts of the engine that a spec aims at. A mix of everything would seldom reach their corners. */
 enum Theme {
-    GENERAL(35, 0),
+    GENERAL(30, 0),
     /** Functions whose domain changes. */
-    MAPS(22, 20),
+    MAPS(19, 20),
     /** Actions in which disjunctions, quantifiers and operators come before, between and after the assignments. */
-    CONJUNCTIONS(22, 65),
+    CONJUNCTIONS(20, 65),
+    /** Quantifiers for which only some elements of a set matter. See {@link Scans}. */
+    FILTERS(10, 20),
     /** Functions of functions, records as whole variables, and initial states of different shapes. */
     NESTED(9, 20),
     /** More than 64 cells. */
@@ -50,6 +52,7 @@ enum Theme {
             case GENERAL -> List.copyOf(EnumSet.range(INT, SHAPELESS));
             case MAPS -> List.of(MAP);
             case CONJUNCTIONS -> List.of(INT, SET, SET, VOTES, NETWORK, FUNCTION, SEQUENCE, MAP);
+            case FILTERS -> List.of(SET, MAP);
             case NESTED -> List.of(RECORDER, CHANNELS, CHANNELS);
             case MANY_CELLS -> List.of(INT, ROW, ROW, FUNCTION, FUNCTION, VOTES, MAP, CHANNELS);
             case WIDE -> List.of(TICKET);
@@ -59,7 +62,7 @@ enum Theme {
     /** The types of the other variables. Most have few values, because the first one has many. */
     List<Type> otherTypes() {
         return switch (this) {
-            case GENERAL, WIDE -> List.of(BOOL, INT);
+            case GENERAL, FILTERS, WIDE -> List.of(BOOL, INT);
             case MAPS -> List.of(BOOL, BOOL, INT, INT, OWNER, SEQUENCE, MAP, MAP);
             case CONJUNCTIONS, MANY_CELLS -> List.of(BOOL, INT, INT, INT, OWNER, SET, RECORD, FUNCTION);
             case NESTED -> List.of(BOOL, BOOL, INT, INT, OWNER, SHAPELESS, RECORDER);
