@@ -41,6 +41,10 @@ class WrongVerdictsTest {
             AliasTypo    | 2 | AliasTypo.cfg:4: expected a keyword, found INVARAINT
             LostAssert   | 1 | x is too large
             ViewLive     | 1 | violates Reaches
+            FilterAt     | 1 | violates Inv
+            FilterShape  | 1 | violates Inv
+            FilterPart   | 1 | violates Inv
+            FilterLet    | 0 | verified
             """)
     void theVerdictIsRight(String name, int status, String message) {
         check(CASES, name).assertEnds(status, message);

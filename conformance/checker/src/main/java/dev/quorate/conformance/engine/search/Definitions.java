@@ -14,12 +14,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tla2sany.semantic.AtNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tla2sany.semantic.ThmOrAssumpDefNode;
+import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.EvaluatingValue;
@@ -134,6 +136,8 @@ final class Definitions {
     private static Stream<SemanticNode> parts(SemanticNode expression) {
         if (expression instanceof OpArgNode argument) {
             return Stream.of(argument.getOp());
+        } else if (expression instanceof AtNode) {
+            return Stream.of(ToolGlobals.EXCEPT_AT);
         }
         SemanticNode[] children = expression.getChildren();
         return Stream.concat(

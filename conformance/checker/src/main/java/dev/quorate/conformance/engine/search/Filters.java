@@ -35,6 +35,9 @@ final class Filters {
     /** Filters with arguments that differ from state to state would only fill the memory. */
     private static final int MOST_FILTERS = 1 << 14;
 
+    /** A key names each definition once for each way to it, so it may grow exponentially. */
+    private static final int LONGEST_KEY = 256;
+
     private final Tool tool;
 
     /** The expressions that go through a set, by the expression for that set. */
@@ -45,7 +48,9 @@ final class Filters {
 
     Filters(Tool tool) {
         this.tool = tool;
+        IdentityHashMap<SemanticNode, Integer> visits = new IdentityHashMap<>();
         Definitions.visit(tool, Definitions.ofSteps(tool), node -> {
+            visits.merge(node, 1, Integer::sum);
             if (node instanceof OpApplNode user) {
                 switch (Expressions.operatorOf(user)) {
                     case "$BoundedExists", "$BoundedForall", "$BoundedChoose", "$SubsetOf" -> {
@@ -62,6 +67,8 @@ final class Filters {
                 }
             }
         });
+        // The name of a subexpression, such as TypeOK!1, leads to a set without its user.
+        users.keySet().removeIf(set -> visits.get(set) > visits.get(users.get(set)));
     }
 
     /** T, for {@code S \subseteq T} and {@code S \in SUBSET T}; otherwise null. */
@@ -131,6 +138,8 @@ final class Filters {
         context.lookupName(name -> isInEnabled[0] = name == null);
         if (isInEnabled[0]) {
             // Substitutions do not apply to primed variables there.
+            return null;
+        } else if (key.size() > LONGEST_KEY) {
             return null;
         }
         Context own = Context.Empty;

@@ -348,7 +348,7 @@ final class Formula {
             return;
         }
         Optional<List<Context>> elements = worker.blindfold()
-                .evaluate((hidden, next) -> expressions.contexts(forAll, context, hidden).stream()
+                .evaluate(hidden -> expressions.contexts(forAll, context, hidden).stream()
                         .map(each -> Expressions.lasting(forAll, context, each))
                         .toList());
         elements.ifPresentOrElse(
