@@ -28,7 +28,12 @@ public final class HiddenFunction extends HiddenCollection {
 
     @Override
     public Value select(Value argument) {
-        return find(argument);
+        Value result = find(argument);
+        if (result == null && changes.isEmpty() && keyed.size() == 0) {
+            // The function may be <<>>, for which TLC reports an error unless the argument is a number.
+            throw part.touch();
+        }
+        return result;
     }
 
     @Override

@@ -55,6 +55,7 @@ class WrongVerdictsTest {
     @CsvSource(delimiter = '|', textBlock = """
             MixedMember | 1 | Attempted to compare
             MixedChange | 1 | Attempted to check equality
+            EmptyExcept | 1 | non-integer argument
             Infinite    | 1 | error in the spec
             Text        | 1 | violates Inv
             OldMac      | 3 | in a model without VIEW and SYMMETRY
