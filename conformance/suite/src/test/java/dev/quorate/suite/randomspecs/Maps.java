@@ -214,6 +214,9 @@ record Maps(Keys keys, Entries entries, Bags bags) {
                         "IF BagIn($k, $f) THEN $f ELSE ($k :> $e) (+) $f",
                         "($f (-) SetToBag($S)) (+) SetToBag($S)",
                         "($f (+) ($k :> $e)) (-) ($k :> 2)",
+                        // With a count of 0, it is no bag any more.
+                        "IF BagIn($k, $f) THEN [$f EXCEPT ![$k] = @ - 1] ELSE $f (+) SetToBag({$k})",
+                        "($k :> 0) @@ ($f (-) SetToBag($S))",
                         "SetToBag(BagToSet($f) \\cup {$k})");
         return fill(terms, form, f, key(terms));
     }

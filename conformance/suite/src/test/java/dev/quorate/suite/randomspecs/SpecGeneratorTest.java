@@ -34,6 +34,7 @@ class SpecGeneratorTest {
                     MAPS; two maps; VARIABLES.*map.*map
                     MAPS; a VIEW; VIEW
                     MAPS; operators of Bags; \\([+-]\\)
+                    MAPS; a count of 0; :> 0\\) @@|= @ - 1]
                     MAPS; Bags is only imported; (?s)Bags\\b(?!.*(Bag[^s]|CopiesIn|\\([+-]\\)|sqsub))
                     CONJUNCTIONS; an assignment after a disjunction; /\\\\ \\(\\(.* \\\\/ .*\\n +/\\\\ \\w+' =
                     CONJUNCTIONS; a disjunction after an assignment; /\\\\ \\w+' = .*\\n +/\\\\ \\(\\(.* \\\\/
