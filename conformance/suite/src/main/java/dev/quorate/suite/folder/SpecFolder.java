@@ -99,16 +99,21 @@ final class SpecFolder {
 
     /**
      * The module whose name is the longest beginning of the configuration's name: {@code MCPaxos} for
-     * {@code MCPaxos_small.cfg}. If no module fits, a leading {@code MC} does not count.
+     * {@code MCPaxos_small.cfg}. If no module fits, a leading {@code MC} does not count, unless there are
+     * modules that begin with the whole name. A folder without modules uses those of the folder above.
      */
     private static Optional<Path> moduleOf(Path configuration) {
-        List<Path> modules = list(configuration.getParent()).stream()
-                .filter(SpecFolder::isModule)
-                .toList();
-        if (modules.size() == 1) {
+        Path folder = configuration.getParent();
+        List<Path> beside = list(folder).stream().filter(SpecFolder::isModule).toList();
+        List<Path> modules = !beside.isEmpty() || folder.getParent() == null
+                ? beside
+                : list(folder.getParent()).stream().filter(SpecFolder::isModule).toList();
+        if (beside.size() == 1) {
             return Optional.of(modules.get(0));
         }
-        return Stream.of(name(configuration), name(configuration).replaceFirst("^MC_?", ""))
+        String whole = name(configuration).replaceFirst("\\.cfg$", "");
+        boolean hasVariants = modules.stream().anyMatch(module -> stem(module).startsWith(whole));
+        return Stream.of(whole, hasVariants ? whole : whole.replaceFirst("^MC_?", ""))
                 .flatMap(name -> modules.stream()
                         .filter(module -> name.startsWith(stem(module)))
                         .max(Comparator.comparingInt(module -> name(module).length()))
