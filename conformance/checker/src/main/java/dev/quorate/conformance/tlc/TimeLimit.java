@@ -13,8 +13,8 @@ import java.util.function.Supplier;
  * caller does not rely on the work to notice that, so the limit holds in every phase.
  */
 public final class TimeLimit {
-    /** The time that interrupted work gets to say how far it has come. */
-    private static final Duration GRACE = Duration.ofMillis(500);
+    /** The time that interrupted work gets to say how far it has come. A garbage collection may be in the way. */
+    private static final Duration GRACE = Duration.ofSeconds(2);
 
     private TimeLimit() {}
 

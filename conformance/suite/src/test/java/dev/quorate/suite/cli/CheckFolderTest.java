@@ -84,6 +84,19 @@ class CheckFolderTest {
     }
 
     @Test
+    void aConfigurationMayLieBelowItsModule() throws IOException {
+        Path below = Files.createDirectory(specs.resolve("models")).resolve("Clock.cfg");
+        check(Files.writeString(below, read("Clock.cfg"))).assertEnds(0, "verified");
+    }
+
+    @Test
+    void aConfigurationForSeveralModulesMustNameOne() throws IOException {
+        write("MCClockSmall.tla", "---- MODULE MCClockSmall ----\nEXTENDS Clock\n====\n");
+        write("MCClock.cfg", read("Clock.cfg"));
+        check(specs.resolve("MCClock.cfg")).assertEnds(2, "@module NAME");
+    }
+
+    @Test
     void aDeadlockIsAViolation() throws IOException {
         write(
                 "Stop.tla",
