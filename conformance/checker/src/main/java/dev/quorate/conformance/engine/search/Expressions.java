@@ -35,7 +35,7 @@ final class Expressions {
     private final Tool tool;
     private final Layout layout;
     private final Map<SemanticNode, Boolean> constants = new ConcurrentHashMap<>();
-    private Filters filters;
+    private volatile Filters filters;
 
     Expressions(Tool tool, Layout layout) {
         this.tool = tool;
@@ -50,8 +50,9 @@ final class Expressions {
         return layout;
     }
 
-    synchronized Filters filters() {
+    Filters filters() {
         if (filters == null) {
+            // Two workers may each make one. That only costs some sharing.
             filters = new Filters(tool);
         }
         return filters;

@@ -4,8 +4,9 @@ import dev.quorate.conformance.engine.search.Relayout.Trait;
 import dev.quorate.conformance.tlc.TlcMaker;
 import dev.quorate.conformance.tlc.TlcValues;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
-import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.Value;
@@ -27,7 +28,7 @@ class ValueTable {
     final String variable;
 
     private final boolean byField;
-    private final Long2IntOpenHashMap numbers = new Long2IntOpenHashMap();
+    private final Map<Long, Integer> numbers = new ConcurrentHashMap<>();
     private final Slots<Entry> entries = new Slots<>();
 
     /** Values are in TLC's order if their ranks are. A rank is 0 if it is not known yet, and never changes in an array. */
@@ -60,15 +61,18 @@ class ValueTable {
         this.variable = variable;
         this.symmetry = symmetry;
         this.byField = byField;
-        numbers.defaultReturnValue(-1);
     }
 
     /** The number of a value. A new value gets the next free number. */
     int number(Value value) {
         long fingerprint = TlcValues.fingerprint(value);
+        Integer known = numbers.get(fingerprint);
+        if (known != null) {
+            return known;
+        }
         synchronized (this) {
-            int known = numbers.get(fingerprint);
-            return known >= 0 ? known : add((Value) TlcMaker.whole(value, null));
+            known = numbers.get(fingerprint);
+            return known != null ? known : add((Value) TlcMaker.whole(value, null));
         }
     }
 
