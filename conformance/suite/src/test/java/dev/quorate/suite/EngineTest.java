@@ -122,7 +122,8 @@ class EngineTest {
                 model, library, Optional.of(SpecSteps.Kind.PROTOCOL), Optional.empty(), line -> {}));
         assertTrue(
                 answer.refusal()
-                        .startsWith("what a node does depends on more than its own state and the event, at line"),
+                        .startsWith(
+                                "what a node does depends on more than its own state and the event, at MCRaft.tla:"),
                 answer.refusal());
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -150,7 +151,14 @@ class ValueParserTest {
     @CsvSource(
             delimiter = '~',
             value = {"1~<<~>>", "1~{~}", "1~[a |->~]", "1~(n1 :>~)", "2~({~} :> 1)"})
-    void aThousandLevelsAreTheLimit(int levels, String open, String close) {
+    void aThousandLevelsAreTheLimit(int levels, String open, String close) throws Exception {
+        // Whether a thousand levels fit the default stack depends on how far the JVM has compiled the parser.
+        FutureTask<Void> test = new FutureTask<>(() -> nest(levels, open, close), null);
+        new Thread(null, test, "deep values", 4 << 20).start();
+        test.get();
+    }
+
+    private static void nest(int levels, String open, String close) {
         int most = 999 / levels;
         ValueParser.parse(open.repeat(most) + 1 + close.repeat(most));
         for (int tooMany : List.of(most + 1, 1_000_000)) {

@@ -75,12 +75,12 @@ public final class FolderChecks {
         Map<Checks, Setting> known = new HashMap<>();
         List<SpecFolder.Configuration> all = SpecFolder.read(given, recursive);
         for (SpecFolder.Configuration found : all) {
+            Project project = Project.around(found.file().getParent());
             Tags tags = Tags.ofPlain(relative(found.file()));
             // A recorded counterexample is the shortest one, which only a single worker of TLC is sure to find.
             boolean isAlone =
                     all.size() == 1 && !recording && tags.get("length").isEmpty();
-            Checks own = (isAlone ? checks.alone() : checks)
-                    .in(Project.around(found.file().getParent()));
+            Checks own = (isAlone ? checks.alone() : checks).in(project);
             if (tags.get("skip").isPresent()) {
                 skipped.put(found.name(), tags.get("skip").get());
             } else {

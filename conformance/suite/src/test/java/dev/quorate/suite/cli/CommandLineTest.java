@@ -91,7 +91,8 @@ class CommandLineTest {
     @Test
     void aSpecThatTlcCannotCheckIsBadInput() throws IOException {
         assertEnds(2, check(MODEL.replace("CONSTANT N = 5", "")), "The constant parameter N is not assigned a value");
-        assertEnds(2, check(MODEL + "INVARIANT Nonsense\n"), "should be an integer");
+        // An error that shows only during the search has a trace, like a violation.
+        assertEnds(1, check(MODEL + "INVARIANT Nonsense\n"), "should be an integer");
         Files.writeString(folder.resolve("specs/counter/Counter.tla"), SPEC.replace("x = 0", "x = ("));
         assertEnds(2, check(MODEL), "Parse Error");
     }

@@ -358,7 +358,7 @@ final class SpecGenerator {
     }
 
     private String invariant() {
-        if ((theme == Theme.NESTED || theme == Theme.MANY_CELLS) && choices.chance(30)) {
+        if ((theme == Theme.NESTED || theme == Theme.MANY_CELLS) && choices.chance(60)) {
             return typeInvariant();
         }
         return choices.oneOf(
