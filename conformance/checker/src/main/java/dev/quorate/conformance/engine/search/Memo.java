@@ -16,10 +16,10 @@ abstract class Memo<R> {
     /** This many results are remembered in any case. */
     private static final int FEW = 1 << 12;
 
-    /** Beyond these, so many are remembered for each one that was used again. */
+    /** Each result that is used again makes room for this many more. */
     private static final int FOR_EACH_REUSED = 8;
 
-    /** And one in so many, to notice if results begin to repeat. */
+    /** Every 16th result is remembered anyway, to notice when results begin to repeat. */
     private static final int SAMPLE = 16;
 
     private final boolean byField;
