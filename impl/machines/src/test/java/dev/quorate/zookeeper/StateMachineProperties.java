@@ -105,6 +105,10 @@ class StateMachineProperties {
         after.forEach((path, node) -> {
             if (!before.containsKey(path)) {
                 differences.add(List.of(Kind.CREATED, path));
+            } else if (node.content().czxid() == zxid) {
+                // One multi has deleted the znode and created it again.
+                differences.add(List.of(Kind.DELETED, path));
+                differences.add(List.of(Kind.CREATED, path));
             } else if (node.content().mzxid() == zxid) {
                 differences.add(List.of(Kind.DATA_CHANGED, path));
             }
