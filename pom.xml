@@ -73,6 +73,10 @@
     <surefire.excludedGroups>long | full</surefire.excludedGroups>
     <!-- Whether tests with the tag "sized" run at their full size. -->
     <quorate.full>false</quorate.full>
+    <!-- For PropertySeeds: the seed of jqwik's properties, a factor for their tries, and the option for this tier. -->
+    <quorate.seed>1</quorate.seed>
+    <quorate.tries>1</quorate.tries>
+    <quorate.tier/>
     <tlatools.version>1.1.0</tlatools.version>
   </properties>
 
@@ -416,6 +420,9 @@
             <excludedGroups>${surefire.excludedGroups}</excludedGroups>
             <systemPropertyVariables>
               <quorate.full>${quorate.full}</quorate.full>
+              <quorate.seed>${quorate.seed}</quorate.seed>
+              <quorate.tries>${quorate.tries}</quorate.tries>
+              <quorate.selection>${quorate.tier} -pl :${project.artifactId} -am</quorate.selection>
             </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
             <argLine>${surefire.jvm}</argLine>
@@ -510,6 +517,8 @@
       <properties>
         <surefire.groups>long</surefire.groups>
         <surefire.excludedGroups>full</surefire.excludedGroups>
+        <quorate.seed>new</quorate.seed>
+        <quorate.tier>-Plong</quorate.tier>
       </properties>
     </profile>
     <profile>
@@ -519,6 +528,7 @@
         <surefire.groups>full | sized</surefire.groups>
         <surefire.excludedGroups/>
         <quorate.full>true</quorate.full>
+        <quorate.tier>-Plong,full</quorate.tier>
         <!-- The samples of mutants belong to the second tier. -->
         <skipPitest>true</skipPitest>
       </properties>
@@ -638,6 +648,85 @@
             </plugin>
           </plugins>
         </pluginManagement>
+        <plugins>
+          <plugin>
+            <!--
+              Maven skips the modules that depend on a failed one, even with fail-at-end. So in "mvn verify", a module
+              leaves its failed tests to the last modules that depend on it, and those fail in its place.
+            -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.1</version>
+            <executions>
+              <execution>
+                <id>defer-failed-tests</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source><![CDATA[
+                    goals = String.join(" ", session.getGoals());
+                    dependents = session.getProjectDependencyGraph().getDownstreamProjects(project, false);
+                    if (goals.matches("(clean )?verify") && !dependents.isEmpty()) {
+                      project.getProperties().setProperty("maven.test.failure.ignore", "true");
+                    }
+                  ]]></source>
+                </configuration>
+              </execution>
+              <execution>
+                <id>report-failed-tests</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source><![CDATA[
+                    graph = session.getProjectDependencyGraph();
+                    isLast = graph.getDownstreamProjects(project, false).isEmpty();
+                    failed = new TreeSet();
+                    for (module : isLast ? graph.getUpstreamProjects(project, true) : new ArrayList()) {
+                      reports = new File(module.getBuild().getDirectory(), "surefire-reports");
+                      for (report : reports.exists() ? reports.listFiles() : new File[0]) {
+                        if (report.getName().endsWith(".xml") && report.lastModified() >= session.getStartTime().getTime()) {
+                          text = new String(java.nio.file.Files.readAllBytes(report.toPath()), "UTF-8");
+                          if (java.util.regex.Pattern.compile("<testsuite [^>]* (failures|errors)=\"[1-9]").matcher(text).find()) {
+                            failed.add(report.getName().replaceAll("^TEST-|.xml$", "") + " in " + module.getArtifactId());
+                          }
+                        }
+                      }
+                    }
+                    project.getProperties().setProperty("quorate.failed", failed.isEmpty() ? "none" : failed.toString());
+                  ]]></source>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>earlier-tests</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                  <fail>true</fail>
+                  <ignoreCache>true</ignoreCache>
+                  <rules>
+                    <requireProperty>
+                      <property>quorate.failed</property>
+                      <regex>none</regex>
+                      <regexMessage>Tests of earlier modules have failed; see above: ${quorate.failed}</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
   </profiles>

@@ -9,9 +9,16 @@
   </parent>
   <artifactId>quorate-testing</artifactId>
   <name>Quorate testing</name>
-  <description>Free ports, connections that can be cut, and waiting: for the server's tests, the JUnit extension and the rig</description>
+  <description>Free ports, connections that can be cut, waiting, and seeds: for our tests, the JUnit extension and the rig</description>
 
   <dependencies>
+    <dependency>
+      <!-- Only jqwik itself loads the class that needs it. -->
+      <groupId>net.jqwik</groupId>
+      <artifactId>jqwik-api</artifactId>
+      <version>${jqwik.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -54,5 +54,10 @@
       <artifactId>jqwik</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
+      <artifactId>quorate-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
