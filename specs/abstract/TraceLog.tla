@@ -13,11 +13,15 @@
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
-\* The nodes of the cluster: strings from the header.
+\* The nodes of the cluster, as strings: those of the header, and those that join later. The name
+\* of a node that joins later contains an @.
 LogCluster == CHOOSE nodes : TRUE
 
 \* The same nodes as a sequence, in the order of their names.
 LogOrder == CHOOSE nodes : TRUE
+
+\* The nodes of the header.
+LogFounders == CHOOSE nodes : TRUE
 
 \* A constant of the cluster, if the header has one with this name.
 LogConstant(name, otherwise) == otherwise

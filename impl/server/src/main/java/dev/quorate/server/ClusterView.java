@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -48,14 +49,14 @@ record ClusterView(
 
     @Override
     public List<Member> members() {
-        Set<NodeId> learners =
-                replica.configuration().map(Configuration::learners).orElse(Set.of());
+        Optional<Configuration> now = replica.configuration();
         return membership.roster().present().entrySet().stream()
                 .map(member -> new Member(
                         member.getKey().name(),
                         member.getValue().address(),
                         clients.of(member.getKey()),
-                        learners.contains(member.getKey())))
+                        now.filter(all -> all.role(member.getKey()) == Role.LEARNER)
+                                .isPresent()))
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import dev.quorate.server.members.Roster;
 import dev.quorate.server.replica.Configuration;
 import dev.quorate.server.replica.Configuration.Role;
 import dev.quorate.server.replica.Input;
+import dev.quorate.server.replica.NodeNames;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.Reply;
 import dev.quorate.server.replica.Turns;
@@ -36,7 +37,7 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
             Optional<Configuration> now = replica.configuration();
             Set<NodeId> all = new TreeSet<>(membership.roster().present().keySet());
             all.addAll(membership.applicants().keySet());
-            now.ifPresent(current -> all.addAll(current.members()));
+            now.ifPresent(current -> current.members().forEach(node -> all.add(NodeNames.server(node))));
             return new Response.Members(
                     now.isEmpty(),
                     now.map(Configuration::committed).orElse(true),
@@ -65,18 +66,29 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
                 ? membership.applicants().get(id).address()
                 : Optional.ofNullable(known.get(id)).map(Member::address).orElse("");
         Role role = now.map(current -> current.role(id)).orElse(known.containsKey(id) ? Role.VOTER : Role.REMOVED);
-        return new Response.MemberStatus(id, address, role, condition(id));
+        return new Response.MemberStatus(id, address, role, condition(id, now));
     }
 
-    private Condition condition(NodeId id) {
+    private Condition condition(NodeId id, Optional<Configuration> now) {
         if (membership.applicants().containsKey(id)) {
             return Condition.NEW;
         } else if (!membership.roster().present().containsKey(id)) {
             return Condition.UNKNOWN;
+        } else if (now.flatMap(current -> lostNode(current, id)).isPresent()) {
+            return Condition.NEW;
         } else if (!id.equals(membership.self()) && !connected.get().contains(id)) {
             return Condition.AWAY;
         }
         return takesPart(id) ? Condition.CONNECTED : Condition.JOINING;
+    }
+
+    /**
+     * A member that is not the present data folder of its server. A deposed leader may admit a new folder while its
+     * successor adds the old one again.
+     */
+    private Optional<NodeId> lostNode(Configuration now, NodeId id) {
+        NodeId present = membership.roster().node(id);
+        return now.nodesOf(id).stream().filter(node -> !node.equals(present)).findFirst();
     }
 
     /** Whether a server fully takes part with the data folder that it has now. */
@@ -97,7 +109,6 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
                     membership.remove(member);
                     yield new Response.Begun();
                 }
-                // A server that replaces another one only begins when nobody counts it as a member.
                 case LEARN -> takesPart(member) ? configure(member, Role.LEARNER) : new Response.Begun();
                 case VOTE -> configure(member, Role.VOTER);
                 case LEAVE -> configure(member, Role.REMOVED);
@@ -112,7 +123,7 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
             reply.accept(refused("unknown server " + to + "; the cluster's servers are " + Roster.names(present)));
             return;
         }
-        Input.Transfer transfer = new Input.Transfer(to, answer -> {
+        Input.Transfer transfer = new Input.Transfer(membership.roster().node(to), answer -> {
             if (answer instanceof Reply.NotLeader other) {
                 reply.accept(new Response.NotLeader(other.leader().flatMap(this::member)));
             } else {
@@ -129,20 +140,23 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
         if (now.isEmpty()) {
             return refused(replica.status().protocol() + " cannot change its members");
         }
+        NodeId node = lostNode(now.get(), member)
+                .filter(lost -> role == Role.REMOVED)
+                .orElse(membership.roster().node(member));
         Set<NodeId> voters = new TreeSet<>(now.get().voters());
-        voters.remove(member);
+        voters.remove(node);
         if (role == Role.VOTER) {
-            voters.add(member);
+            voters.add(node);
         }
-        Set<NodeId> here = new TreeSet<>(connected.get());
-        here.add(membership.self());
+        Set<NodeId> here = new TreeSet<>(Set.of(membership.roster().node(membership.self())));
+        connected.get().forEach(id -> here.add(membership.roster().node(id)));
         here.retainAll(voters);
         if (2 * here.size() <= voters.size()) {
             // Nothing could be committed after this change, not even its own end.
             return refused("after this change, only " + here.size() + " of " + voters.size()
                     + " voters would be connected, which is no majority; start the other servers first");
         }
-        return replica.mailbox().offer(new Input.Configure(member, role)) ? new Response.Begun() : OVERLOADED;
+        return replica.mailbox().offer(new Input.Configure(node, role)) ? new Response.Begun() : OVERLOADED;
     }
 
     private static Response refused(String why) {

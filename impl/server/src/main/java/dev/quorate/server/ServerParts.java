@@ -213,14 +213,19 @@ public final class ServerParts {
 
     private <S, E, M> Replica<S, E, M> begin(Roster roster, ProtocolAdapter<S, E, M> adapter) {
         Member self = roster.members().get(config.id());
-        Tracer<S, E, M> tracer = config.tracing().tracer(config.id(), adapter);
-        if (!self.isFounder() && storage.recovered().last() == 0) {
-            Replica.replace(config.id(), adapter, storage, self.term(), tracer);
+        NodeId node = roster.node(config.id());
+        Tracer<S, E, M> tracer = config.tracing().tracer(node, adapter);
+        if (self.isSuccessor() && storage.recovered().last() == 0) {
+            if (!isFixed(adapter)) {
+                throw new DiskException("data folder " + config.data() + " was admitted by an earlier release, and has"
+                        + " no log yet; empty it, and run `quorate admin replace " + config.id() + "`");
+            }
+            Replica.replace(node, adapter, storage, self.term(), tracer);
             storage.close();
             storage = open();
         }
         return new Replica<>(
-                config.id(),
+                node,
                 adapter,
                 mailbox,
                 storage,

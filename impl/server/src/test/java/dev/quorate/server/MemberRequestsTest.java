@@ -3,6 +3,7 @@ package dev.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.members.Member;
@@ -14,10 +15,13 @@ import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.Turns;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,14 +39,36 @@ class MemberRequestsTest {
         Mailbox<Input> mailbox = new Mailbox<>(1);
         Membership membership =
                 new Membership(SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, mailbox);
-        MemberRequests requests = new MemberRequests(membership, new Replaced(mailbox, recovering), List::of);
+        MemberRequests requests =
+                new MemberRequests(membership, new Replaced(mailbox, recovering, Optional.empty()), List::of);
 
         Response.Members members = (Response.Members) requests.members();
 
         assertEquals(condition, members.members().get(0).condition());
     }
 
-    private record Replaced(Mailbox<Input> mailbox, boolean isRecovering) implements Turns {
+    @Test
+    void aLostFolderThatIsStillAMemberIsRemovedBeforeTheAdmittedOneIsAdded() {
+        NodeId other = new NodeId("2");
+        Roster roster = new Roster(
+                Set.of(SELF, other), Map.of(SELF, new Member(1, 7, "a:1", 0), other, new Member(2, 8, "b:1", -1)));
+        Mailbox<Input> mailbox = new Mailbox<>(1);
+        MemberRequests requests = new MemberRequests(
+                new Membership(SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, mailbox),
+                new Replaced(mailbox, false, Optional.of(new Configuration(Set.of(SELF), Set.of(other), true))),
+                () -> List.of(other));
+
+        assertEquals(
+                Condition.NEW,
+                ((Response.Members) requests.members()).members().get(1).condition());
+        requests.change(new Request.ChangeMember(other, Request.MemberStep.LEAVE));
+        Deque<Input> inputs = new ArrayDeque<>();
+        mailbox.drain(inputs, 1);
+        assertEquals(new Input.Configure(other, Configuration.Role.REMOVED), inputs.poll());
+    }
+
+    private record Replaced(Mailbox<Input> mailbox, boolean isRecovering, Optional<Configuration> configuration)
+            implements Turns {
         @Override
         public long turn(long now) {
             return Long.MAX_VALUE;
@@ -50,12 +76,7 @@ class MemberRequestsTest {
 
         @Override
         public ReplicaStatus status() {
-            return new ReplicaStatus(SELF, "multi-paxos", Optional.empty(), 3, 0, 0, 0, 0, 0, List.of());
-        }
-
-        @Override
-        public Optional<Configuration> configuration() {
-            return Optional.empty();
+            return new ReplicaStatus(SELF, "any", configuration.map(any -> SELF), 3, 0, 0, 0, 0, 0, List.of());
         }
     }
 

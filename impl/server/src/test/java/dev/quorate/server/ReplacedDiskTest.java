@@ -5,14 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.admin.AdminClient;
+import dev.quorate.server.admin.Request.MemberStep;
+import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.grpc.CallException;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -150,6 +155,40 @@ class ReplacedDiskTest {
             NodeId other = cluster.other(kept);
             cluster.stop(other);
             assertEquals(Optional.of("v"), EtcdClient.await(client.get("k" + other)));
+        }
+    }
+
+    /** The first configuration makes server 1 a quorum. Under its old name, the empty server would elect itself. */
+    @Test
+    void theOnlyFounderOfAGrownClusterIsReplacedAndNothingIsLost() throws IOException {
+        try (TestCluster cluster = TestCluster.of(1, folder);
+                EtcdClient client = cluster.client(ONE)) {
+            put(client, "k", "v");
+            for (NodeId added : List.of(TWO, THREE)) {
+                cluster.move(added);
+                cluster.start(added);
+                Await.until("it is added", () -> cluster.member("add", added.name()) == 0);
+            }
+            cluster.stop(ONE);
+            cluster.empty(ONE);
+            cluster.start(ONE);
+            Await.until("it says why", () -> trouble(cluster, ONE).contains(EMPTIED));
+            try (AdminClient admin =
+                    AdminClient.open(cluster.addresses(), "quorate", Optional.empty(), Duration.ofMinutes(1))) {
+                Await.until("it is admitted, but not added yet", () -> {
+                    admin.change(ONE, MemberStep.LEAVE);
+                    admin.change(ONE, MemberStep.ADMIT);
+                    return admin.members().members().get(0).condition() == Condition.CONNECTED;
+                });
+                assertEquals(0, cluster.server(ONE).status().term(), "it has not stood for election");
+                assertEquals(0, cluster.member("replace", "1"));
+                Await.until("the new node leads", () -> {
+                    cluster.member("transfer", "1", "--timeout", "1s");
+                    return cluster.leaders().contains(ONE);
+                });
+            }
+            put(client, "later", "v");
+            assertEquals(Optional.of("v"), EtcdClient.await(client.get("k")));
         }
     }
 

@@ -149,7 +149,9 @@ final class LineReader {
 
     private NodeId node(String name, String where) {
         NodeId node = nodes.get(name);
-        if (node == null) {
+        if (node == null && name.contains(LogHeader.JOINED)) {
+            return new NodeId(name);
+        } else if (node == null) {
             throw new MismatchException(where, "one of the header's nodes " + nodes.keySet(), '"' + name + '"');
         }
         return node;

@@ -40,6 +40,12 @@ public final class TraceOperators {
         return (Value) source.order();
     }
 
+    /** The set of nodes with which the cluster begins. */
+    @TLAPlusOperator(identifier = "LogFounders", module = MODULE, warn = false)
+    public static final Value founders() {
+        return (Value) source.founders();
+    }
+
     /** A constant from the log's header. */
     @TLAPlusOperator(identifier = "LogConstant", module = MODULE, warn = false)
     public static Value constant(Value name, Value otherwise) {

@@ -13,6 +13,9 @@ public interface TraceSource {
     /** The nodes as a sequence, sorted by name. */
     Object order();
 
+    /** The set of nodes with which the cluster begins. */
+    Object founders();
+
     /** A constant from the header; empty if it does not exist. */
     OptionalInt constant(String name);
 

@@ -8,10 +8,13 @@ import dev.quorate.conformance.model.Progress;
 import dev.quorate.conformance.tlc.TimeLimit;
 import dev.quorate.conformance.value.Fingerprint;
 import dev.quorate.conformance.value.Value;
+import dev.quorate.core.NodeId;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -19,11 +22,12 @@ import java.util.function.Consumer;
  * line, counts the lines, and records when each message is received.
  *
  * @param header the log's header
- * @param lines the number of lines after it
+ * @param nodes the nodes of the header, and those that join later
+ * @param lines the number of lines after the header
  * @param receipts when each message is received
  * @param kept all lines of a short log, so that it need not be parsed again; empty for a long log
  */
-record LogSurvey(LogHeader header, int lines, Receipts receipts, List<LogLine> kept) {
+record LogSurvey(LogHeader header, Set<NodeId> nodes, int lines, Receipts receipts, List<LogLine> kept) {
     /** Each line takes a few kilobytes of memory. */
     private static final int SHORT_LOG = 32_000;
 
@@ -37,6 +41,7 @@ record LogSurvey(LogHeader header, int lines, Receipts receipts, List<LogLine> k
         try (LogSource source = LogSource.open(files)) {
             Receipts receipts = new Receipts();
             List<LogLine> kept = new ArrayList<>();
+            Set<NodeId> nodes = new HashSet<>(source.header().nodes());
             int lines = 0;
             int run = 0;
             for (Optional<LogLine> line = source.next(); line.isPresent(); line = source.next()) {
@@ -47,6 +52,7 @@ record LogSurvey(LogHeader header, int lines, Receipts receipts, List<LogLine> k
                     kept.clear();
                 }
                 if (line.get() instanceof LogLine.Event event) {
+                    nodes.add(event.node());
                     Optional<Value> message = event.message();
                     if (message.isPresent()) {
                         receipts.put(run, Fingerprint.of(message.get()), lines);
@@ -62,7 +68,7 @@ record LogSurvey(LogHeader header, int lines, Receipts receipts, List<LogLine> k
                 throw new BadInputException(
                         files.get(0) + ": expected an event after Init, found none in the whole log");
             }
-            return new LogSurvey(source.header(), lines, receipts, kept);
+            return new LogSurvey(source.header(), nodes, lines, receipts, kept);
         }
     }
 }

@@ -13,6 +13,7 @@ import dev.quorate.core.NodeId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,19 +53,21 @@ final class LoggedSteps implements TraceSource {
 
     @Override
     public Object cluster() {
-        return TlcMaker.of(Value.set(names()));
+        return TlcMaker.of(Value.set(names(survey.nodes())));
     }
 
     @Override
     public Object order() {
-        return TlcMaker.of(Value.sequence(names()));
+        return TlcMaker.of(Value.sequence(names(survey.nodes())));
     }
 
-    private List<Value> names() {
-        return survey.header().nodes().stream()
-                .sorted()
-                .map(node -> Value.of(node.name()))
-                .toList();
+    @Override
+    public Object founders() {
+        return TlcMaker.of(Value.set(names(survey.header().nodes())));
+    }
+
+    private static List<Value> names(Collection<NodeId> nodes) {
+        return nodes.stream().sorted().map(node -> Value.of(node.name())).toList();
     }
 
     @Override

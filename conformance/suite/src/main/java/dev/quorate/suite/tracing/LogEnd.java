@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Mappers;
 import dev.quorate.core.NodeId;
+import dev.quorate.server.replica.NodeNames;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +50,7 @@ record LogEnd(long length, long lines, Map<NodeId, Long> clock) {
             for (long size = BLOCK; ; size *= 2) {
                 long start = Math.max(first.length(), in.length() - size);
                 String tail = read(in, start, in.length());
-                int end = endOfLastLine(tail, position);
+                int end = endOfLastLine(tail, self, position);
                 int begin = tail.lastIndexOf('\n', end - 2) + 1;
                 if (end > 0 && (begin > 0 || start == first.length())) {
                     return of(file, tail.substring(begin, end), start + end, self);
@@ -68,12 +69,16 @@ record LogEnd(long length, long lines, Map<NodeId, Long> clock) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    /** The end of the last complete line that needs no more than {@code position} records; 0 if there is none. */
-    private static int endOfLastLine(String text, long position) {
+    /**
+     * The end of the last complete line that needs no more than {@code position} records, or that belongs to an earlier
+     * data folder of the server; 0 if there is none.
+     */
+    private static int endOfLastLine(String text, NodeId self, long position) {
         int end = text.lastIndexOf('\n') + 1;
         while (end > 0) {
             int begin = text.lastIndexOf('\n', end - 2) + 1;
-            if (disk(text.substring(begin, end)) <= position) {
+            String line = text.substring(begin, end);
+            if (disk(line) <= position || !line.contains("\"node\":\"" + self + '"')) {
                 return end;
             }
             end = begin;
@@ -103,7 +108,7 @@ record LogEnd(long length, long lines, Map<NodeId, Long> clock) {
                 .forEach(count ->
                         clock.put(new NodeId(count.getKey()), count.getValue().longValue()));
         String of = node.path("node").asText(self.name());
-        if (!of.equals(self.name())) {
+        if (!NodeNames.server(new NodeId(of)).equals(NodeNames.server(self))) {
             throw new BadInputException(file + ": expected the log of " + self + ", found that of " + of);
         }
         return new LogEnd(length, node.path("seq").asLong(), clock);

@@ -2,6 +2,7 @@ package dev.quorate.suite.tracing;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.Tracing;
+import dev.quorate.server.replica.NodeNames;
 import dev.quorate.server.replica.ProtocolAdapter;
 import dev.quorate.server.replica.Tracer;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import java.util.function.Function;
 record LogTracing(List<NodeId> nodes, Function<NodeId, Path> file) implements Tracing {
     @Override
     public <S, E, M> Tracer<S, E, M> tracer(NodeId node, ProtocolAdapter<S, E, M> adapter) {
-        return new SpecTracer<>(node, nodes, adapter, file.apply(node));
+        return new SpecTracer<>(node, nodes, adapter, file.apply(NodeNames.server(node)));
     }
 
     /** Makes this module's log available to the server. */

@@ -95,7 +95,8 @@ class ClusterSimulationTest {
             assertEquals(Status.OK, validation.status(), () -> String.join("\n", validation.story()));
             events.putAll(validation.events());
         });
-        for (String event : List.of("Restart", "Replace", "Compact", "ReadIndex")) {
+        String newDisk = protocol.equals("raft") ? "ChangeMembership" : "Replace";
+        for (String event : List.of("Restart", newDisk, "Compact", "ReadIndex")) {
             assertTrue(events.getOrDefault(event, 0L) > 0, () -> event + " in " + events);
         }
     }

@@ -1,5 +1,6 @@
 package dev.quorate.server.members;
 
+import com.google.common.collect.Maps;
 import dev.quorate.core.NodeId;
 import java.util.Comparator;
 import java.util.Map;
@@ -66,35 +67,32 @@ record Founding(NodeId self, Roster own) {
         return new Decision.Join(new Roster(own.founders(), members));
     }
 
-    /** @param admitting the roster of a server that has accepted this one in place of another */
+    /** @param admitting the roster of a server that has accepted this one into a running cluster */
     private Decision replace(Map<NodeId, Notice> heard, Roster admitting) {
-        Roster roster = merge(admitting, heard);
         Member admitted = admitting.members().get(self);
+        // With Raft, another new server must not be taken for the node that it was before.
+        Roster roster = merge(admitting, admitted.isNewNode() ? Maps.filterValues(heard, Notice::hasJoined) : heard);
         long term = admitted.term();
         Set<NodeId> missing = without(roster.present().keySet());
-        Set<NodeId> objecting = new TreeSet<>();
         for (Notice notice : heard.values()) {
             if (notice.knows(self, folder())) {
                 missing.remove(notice.from());
                 term = Math.max(term, notice.term());
-                if (notice.objects()) {
-                    objecting.add(notice.from());
-                }
             }
         }
         if (!missing.isEmpty()) {
             return new Decision.Wait("waiting for server " + Roster.names(missing)
                     + ": all servers must hear that this one has a new data folder. If that server is lost, start it"
                     + " with an empty data folder, too");
-        } else if (!objecting.isEmpty()) {
-            return new Decision.Wait("waiting for server " + Roster.names(objecting)
-                    + ": it must hear that the cluster has removed the old server " + self
-                    + ". If this lasts, run `quorate admin remove " + self + "`, and then `quorate admin replace "
-                    + self + "`");
         }
         String address = own.members().get(self).address();
-        return new Decision.Join(
-                roster.with(self, new Member(admitted.generation(), admitted.folder(), address, term)));
+        return new Decision.Join(roster.with(
+                self,
+                new Member(
+                        admitted.generation(),
+                        admitted.folder(),
+                        address,
+                        admitted.isNewNode() ? Member.NEW_NODE : term)));
     }
 
     /** The knowledge of all servers together. A new server knows best which folder it has. */

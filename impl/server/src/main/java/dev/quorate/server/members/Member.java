@@ -10,11 +10,15 @@ import dev.quorate.server.wire.Utf8;
  *     cluster yet has 0
  * @param folder the identity of its data folder; 0 if the member was removed
  * @param address where other servers and clients reach it
- * @param term the term, ballot or epoch in which the cluster has accepted the folder; 0 for founders
+ * @param term the term, ballot or epoch in which the cluster has accepted the folder in place of another one; 0 for
+ *     founders, and {@link #NEW_NODE} if the folder takes the place of no other
  */
 public record Member(int generation, long folder, @Utf8 String address, long term) {
     /** The generation of the data folders with which a cluster begins. */
     private static final int FOUNDER = 1;
+
+    /** In place of the term of a data folder that is a new node to the protocol, as with Raft. */
+    static final long NEW_NODE = -1;
 
     /** In place of a server that was never a member. */
     static final Member NOBODY = new Member(FOUNDER, 0, "", 0);
@@ -27,6 +31,15 @@ public record Member(int generation, long folder, @Utf8 String address, long ter
     /** Whether the cluster began with this data folder. */
     public boolean isFounder() {
         return generation == FOUNDER;
+    }
+
+    /** Whether this data folder continues the node of a lost one, as with Multi-Paxos and Zab. */
+    public boolean isSuccessor() {
+        return !isFounder() && !isNewNode();
+    }
+
+    boolean isNewNode() {
+        return term == NEW_NODE;
     }
 
     boolean hasJoined() {

@@ -221,7 +221,10 @@ public final class Membership implements Service, Transport.Handler {
             Introduction applicant = applicants.get(id);
             if (applicant != null && isOut(id)) {
                 Member before = roster.member(id).orElse(Member.NOBODY);
-                long term = replica.map(one -> one.status().term()).orElse(0L);
+                Turns own = replica.orElseThrow();
+                long term = own.configuration().isPresent()
+                        ? Member.NEW_NODE
+                        : own.status().term();
                 change(roster.with(id, before.next(applicant.folder(), applicant.address(), term)));
             }
         });
@@ -272,7 +275,7 @@ public final class Membership implements Service, Transport.Handler {
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
         }
-        if (joined && replica.isEmpty() && !roster.members().get(self).isFounder()) {
+        if (joined && replica.isEmpty() && roster.members().get(self).isSuccessor()) {
             // The replica begins after this turn. Only then is it known in which term.
             return now;
         }
@@ -306,24 +309,13 @@ public final class Membership implements Service, Transport.Handler {
         boolean told = false;
         for (NodeId peer : connected) {
             if (untold.remove(peer) || asks) {
-                network.send(peer, new Notice(self, roster, term, recovering, mayCountOn(peer), asks).encode());
+                network.send(peer, new Notice(self, roster, term, recovering, asks).encode());
                 told = true;
             }
         }
         if (told) {
             network.flush();
         }
-    }
-
-    /**
-     * Whether the log may still have a server as a member. A leader may have begun to add a server again that was removed.
-     * If the server then loses its disk, the leader counts entries that are gone.
-     */
-    private boolean mayCountOn(NodeId id) {
-        return replica.filter(one -> one.status().lastIndex() > 0)
-                .flatMap(Turns::configuration)
-                .filter(now -> !now.excludes(id))
-                .isPresent();
     }
 
     private void hear(Notice notice) {
@@ -333,14 +325,15 @@ public final class Membership implements Service, Transport.Handler {
         if (notice.hasJoined() && !notice.recovering()) {
             joinedWith.put(notice.from(), notice.sender().folder());
         }
-        if (joined) {
-            // Others may know that this server was replaced or removed. Then they refuse it, but it stays who it is.
-            Member me = roster.members().get(self);
-            change(roster.merge(notice.roster()).with(self, me));
-        } else {
+        if (!joined) {
             heard.put(notice.from(), notice);
             roster = roster.with(notice.from(), notice.sender());
             decide();
+        } else if (notice.hasJoined()) {
+            // Only a member is believed: a new server also names other new ones, which nobody has admitted.
+            // Others may know that this server was replaced or removed. Then they refuse it, but it stays who it is.
+            Member me = roster.members().get(self);
+            change(roster.merge(notice.roster()).with(self, me));
         }
     }
 

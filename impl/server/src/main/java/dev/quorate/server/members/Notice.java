@@ -12,11 +12,9 @@ import dev.quorate.server.wire.Encoder;
  * @param from the sender
  * @param term the sender's current term, ballot or epoch; 0 before it takes part
  * @param recovering whether the sender has replaced another server, and does not fully take its place yet
- * @param objects whether the receiver must not take the place of another server yet, because the sender may still count
- *     on what that one had
  * @param asks whether the sender wants an answer
  */
-record Notice(NodeId from, Roster roster, long term, boolean recovering, boolean objects, boolean asks) {
+record Notice(NodeId from, Roster roster, long term, boolean recovering, boolean asks) {
     /** Whether the sender takes part in the protocol. */
     boolean hasJoined() {
         return sender().hasJoined();
@@ -35,12 +33,12 @@ record Notice(NodeId from, Roster roster, long term, boolean recovering, boolean
     byte[] encode() {
         Encoder out = Service.Kind.MEMBERS.begin(new Encoder());
         Roster.FORMAT.write(out, roster);
-        return out.number(term).bool(recovering).bool(objects).bool(asks).toBytes();
+        return out.number(term).bool(recovering).bool(asks).toBytes();
     }
 
     /** Decodes what follows the first byte. */
     static Notice decode(NodeId from, Decoder in) {
-        Notice notice = new Notice(from, Roster.FORMAT.read(in), in.counter(), in.bool(), in.bool(), in.bool());
+        Notice notice = new Notice(from, Roster.FORMAT.read(in), in.counter(), in.bool(), in.bool());
         in.end();
         in.check(notice.roster.members().containsKey(from), "the sender among the members");
         return notice;

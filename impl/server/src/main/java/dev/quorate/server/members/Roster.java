@@ -1,6 +1,7 @@
 package dev.quorate.server.members;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.replica.NodeNames;
 import dev.quorate.server.wire.ByteFormat;
 import dev.quorate.server.wire.RecordFormats;
 import java.nio.ByteBuffer;
@@ -49,6 +50,14 @@ public record Roster(Set<NodeId> founders, Map<NodeId, Member> members) {
     /** The entry of a server that is or was a member. */
     public Optional<Member> member(NodeId id) {
         return Optional.ofNullable(members.get(id));
+    }
+
+    /** The name by which the protocol knows the present data folder of a server. */
+    public NodeId node(NodeId id) {
+        return member(id)
+                .filter(Member::isNewNode)
+                .map(one -> NodeNames.of(id, one.folder()))
+                .orElse(id);
     }
 
     Roster with(NodeId id, Member member) {

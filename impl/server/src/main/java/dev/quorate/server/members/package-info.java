@@ -41,8 +41,11 @@
  * one. A server says that it has accepted a folder only after it has closed the connections with the old server, and has handled
  * all messages that had arrived on them. So nothing from the old server arrives after the new one has begun.
  *
- * <p>What the new server may do then is up to the protocol. With Raft, the old server must be removed before, and every
- * other server must know that this is committed; the new one is added as a learner. With Multi-Paxos and Zab, the new server stays a member. In each
- * case it begins above the terms, ballots or epochs of all others; see {@link dev.quorate.core.ReplicatedLog#replace}.
+ * <p>With Multi-Paxos and Zab, the new server continues the node of the old one. It begins above the ballots or epochs of
+ * all others; see {@link dev.quorate.core.ReplicatedLog#replace}.
+ *
+ * <p>With Raft, a new folder is a new node, with {@linkplain dev.quorate.server.replica.NodeNames a name of its own}. The
+ * leader removes the old node, and adds the new one as a learner. Raft is safe without the wait for all servers. But a
+ * server that had not heard of the new folder would refuse it, even if the two were the only majority.
  */
 package dev.quorate.server.members;

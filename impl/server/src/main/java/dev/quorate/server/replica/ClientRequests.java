@@ -159,10 +159,10 @@ public final class ClientRequests<S, E> {
     }
 
     private Optional<NodeId> leader() {
-        return driver.status().leader();
+        return driver.status().leader().map(NodeNames::server);
     }
 
     private boolean leads() {
-        return leader().equals(Optional.of(self));
+        return driver.status().leader().equals(Optional.of(self));
     }
 }

@@ -1,11 +1,12 @@
 package dev.quorate.server.replica;
 
 import dev.quorate.core.NodeId;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The members of a cluster, as the protocol counts them.
+ * The members of a cluster, as the protocol counts them: nodes, not servers; see {@link NodeNames}.
  *
  * @param voters the members that vote
  * @param learners the members that receive the log but do not vote
@@ -26,13 +27,21 @@ public record Configuration(Set<NodeId> voters, Set<NodeId> learners, boolean co
         return members;
     }
 
-    /** Whether it is committed that a server is no member. */
-    public boolean excludes(NodeId node) {
-        return committed && role(node) == Role.REMOVED;
+    /** The members that are data folders of a server, including lost ones. */
+    public List<NodeId> nodesOf(NodeId server) {
+        return members().stream()
+                .filter(node -> NodeNames.server(node).equals(server))
+                .toList();
+    }
+
+    /** Whether it is committed that no data folder of a server is a member. */
+    public boolean excludes(NodeId server) {
+        return committed && role(server) == Role.REMOVED;
     }
 
     /** The role of a server. */
-    public Role role(NodeId node) {
-        return voters.contains(node) ? Role.VOTER : learners.contains(node) ? Role.LEARNER : Role.REMOVED;
+    public Role role(NodeId server) {
+        List<NodeId> nodes = nodesOf(server);
+        return nodes.isEmpty() ? Role.REMOVED : nodes.stream().anyMatch(voters::contains) ? Role.VOTER : Role.LEARNER;
     }
 }

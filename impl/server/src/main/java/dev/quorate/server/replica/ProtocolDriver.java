@@ -8,6 +8,7 @@ import dev.quorate.server.wire.Encoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -113,7 +114,7 @@ public final class ProtocolDriver<S, E, M> {
         for (M message : step.messages()) {
             // Sorted, so that two runs with the same seed are identical.
             for (NodeId to : new TreeSet<>(adapter.log().receivers(message))) {
-                outbox.add(new Outgoing<>(to, message, clock));
+                outbox.add(new Outgoing<>(NodeNames.server(to), message, clock));
             }
         }
         adapter.timing().stepped(before, event, state, alarms);
@@ -129,9 +130,13 @@ public final class ProtocolDriver<S, E, M> {
         }
     }
 
-    /** Tells the core which others are fetching this node's snapshot. */
-    void fetching(Set<NodeId> others) {
-        adapter.timing().fetching(self, others);
+    /** Tells the core which servers are fetching this node's snapshot. */
+    void fetching(Set<NodeId> servers) {
+        Optional<Configuration> now = adapter.features().configuration(state);
+        Set<NodeId> nodes = new TreeSet<>();
+        servers.forEach(
+                server -> nodes.addAll(now.map(all -> all.nodesOf(server)).orElse(List.of(server))));
+        adapter.timing().fetching(self, nodes);
     }
 
     /** Makes all steps durable. Only then may their messages be sent. */

@@ -163,6 +163,7 @@ public final class Replica<S, E, M> implements Turns {
     /**
      * Creates a replica that continues from what is on disk.
      *
+     * @param self its node in the protocol; see {@link NodeNames}
      * @param mailbox receives the inputs; see {@link Options#mailbox}
      * @param machine a state in which nothing is applied, and whose {@code condense} the adapter uses
      * @param services the other parts of the server that exchange messages with other servers
@@ -334,6 +335,7 @@ public final class Replica<S, E, M> implements Turns {
         }
         M message = envelope.message();
         if (!adapter.log().receivers(message).contains(self)) {
+            // It may be meant for an earlier data folder of this server.
             return;
         }
         E event = adapter.log().receive(self, message);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The status of a replica.
+ * The status of a replica. It names servers, and not their {@linkplain NodeNames nodes}.
  *
  * @param leader the leader, as far as the replica knows
  * @param term its current term, ballot or epoch
@@ -28,9 +28,9 @@ public record ReplicaStatus(
         List<@Utf8 String> alarms) {
     static ReplicaStatus of(NodeId node, String protocol, Status log, AppliedState<?, ?> machine, List<String> alarms) {
         return new ReplicaStatus(
-                node,
+                NodeNames.server(node),
                 protocol,
-                log.leader(),
+                log.leader().map(NodeNames::server),
                 log.term(),
                 log.lastIndex(),
                 log.commitIndex(),

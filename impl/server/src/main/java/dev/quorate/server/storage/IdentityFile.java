@@ -18,8 +18,11 @@ import java.util.regex.Pattern;
  * @param format the format of the folder as a whole. It also covers what the records in the log mean
  */
 record IdentityFile(FolderIdentity identity, long secret, long format) {
-    /** Format 4 adds the decisions of leaders to the log. A release that reads only format 3 would skip them. */
-    static final int FORMAT = 4;
+    /**
+     * Format 4 adds the decisions of leaders to the log. A release that reads only format 3 would skip them. Format 5 has
+     * members that are named after their data folders.
+     */
+    static final int FORMAT = 5;
 
     private static final int OLDEST_FORMAT = 3;
 

@@ -1,9 +1,10 @@
 package dev.quorate.server.members;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Maps;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.members.Founding.Decision;
 import dev.quorate.server.peers.Introduction;
@@ -63,7 +64,7 @@ class FoundingTest {
 
         Server hear(Server from) {
             Map<NodeId, Notice> more = new TreeMap<>(heard);
-            more.put(from.id, new Notice(from.id, from.roster(), 0, false, false, false));
+            more.put(from.id, new Notice(from.id, from.roster(), 0, false, false));
             return new Server(id, folder, saved, more);
         }
 
@@ -204,25 +205,27 @@ class FoundingTest {
     }
 
     @Test
-    void aServerDoesNotReplaceAnotherOneThatMayStillCount() {
-        Server old = Server.fresh(IDS.get(0), 1);
-        Server other = new Server(
-                IDS.get(1),
-                2,
-                Optional.of(new Roster(
-                        Set.of(old.id, IDS.get(1)),
-                        Map.of(old.id, new Member(1, 1, "", 0), IDS.get(1), new Member(1, 2, "", 0)))),
-                Map.of());
-        Server replacement = Server.fresh(old.id, 3);
-        Founding founding = new Founding(replacement.id, replacement.own());
-        Roster admitting = other.admit(replacement).roster();
-        Notice objecting = new Notice(other.id, admitting, 4, false, true, true);
-        Notice agreeing = new Notice(other.id, admitting, 5, false, false, true);
+    void aSuccessorKeepsTheNameAndBeginsInTheLatestTerm() {
+        Roster joined = afterTwoLosses(4);
+        assertEquals(IDS.get(0), joined.node(IDS.get(0)));
+        assertEquals(5, joined.members().get(IDS.get(0)).term());
+    }
 
-        Decision.Wait wait = assertInstanceOf(Decision.Wait.class, founding.decide(Map.of(other.id, objecting)));
-        assertTrue(wait.why().startsWith("waiting for server 2: it must hear"), wait.why());
-        Decision.Join join = assertInstanceOf(Decision.Join.class, founding.decide(Map.of(other.id, agreeing)));
-        assertEquals(5, join.roster().members().get(old.id).term());
+    @Test
+    void aNewNodeHasANewNameAndTakesNoOtherEmptyFolderForAFounder() {
+        Roster joined = afterTwoLosses(Member.NEW_NODE);
+        assertNotEquals(IDS.get(0), joined.node(IDS.get(0)));
+        assertEquals(3, joined.members().get(IDS.get(2)).folder());
+    }
+
+    /** The roster with which server 1 joins. Server 2 has admitted it, and is in term 5. Server 3 is empty, too. */
+    private static Roster afterTwoLosses(long admittedIn) {
+        Server first = Server.fresh(IDS.get(0), 4);
+        Roster admitting = Roster.founded(Maps.toMap(IDS, id -> ""), id -> IDS.indexOf(id) + 1L)
+                .with(first.id, new Member(2, first.folder, "", admittedIn));
+        Server informed = first.hear(Server.fresh(IDS.get(2), 6).hear(first));
+        informed.heard.put(IDS.get(1), new Notice(IDS.get(1), admitting, 5, false, false));
+        return informed.decide().saved.orElseThrow();
     }
 
     private static Set<World> explore(World start, Function<World, List<World>> next, Predicate<World> invariant) {

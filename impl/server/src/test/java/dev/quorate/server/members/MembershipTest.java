@@ -64,10 +64,21 @@ class MembershipTest {
         assertEquals(Optional.empty(), one.introduced(THREE, stranger));
     }
 
+    @Test
+    void aServerThatHasNotJoinedCannotBringAnotherOne() {
+        hears(TWO, 2);
+        NodeId four = new NodeId("4");
+        hears(THREE, FOUNDED.with(THREE, new Member(0, NEW_FOLDER, "c:1", 0)).with(four, new Member(0, 4, "d:1", 0)));
+        assertEquals(Optional.empty(), one.roster().member(four));
+    }
+
     /** @param generation the one that the sender gives the new folder */
     private void hears(NodeId from, int generation) {
-        Roster roster = FOUNDED.with(THREE, new Member(generation, NEW_FOLDER, "c:1", 0));
-        Decoder in = new Decoder(ByteBuffer.wrap(new Notice(from, roster, 1, false, false, false).encode()));
+        hears(from, FOUNDED.with(THREE, new Member(generation, NEW_FOLDER, "c:1", 0)));
+    }
+
+    private void hears(NodeId from, Roster roster) {
+        Decoder in = new Decoder(ByteBuffer.wrap(new Notice(from, roster, 1, false, false).encode()));
         assertEquals(Service.Kind.MEMBERS, Service.Kind.read(in));
         one.receive(from, in);
         one.turn(0);

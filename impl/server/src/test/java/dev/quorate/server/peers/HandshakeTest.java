@@ -64,7 +64,7 @@ class HandshakeTest {
         assertRefused(
                 new Frame(FrameType.HELLO, later),
                 Refusal.Reason.VERSION,
-                "expected frames of version 5, found version 6");
+                "expected frames of version 6, found version 7");
     }
 
     @Test
