@@ -63,7 +63,6 @@ Next ==
     \/ \E n, p \in Node : SendAppendEntries(n, p) \/ TransferLeadership(n, p)
     \/ \E n \in Node : \E index \in 1..nodes[n].commitIndex : Compact(n, index)
     \/ \E n, p \in Node, as \in {"Voter", "Learner", "Removed"} : ChangeMembership(n, p, as)
-    \/ \E n \in Node : \E term \in {nodes[p].currentTerm : p \in Node} : MayReplace(n, term) /\ Replace(n, term)
     \/ \E m \in network : Receive(m) \/ Lose(m)
 
 Spec == Init /\ [][Next]_vars
@@ -159,6 +158,9 @@ LogMatching ==
                 TermAt(one, i) = TermAt(other, i) =>
                     EntriesBetween(one, first, i) = EntriesBetween(other, first, i)
 
+\* The log of all committed entries.
+CommittedLog == [snapshot |-> InitialSnapshot, entries |-> [i \in DOMAIN committed |-> committed[i].entry]]
+
 \* The committed commands up to an index.
 CommittedCommands(index) == Commands([i \in 1..index |-> committed[i].entry])
 
@@ -209,20 +211,16 @@ LeaderAppendOnly ==
                  /\ LastIndex(after) >= LastIndex(before)
                  /\ \A i \in after.snapshot.lastIndex + 1..LastIndex(before) : EntryAt(after, i) = EntryAt(before, i)]_vars
 
-\* A term only decreases if the node loses its disk.
+\* A term never decreases.
 TermMonotonic ==
-    [][\A n \in Node :
-          LET term == nodes'[n].currentTerm
-          IN  term >= nodes[n].currentTerm \/ (MayReplace(n, term) /\ Replace(n, term))]_vars
+    [][\A n \in Node : nodes'[n].currentTerm >= nodes[n].currentTerm]_vars
 
 \* A commit index only decreases by a restart, and then not below the end of the snapshot. The
-\* snapshot only moves back if the node loses its disk.
+\* snapshot never moves back.
 CommitIndexMonotonic ==
     [][\A n \in Node :
-          LET term == nodes'[n].currentTerm
-          IN  \/ /\ nodes'[n].commitIndex >= nodes[n].commitIndex \/ Restart(n)
-                 /\ nodes'[n].log.snapshot.lastIndex >= nodes[n].log.snapshot.lastIndex
-              \/ MayReplace(n, term) /\ Replace(n, term)]_vars
+          /\ nodes'[n].commitIndex >= nodes[n].commitIndex \/ Restart(n)
+          /\ nodes'[n].log.snapshot.lastIndex >= nodes[n].log.snapshot.lastIndex]_vars
 
 \* A follower has all entries that the leader believes it has.
 MatchedIsHeld ==

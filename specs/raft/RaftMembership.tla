@@ -11,6 +11,11 @@
 (* Joint consensus (section 4.3), which allows arbitrary changes, is left  *)
 (* out. It would need two quorums wherever one is needed now, and a        *)
 (* sequence of single changes leads to the same result.                    *)
+(*                                                                         *)
+(* A node is one disk. If the disk is lost, the node takes no more steps,  *)
+(* and the cluster removes it. A new disk is another element of Node, as   *)
+(* in etcd and in Kafka (KIP-853). No configuration names it before it is  *)
+(* added, so until then it does not stand for election (MayStand).         *)
 (***************************************************************************)
 EXTENDS RaftNodes
 
@@ -57,58 +62,4 @@ ChangeMembership(n, p, as) ==
                                 !.leading.acked = ForMembers(n, s, @, 0),
                                 !.leading.active = @ \cap Members(configuration),
                                 !.leading.expired = s.leading.round]), {})
-
------------------------------------------------------------------------------
-\* Servers that have lost their disk.
-
-\* A server that starts with an empty disk. Replaceable.
-Blank(term) == [InitialNode EXCEPT !.currentTerm = term]
-
-\* The server of node n starts with an empty disk. Its log and its votes are gone, although a quorum
-\* may have relied on them. This is only safe under the conditions of MayReplace. See
-\* LeaderCompleteness and StateMachineSafety.
-Replace(n, term) ==
-    Step(n, Blank(term), {})
-
-\* The log of all committed entries.
-CommittedLog == [snapshot |-> InitialSnapshot, entries |-> [i \in DOMAIN committed |-> committed[i].entry]]
-
-\* Has a leader begun to add node n again, since it was removed in this term? Then it may have heard from the old server,
-\* and count entries that were on the lost disk. Replaceable.
-IsAddedAgain(n, term) ==
-    \E p \in Node :
-        /\ nodes[p].role = "Leader"
-        /\ nodes[p].currentTerm >= term
-        /\ n \in Members(Configuration(nodes[p]))
-
-\* Could node n, with an empty log, elect a candidate that has missed the committed entry at index i?
-\* Such a candidate may still count n as a voter. Replaceable.
-CouldElectStale(n, i) ==
-    LET stale == {p \in Node \ {n} : ~Agrees(nodes[p].log, i, committed[i].entry.term)}
-    IN  \E p \in stale : IsQuorum(Configuration(nodes[p]), stale \cup {n})
-
-\* Has the cluster removed node n, and committed the removal in this term or an earlier one?
-IsRemoved(n, term) ==
-    \E i \in DOMAIN committed :
-        /\ committed[i].by <= term
-        /\ \A j \in i..Len(committed) : n \notin Members(ConfigurationAt(CommittedLog, j))
-        /\ ~IsAddedAgain(n, committed[i].by)
-        /\ ~CouldElectStale(n, i)
-
-\* May messages from or to node n still arrive?
-HasMessages(n) == \E m \in network : n \in {m.from, m.to}
-
-\* When may a server start with an empty disk under the id of node n? The node itself cannot know,
-\* so the other servers ensure these conditions:
-\*  - The cluster has removed n, and the removal is committed. Until then, the server sends
-\*    nothing. Afterwards, it is a new node, which joins as a learner.
-\*  - It starts in a term in which the others know of the removal. An earlier leader that does not
-\*    know of it would count n, so n must not obey that leader.
-\*  - The nodes that have missed the removal are no quorum, even with n. Our server demands more:
-\*    every other server must know of it.
-\*  - No message from or to the old server arrives. A connection belongs to one data folder, and
-\*    ends with it.
-\*
-\* Replaceable.
-MayReplace(n, term) == IsRemoved(n, term) /\ ~HasMessages(n)
 =============================================================================

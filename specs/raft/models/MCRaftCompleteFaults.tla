@@ -18,6 +18,15 @@ ForgetTerm(s) == [Follower(s) EXCEPT !.commitIndex = s.log.snapshot.lastIndex, !
 \* For Durable: the vote is not written to disk.
 ForgetVote(s) == [Follower(s) EXCEPT !.commitIndex = s.log.snapshot.lastIndex, !.votedFor = None]
 
+\* For Durable: once the cluster has a second voter, a disk is lost, and an empty one takes its name.
+ForgetAll(s) ==
+    IF Cardinality(ConfigurationAt(s.log, s.commitIndex).voters) > 1
+    THEN InitialNode
+    ELSE [Follower(s) EXCEPT !.commitIndex = s.log.snapshot.lastIndex]
+
+\* For HasCaughtUp: an empty node becomes a voter.
+AnyNode(s, p) == TRUE
+
 \* For UpToDate: the first candidate that asks gets the vote.
 AnyLog(log, lastLogIndex, lastLogTerm) == TRUE
 

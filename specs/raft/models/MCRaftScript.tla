@@ -12,7 +12,7 @@
 (* the Java code can be compared with it. The constraint IsDue continues   *)
 (* only after the event of the script.                                     *)
 (***************************************************************************)
-EXTENDS MCRaftReplaced, RaftCauses, RaftScripts
+EXTENDS MCRaftCompleteFaults, RaftCauses, RaftScripts
 
 CONSTANTS
     Chosen,     \* the names of the scripts to follow
@@ -83,7 +83,6 @@ Happens ==
       [] due.type = "SendAppendEntries"  -> SendAppendEntries(due.node, due.peer)
       [] due.type = "Compact"            -> Compact(due.node, due.index)
       [] due.type = "ChangeMembership"   -> ChangeMembership(due.node, due.member, due.as)
-      [] due.type = "Replace"            -> MayReplace(due.node, due.term) /\ Replace(due.node, due.term)
       [] due.type = "Restart"            -> Restart(due.node)
       [] due.type = "Receive"            -> Receive(due.message)
       [] OTHER                           -> FALSE
@@ -101,7 +100,7 @@ NearNext ==
 
 NearSpec == ScriptInit /\ [][NearNext]_scriptVars
 
-EveryEventNext == Plan \/ ((MCNext \/ ("Replace" \notin Without /\ Replaces)) /\ Then)
+EveryEventNext == Plan \/ (MCNext /\ Then)
 
 EveryEventSpec == ScriptInit /\ [][EveryEventNext]_scriptVars
 

@@ -24,10 +24,9 @@ ContactIsKept ==
           LET s == nodes[n]
               t == nodes'[n]
           IN  s.role = "Follower" /\ s.leader # None /\ t.role = "Follower" /\ t.leader = None /\ t.currentTerm > s.currentTerm =>
-                 \/ t = Blank(t.currentTerm)
-                 \/ \E m \in network :
-                       /\ m.to = n /\ m.term = t.currentTerm
-                       /\ m.type = "TimeoutNow" \/ (m.type = "RequestVote" /\ m.transfer)]_vars
+                 \E m \in network :
+                    /\ m.to = n /\ m.term = t.currentTerm
+                    /\ m.type = "TimeoutNow" \/ (m.type = "RequestVote" /\ m.transfer)]_vars
 
 \* A node remembers its vote for as long as the vote can count.
 VotesAreRemembered ==

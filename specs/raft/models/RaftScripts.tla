@@ -29,7 +29,6 @@ Write(n)         == Do([type |-> "ClientRequest", node |-> n, command |-> CHOOSE
 Send(n, p)       == Do([type |-> "SendAppendEntries", node |-> n, peer |-> p])
 Snap(n, index)   == Do([type |-> "Compact", node |-> n, index |-> index])
 Make(n, p, as)   == Do([type |-> "ChangeMembership", node |-> n, member |-> p, as |-> as])
-NewDisk(n, term) == Do([type |-> "Replace", node |-> n, term |-> term])
 Reboot(n)        == Do([type |-> "Restart", node |-> n])
 Expect(n, facts) == Do([type |-> "Expect", of |-> n, facts |-> facts])
 Arrive           == Do(Pause)
@@ -58,9 +57,6 @@ StartOfFive == Stand(A) \o Send(A, B) \o Send(A, C) \o Send(A, D) \o Send(A, E) 
 
 \* A is cut off and goes on leading. B leads in term 2, and commits its first entry with C.
 Usurp == Forget(C) \o Cut({A}, Stand(B) \o Send(B, C))
-
-\* A removes C, which then gets an empty disk.
-ReplaceC == Make(A, C, "Removed") \o Send(A, B) \o NewDisk(C, 1) \o Expect(C, [last |-> 0])
 
 Scripts == [
     \* The answer to a snapshot confirms a read. Then its receiver confirms a read of the next leader.
@@ -145,40 +141,6 @@ Scripts == [
         Write(A) \o Send(A, C) \o Reboot(A) \o Reboot(C) \o Stand(A) \o Reboot(A) \o Stand(A)
         \o Send(A, B) \o Send(A, B) \o Expect(B, [last |-> 3]) \o Leads(A, 3, 0) \o Send(A, B) \o Leads(A, 3, 4),
 
-    \* Old and new server of a node each confirm a read, the new one with an empty log.
-    ReadsReplaced |->
-        Read(A) \o Send(A, C) \o ReplaceC \o Read(A) \o Make(A, C, "Voter") \o Expect(A, [round |-> 3, confirmed |-> 2])
-        \o Send(A, C) \o Expect(A, [confirmed |-> 3, commit |-> 2]) \o Send(A, C) \o Leads(A, 1, 3),
-
-    \* The new server gets a snapshot in which it is no member.
-    SnapshotsReplaced |->
-        ReplaceC \o Snap(A, 2) \o Make(A, C, "Learner") \o Send(A, C) \o Send(A, C)
-        \o Expect(C, [snapshot |-> 2, voters |-> {A, B}, learners |-> {}]) \o Send(A, C) \o Expect(C, [learners |-> {C}]),
-
-    \* A node is removed and replaced while it believes that it leads. It becomes a learner, then a voter.
-    MembershipReplaced |->
-        Usurp \o Make(B, A, "Removed") \o Send(B, C) \o Leads(A, 1, 1) \o NewDisk(A, 2)
-        \o Make(B, A, "Learner") \o Send(B, A) \o Send(B, A) \o Send(B, C) \o Make(B, A, "Voter") \o Send(B, A) \o Leads(B, 2, 5),
-
-    \* The leader hands over to the new server while that is still empty.
-    TransferReplaced |->
-        ReplaceC \o Make(A, C, "Voter") \o Transfer(A, C) \o Send(A, C) \o Send(A, C) \o Send(C, A) \o Send(C, A) \o Leads(C, 2, 4),
-
-    \* The new server restarts before and after it gets the log. Then the leader restarts.
-    RestartsReplaced |->
-        ReplaceC \o Reboot(C) \o Make(A, C, "Voter") \o Send(A, C) \o Send(A, C) \o Reboot(C) \o Reboot(A)
-        \o Stand(C) \o Send(C, A) \o Send(C, A) \o Leads(C, 2, 4),
-
-    \* The vote of the empty server elects the leader again.
-    ReelectionReplaced |->
-        ReplaceC \o Make(A, C, "Voter") \o StepDown(A) \o Stand(A) \o Expect(C, [term |-> 2, last |-> 0])
-        \o Send(A, C) \o Send(A, C) \o Send(A, C) \o Leads(A, 2, 4),
-
-    \* A misses its own removal and that of C. If C could get an empty disk now, it would elect A.
-    StaleCandidate |->
-        Usurp \o Make(B, A, "Removed") \o Send(B, C) \o Make(B, C, "Removed") \o Leads(B, 2, 4) \o NewDisk(C, 2)
-        \o StepDown(A) \o Cut({B}, Stand(A) \o Stand(A)) \o Leads(A, 3, 1),
-
     \* A leader that removes itself does not count in its own quorum check. It leads again to commit this.
     LeaderLeaves |->
         Make(A, A, "Removed") \o Check(A) \o Send(A, B) \o Leads(A, 1, 1) \o Check(A) \o Expect(A, [role |-> "Follower"])
@@ -225,10 +187,5 @@ Scripts == [
 -----------------------------------------------------------------------------
 \* Sets of scripts.
 
-WithNewDisks ==
-    {"ReadsReplaced", "SnapshotsReplaced", "MembershipReplaced", "TransferReplaced", "RestartsReplaced", "ReelectionReplaced"}
-
-WithThreeNodes == DOMAIN Scripts \ {"FiveNodes", "StaleCandidate"}
-
-WithOldDisks == WithThreeNodes \ WithNewDisks
+WithThreeNodes == DOMAIN Scripts \ {"FiveNodes"}
 =============================================================================

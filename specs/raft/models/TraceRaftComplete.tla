@@ -8,8 +8,4 @@ EXTENDS RaftComplete, TraceLog
 \* For MaxBatch and Window: the value in the log's header, or else that of the Java code.
 LogMaxBatch == LogConstant("MaxBatch", 8)
 LogWindow == LogConstant("Window", 32)
-
-\* Replaces this action of Next.  The other servers decide whether a node may be replaced, not the
-\* node itself.
-LogNext == \E n \in Node, term \in Nat : Replace(n, term)
 =============================================================================

@@ -324,14 +324,6 @@ raft-complete/any-log:
   depth: 35
   trace: any-log
 
-raft-complete/back-before-committed:
-  about: >-
-    Planted fault: an emptied server comes back before its removal is committed.
-  like: replaced-three-nodes
-  with: MaxLog = 2  MaxEntries = 9  MayReplace <- BeforeCommitted
-  violates: StateMachineSafety
-  distinct: 2021
-
 raft-complete/change-at-once:
   about: >-
     Planted fault: a leader changes the members before it has committed an entry. This is the cause of `two-majorities`.
@@ -396,21 +388,22 @@ raft-complete/elected-by-learner:
 
 raft-complete/emptied:
   about: >-
-    A server loses its disk, and comes back at once under its old id. It votes for a leader that lacks a committed
-    entry, which is lost.
-  like: replaced-three-nodes
+    Planted fault: the founder of a cluster that has grown loses its disk, and comes back under its old name. It is a
+    quorum of the first configuration, so it elects itself, and commits other entries.
+  like: learners
+  module: MCRaftCompleteFaults
   with: |
-    MaxLog = 2  MaxEntries = 9  Without = {"Compact", "ChangeMembership", "TransferLeadership", "AbortTransfer",
-    "ReadIndex", "LeaseExpires", "CheckQuorum", "Restart", "ClientRequest"}  MayReplace <- StillMember
+    Without = {"Compact", "TransferLeadership", "AbortTransfer", "ReadIndex", "LeaseExpires", "CheckQuorum"}
+    Durable <- ForgetAll  INVARIANT StateMachineSafety
   violates: StateMachineSafety
-  distinct: 8095
+  distinct: 2907
 
 raft-complete/empty-voter:
   about: >-
     Planted fault: a node becomes a voter before it has caught up. A leader may need it for a quorum, and then commits
     nothing until it has the log.
   like: learners
-  module: MCRaftReplaced
+  module: MCRaftCompleteFaults
   with: HasCaughtUp <- AnyNode  PROPERTY VotersHaveCaughtUp
   violates: VotersHaveCaughtUp
   distinct: 7
@@ -619,15 +612,6 @@ raft-complete/nobody-is-asked:
   depth: 39
   trace: nobody-is-asked
 
-raft-complete/old-messages-count:
-  about: >-
-    Planted fault: an answer of the old server still arrives. The leader believes that the new one has entries which it
-    lacks.
-  like: replaced
-  with: MayReplace <- OldMessagesCount  PROPERTY AnswersAreTrue
-  violates: AnswersAreTrue
-  distinct: 538
-
 raft-complete/old-round:
   about: >-
     Planted fault, which this spec once had: a refusal repeats the round of a message from an earlier term. The same
@@ -704,44 +688,6 @@ raft-complete/replaced-by-snapshot:
   distinct: 8548
   depth: 31
   trace: replaced-by-snapshot
-
-raft-complete/replaced-in-earlier-term:
-  about: >-
-    Planted fault: a server with an empty disk begins in an earlier term than that in which it was removed.
-  like: replaced
-  with: Blank <- InNoTerm  PROPERTY TermGoesWithDisk
-  violates: TermGoesWithDisk
-  distinct: 507
-
-raft-complete/replaced-beside-stale:
-  about: >-
-    Planted fault: a server is replaced while a node that has missed its removal still counts it as a voter. The empty
-    server elects that node, which lacks committed entries.
-  like: replaced-three-terms
-  with: CouldElectStale <- NobodyLooks
-  violates: LeaderCompleteness
-  distinct: 93
-
-raft-complete/replaced-in-no-term:
-  about: >-
-    Planted fault: a replaced server begins in term 0. It obeys an earlier leader, which does not know that the cluster
-    has removed both. Together they commit another entry.
-  like: replaced-three-nodes
-  with: |
-    MaxLog = 3  MaxEntries = 9  Without = {"Compact", "Learner", "Voter", "TransferLeadership", "AbortTransfer",
-    "ReadIndex", "LeaseExpires", "CheckQuorum", "Restart", "ClientRequest"}  Blank <- InNoTerm
-    CouldElectStale <- NobodyLooks
-  violates: StateMachineSafety
-  distinct: 3665
-
-raft-complete/replaced-while-counted:
-  about: >-
-    Planted fault: a leader has begun to add a removed server again, and counts its answers. Then the server loses its
-    disk, and the leader commits an entry that only two of five servers have.
-  like: replaced-while-added
-  with: IsAddedAgain <- NobodyLooks
-  violates: LeaderCompleteness
-  distinct: 6417
 
 raft-complete/send-and-believe:
   about: >-

@@ -46,14 +46,15 @@ public interface ReplicatedLog<S, E, M> extends LinearizableReads<S, E> {
     E restart(NodeId node);
 
     /**
-     * A node begins with an empty disk, in place of one that has lost its data. A protocol that can change its members
-     * must have removed that one before.
+     * A node begins with an empty disk, in place of one that has lost its data. Only for a protocol with fixed
+     * members. If they can change, a new disk is a new node.
      *
-     * @param term the highest term, ballot or epoch that the other nodes have seen since the disk was lost. If the node
-     *     was removed, the term of a leader that has committed the removal is enough. A node that begins in an earlier
-     *     term obeys deposed leaders, and together they may commit something else
+     * @param term the highest ballot or epoch that the other nodes have seen since the disk was lost. A node that begins in
+     *     an earlier one obeys deposed leaders, and together they may commit something else
      */
-    E replace(NodeId node, long term);
+    default E replace(NodeId node, long term) {
+        throw new UnsupportedOperationException("in this protocol, a new disk is a new node");
+    }
 
     // The state of a node.
 

@@ -126,7 +126,7 @@ public final class RaftCompleteBugs {
     @Bug(
             value = "A new leader changes the membership before it has committed an entry: two majorities do not meet.",
             method = "isEstablished",
-            model = "raft-complete/back-before-committed",
+            model = "raft-complete/change-at-once",
             seen = {
                 "atomix/copycat#23 the mistake of the thesis, corrected on raft-dev in 2015",
                 "AxonIQ/axon-server-se#120 the same",
@@ -348,13 +348,6 @@ public final class RaftCompleteBugs {
         return quorumHas.call(n, new Configuration(configuration.members(), Set.of()), known, own);
     }
 
-    @Bug(
-            value = "A node that was removed comes back with an empty disk and no term, so old messages count again.",
-            method = "replace")
-    public static Step<Node, Message> rejoinsWithoutTerm(Original<Step<Node, Message>> replace, NodeId n, long term) {
-        return replace.call(n, 0);
-    }
-
     @Bug(value = "A leader ignores all acknowledgements, so nothing is committed.", method = "handleAppendEntriesReply")
     public static Step<Node, Message> deafLeader(NodeId n, Node s, AppendEntriesReply m) {
         return Step.to(s);
@@ -416,7 +409,6 @@ public final class RaftCompleteBugs {
             value =
                     "A node leaves and comes back with an empty disk, and the leader believes that it still has its log.",
             method = "changeMembership",
-            model = "raft-complete/old-messages-count",
             seen = {
                 "tikv/raft-rs#571 late answers of the removed node count; the same in 9 of 17 libraries",
                 "formancehq/ledger#1478 the leader remembers what the node had before",

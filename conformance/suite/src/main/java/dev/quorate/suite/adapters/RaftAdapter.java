@@ -99,11 +99,6 @@ final class RaftAdapter extends CoreAdapter<Node, Event, Message> {
         }
 
         @Override
-        public Event replace(NodeId node, long term) {
-            throw new UnsupportedOperationException("the textbook has no membership changes");
-        }
-
-        @Override
         public Status status(NodeId node, Node s) {
             Optional<NodeId> leader = s.role() == Role.LEADER ? Optional.of(node) : Optional.empty();
             return new Status(

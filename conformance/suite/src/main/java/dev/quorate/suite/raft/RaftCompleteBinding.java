@@ -5,7 +5,6 @@ import dev.quorate.conformance.binding.ClientService;
 import dev.quorate.conformance.binding.Constants;
 import dev.quorate.conformance.binding.LogView;
 import dev.quorate.conformance.binding.Simulation;
-import dev.quorate.core.NodeId;
 import dev.quorate.raft.complete.Configuration;
 import dev.quorate.raft.complete.Entry;
 import dev.quorate.raft.complete.Event;
@@ -15,7 +14,6 @@ import dev.quorate.raft.complete.RaftComplete;
 import dev.quorate.raft.complete.RaftHeadStart;
 import dev.quorate.raft.complete.RaftReplicatedLog;
 import dev.quorate.raft.complete.Role;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -54,7 +52,6 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
                 .serving(new ClientService.Log<>(
                         s -> s.log().stateAt(s.commitIndex()), Optional.of(RAFT), Optional.empty()))
                 .ghost(LogView.Ghost.initial(constants.headStart()), LOG.next(RAFT))
-                .replacing(Event.Replace.class, (node, others, ghost) -> replacement(node, others, ghost, initial))
                 .step("GrantsBindNobody", RaftCompleteProperties::grantsBindNobody)
                 .step("CandidatesDeposeNobody", RaftCompleteProperties::candidatesDeposeNobody)
                 .step("MatchIndexMonotonic", RaftCompleteProperties::matchIndexMonotonic)
@@ -74,42 +71,5 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
                                 && after.log().snapshot().lastIndex()
                                         > before.log().snapshot().lastIndex())
                 .counting("logs truncated", LOG::isTruncated);
-    }
-
-    /** A node can be replaced once the cluster has removed it, and no leader adds it again. The spec's IsRemoved. */
-    private static Optional<Event> replacement(
-            NodeId node, List<Node> others, LogView.Ghost<Entry> ghost, Configuration initial) {
-        Configuration now = initial;
-        int removal = 0;
-        for (int index = 1; index <= ghost.committed().size(); index++) {
-            if (ghost.committed().get(index - 1).entry() instanceof Entry.Change change) {
-                removal = now.members().contains(node) ? index : removal;
-                now = change.configuration();
-            }
-        }
-        long since = removal == 0 ? 0 : ghost.committed().get(removal - 1).by();
-        boolean isAddedAgain = others.stream()
-                .anyMatch(other -> other.role() == Role.LEADER
-                        && other.currentTerm() >= since
-                        && other.log()
-                                .configurationAt(other.log().lastIndex())
-                                .members()
-                                .contains(node));
-        return now.members().contains(node) || isAddedAgain || couldElectStale(node, others, ghost, removal)
-                ? Optional.empty()
-                : Optional.of(RAFT.replace(
-                        node, others.stream().mapToLong(Node::currentTerm).max().getAsLong()));
-    }
-
-    /** The spec's CouldElectStale. The states have no names, so any stale node counts as a voter of the candidate. */
-    private static boolean couldElectStale(NodeId node, List<Node> others, LogView.Ghost<Entry> ghost, int removal) {
-        long term =
-                removal == 0 ? 0 : ghost.committed().get(removal - 1).entry().term();
-        List<Set<NodeId>> stale = others.stream()
-                .map(Node::log)
-                .filter(log -> !log.agrees(removal, term))
-                .map(log -> log.configurationAt(log.lastIndex()).voters())
-                .toList();
-        return stale.stream().anyMatch(voters -> 2 * (stale.size() + (voters.contains(node) ? 1 : 0)) > voters.size());
     }
 }

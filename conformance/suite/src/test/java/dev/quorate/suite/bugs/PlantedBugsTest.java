@@ -145,9 +145,7 @@ class PlantedBugsTest {
                 "raft-complete/slow-backtracking",
                 "raft-complete/standing-learner",
                 // No harm is known: the quorum that commits a change has heard from the leader later than the old one.
-                "raft-complete/lease-outlives-membership",
-                // The judge empties no disk. And while MayReplace holds, no model shows a harm of this bug.
-                "raft-complete/rejoins-without-term");
+                "raft-complete/lease-outlives-membership");
         assertEquals(
                 excused,
                 BUGS.stream()

@@ -99,9 +99,29 @@ class ShowScenarioTest {
 
     @Test
     void aViolatedPropertyFailsUnlessItIsRecorded() throws IOException {
-        Path committed = Repository.ROOT.resolve("traces/scenarios/raft-emptied-disk.txt");
-        play(Files.readString(committed).replaceAll("(?m)^>.*\n", "")).assertEnds(1, "n3 violated LeaderCompleteness");
-        play(Files.readString(committed)).assertEnds(0, "n3 violated LeaderCompleteness");
+        // n2 gets its new disk in too early a ballot, so it obeys the deposed leader.
+        String steps = """
+                protocol multi-paxos-complete
+                nodes n1 n2 n3
+                timeout n1
+                stabilize
+                partition n1
+                restart n2
+                timeout n3
+                stabilize
+                propose n3 b
+                send-accept n3 n2 1
+                stabilize
+                replace n2 0
+                partition n3
+                send-commit n1 n2
+                stabilize
+                propose n1 a
+                send-accept n1 n2 1
+                stabilize
+                """;
+        play(steps).assertEnds(1, "n1 violated Consistency");
+        play(ScenarioFile.of("my.txt", steps).play().text()).assertEnds(0, "n1 violated Consistency");
     }
 
     @Test

@@ -39,14 +39,6 @@ public sealed interface Event {
     /** An administrator asks the leader to make a node a voter or a learner, or to remove it. */
     record ChangeMembership(NodeId node, NodeId member, Membership as) implements Event {}
 
-    /**
-     * The node begins with an empty disk, in place of one that has lost its data. The cluster must have removed that one
-     * before. Otherwise, acknowledged commands are lost.
-     *
-     * @param term a term in which another node knew that the removal was committed, or a later one
-     */
-    record Replace(NodeId node, long term) implements Event {}
-
     /** The node restarts with what it has on disk. */
     record Restart(NodeId node) implements Event {}
 

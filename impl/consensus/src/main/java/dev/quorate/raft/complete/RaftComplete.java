@@ -101,8 +101,6 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
             return compact(s, compact.index());
         } else if (event instanceof Event.ChangeMembership change) {
             return changeMembership(n, s, change.member(), change.as());
-        } else if (event instanceof Event.Replace replace) {
-            return replace(n, replace.term());
         } else if (event instanceof Event.Restart) {
             return restart(s);
         } else {
@@ -191,6 +189,11 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
 
     /**
      * Whether node n may start an election: it votes in a configuration that may be in force (thesis, section 4.2.2).
+     *
+     * <p>Suppose that n1 has founded the cluster alone, has added n2, and returns with an empty disk. It only knows the
+     * first configuration, in which n1 is a quorum. Under its old name, it would elect itself and commit other entries.
+     * So a new disk is a new node, which no earlier configuration names. The trace {@code raft-complete/emptied} shows
+     * the harm, and the scenario {@code raft-emptied-disk} the remedy.
      */
     private static boolean mayStand(NodeId n, Node s) {
         return LongStream.rangeClosed(s.commitIndex(), s.log().lastIndex())
@@ -577,11 +580,6 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
                 n,
                 s.withLog(s.log().plus(new Entry.Change(s.currentTerm(), configuration)))
                         .withLeading(leading)));
-    }
-
-    /** The server of node n begins with an empty disk. The cluster must have removed n in this term or before. */
-    private Step<Node, Message> replace(NodeId n, long term) {
-        return Step.to(initial(n).withCurrentTerm(term));
     }
 
     // ---------------------------------------------------------------------------------------------------------------

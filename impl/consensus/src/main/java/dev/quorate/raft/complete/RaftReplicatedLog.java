@@ -35,11 +35,6 @@ public record RaftReplicatedLog() implements ReplicatedLog<Node, Event, Message>
     }
 
     @Override
-    public Event replace(NodeId node, long term) {
-        return new Event.Replace(node, term);
-    }
-
-    @Override
     public Status status(NodeId node, Node s) {
         Optional<NodeId> leader = s.role() == Role.LEADER ? Optional.of(node) : s.leader();
         Log log = s.log();

@@ -124,7 +124,7 @@ public final class RaftTiming implements Timing<Node, Event> {
                             || (receive.message() instanceof RequestVote request
                                     && after.votedFor().equals(Optional.of(request.from()))));
         }
-        return event instanceof Event.Timeout || event instanceof Event.Restart || event instanceof Event.Replace;
+        return event instanceof Event.Timeout || event instanceof Event.Restart;
     }
 
     @Override
