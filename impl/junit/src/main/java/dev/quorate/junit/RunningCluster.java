@@ -131,7 +131,7 @@ final class RunningCluster {
         InetSocketAddress entry = clients.get(number - 1);
         Optional<Server> started = Optional.empty();
         try {
-            Server server = Server.startBehindProxies(config(number), entry);
+            Server server = Server.startBehindProxies(config(number), entry).found();
             started = Optional.of(server);
             InetSocketAddress port =
                     server.zooKeeperAddress().or(server::etcdAddress).orElseThrow();

@@ -65,6 +65,9 @@ record AdminService(ServerParts parts) {
             // A server that removes itself repeats this step when it is no member any more. It is only answered:
             // if it were taken again, it could undo an admission that is under way.
             return Optional.of(new Response.Begun());
+        } else if (request instanceof Request.Found && call.certificate().isEmpty()) {
+            // `serve --local` has no password of the superuser. And without TLS, a new server believes any peer anyway.
+            return Optional.empty();
         }
         return refusal(call).map(why -> new Response.Refused(Response.Cause.INVALID, why));
     }

@@ -32,6 +32,20 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
     private static final Response OVERLOADED =
             new Response.Refused(Cause.NOT_NOW, "the server's request queue is full");
 
+    Response found(String code) {
+        Optional<String> possible = membership.foundingCode();
+        if (membership.hasJoined()) {
+            return membership.roster().code().equals(code)
+                    ? new Response.Begun()
+                    : refused("this cluster is founded already");
+        } else if (possible.equals(Optional.of(code))) {
+            membership.found(code::equals);
+            return new Response.Refused(Cause.NOT_NOW, "it has not saved the members yet");
+        }
+        return possible.<Response>map(Response.OtherCode::new)
+                .orElse(new Response.Refused(Cause.NOT_NOW, membership.trouble()));
+    }
+
     Response members() {
         return asLeader().orElseGet(() -> {
             Optional<Configuration> now = replica.configuration();

@@ -31,6 +31,8 @@ record OperatorRequests(MemberRequests members, BackupRequests backups, Supplier
     private void take(Request request, Consumer<Response> answer) {
         if (request instanceof Request.Status) {
             answer.accept(standing.get());
+        } else if (request instanceof Request.Found found) {
+            answer.accept(members.found(found.code()));
         } else if (!members.membership().hasJoined()) {
             answer.accept(
                     new Response.Refused(Cause.NOT_NOW, members.membership().trouble()));

@@ -197,6 +197,17 @@ public final class Server implements AutoCloseable {
         failure.complete(why);
     }
 
+    /**
+     * Founds a cluster as soon as all its servers have answered, if all are new. Only for a program that runs all servers
+     * itself, and so knows that there are no others. Operators use {@code quorate admin found}.
+     *
+     * @return this server
+     */
+    public Server found() {
+        parts.found();
+        return this;
+    }
+
     /** Completes with the cause when the replica has failed. The server cannot recover then and must be closed. */
     public CompletableFuture<Throwable> failure() {
         return failure;

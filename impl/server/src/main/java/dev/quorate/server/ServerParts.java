@@ -240,6 +240,11 @@ public final class ServerParts {
                 config.replica());
     }
 
+    /** See {@link Server#found}. */
+    public void found() {
+        membership.found(any -> true);
+    }
+
     /** Receives what arrives from other servers. */
     public Transport.Handler handler() {
         return membership;

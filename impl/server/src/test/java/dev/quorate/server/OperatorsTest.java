@@ -83,7 +83,8 @@ class OperatorsTest {
         authority.issue("shop", Purpose.CLIENT);
         authority.issue("web-server", Purpose.NODE);
         EtcdPort.Config port = new EtcdPort.Config(ANY_PORT, Optional.of(tls("1")));
-        try (Server server = Server.start(Configs.withEtcd(Configs.withTls(config(), tls("1")), port))) {
+        try (Server server = Server.start(Configs.withEtcd(Configs.withTls(config(), tls("1")), port))
+                .found()) {
             Await.until("it leads", () -> server.status().leads());
             for (String name : List.of("shop", "web-server", "alice", "1")) {
                 check(server, tls(name), name.equals("alice") || name.equals("1"));
@@ -141,15 +142,17 @@ class OperatorsTest {
         JdkSslContext known = (JdkSslContext) client.keyManager(
                         tls("shop").certificate().toFile(), tls("shop").key().toFile())
                 .build();
-        try (Server server = Server.start(Configs.withEtcd(config(), new EtcdPort.Config(ANY_PORT, files)))) {
+        try (Server server = Server.start(Configs.withEtcd(config(), new EtcdPort.Config(ANY_PORT, files)))
+                .found()) {
             InetSocketAddress etcd = server.etcdAddress().orElseThrow();
             String request = "GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n";
             assertTrue(answers(known, etcd, request));
             assertFalse(answers(anonymous, etcd, request));
         }
         MoreFiles.deleteRecursively(config().data(), RecursiveDeleteOption.ALLOW_INSECURE);
-        try (Server server =
-                Server.start(config().withZooKeeper(ClientPort.Config.of(ANY_PORT, files, Optional.empty())))) {
+        try (Server server = Server.start(
+                        config().withZooKeeper(ClientPort.Config.of(ANY_PORT, files, Optional.empty())))
+                .found()) {
             InetSocketAddress zookeeper = server.zooKeeperAddress().orElseThrow();
             assertTrue(answers(known, zookeeper, "ruok"));
             assertFalse(answers(anonymous, zookeeper, "ruok"));
@@ -170,7 +173,7 @@ class OperatorsTest {
     void theSuperusersPasswordGuardsThePortForServersToo() throws IOException {
         String hash = Authentication.digest("root:right".getBytes(UTF_8));
         ClientPort.Config port = ClientPort.Config.of(ANY_PORT, Optional.empty(), Optional.of(hash));
-        try (Server server = Server.start(config().withZooKeeper(port))) {
+        try (Server server = Server.start(config().withZooKeeper(port)).found()) {
             for (String user : List.of("", "root:wrong", hash, "root:right")) {
                 try (AdminClient admin = AdminClient.open(
                         List.of(server.address()),
@@ -202,7 +205,7 @@ class OperatorsTest {
     @Test
     void aSilentServerIsGivenUpAndTheNextOneIsAsked() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-                Server server = Server.start(config())) {
+                Server server = Server.start(config()).found()) {
             InetSocketAddress first = (InetSocketAddress) silent.getLocalSocketAddress();
             try (AdminClient alone =
                             AdminClient.open(List.of(first), "quorate", Optional.empty(), Duration.ofMillis(200));
@@ -225,7 +228,7 @@ class OperatorsTest {
         // A HEADERS frame for stream 1, in HPACK: POST, http, the path, and the content type.
         byte[] call =
                 "\0\0\51\1\4\0\0\0\1\203\206\4\22/quorate.Admin/Ask\17\20\20application/grpc".getBytes(ISO_8859_1);
-        try (Server server = Server.start(config());
+        try (Server server = Server.start(config()).found();
                 AdminClient admin = AdminClient.open(List.of(), "quorate", Optional.empty(), TIMEOUT);
                 Socket idle = connect(server.address());
                 Socket stuck = connect(server.address())) {
@@ -259,18 +262,19 @@ class OperatorsTest {
         assumeTrue(wanted.getAddress().isReachable(1_000), "this machine has no address " + wanted);
         ServerConfig usual = config();
         try (Server server = Server.start(new ServerConfig(
-                ONE,
-                usual.cluster(),
-                usual.members(),
-                usual.data(),
-                usual.protocol(),
-                ANY_PORT,
-                usual.tls(),
-                usual.zookeeper(),
-                usual.etcd(),
-                Optional.of(wanted),
-                usual.replica(),
-                usual.tracing()))) {
+                        ONE,
+                        usual.cluster(),
+                        usual.members(),
+                        usual.data(),
+                        usual.protocol(),
+                        ANY_PORT,
+                        usual.tls(),
+                        usual.zookeeper(),
+                        usual.etcd(),
+                        Optional.of(wanted),
+                        usual.replica(),
+                        usual.tracing()))
+                .found()) {
             InetSocketAddress http = server.httpAddress().orElseThrow();
             assertEquals(wanted.getAddress(), http.getAddress());
             assertEquals(200, status(connect(http), "GET /metrics", "127.0.0.2"));
@@ -279,7 +283,7 @@ class OperatorsTest {
 
     @Test
     void theStatusPageRefusesAForeignHost() throws IOException {
-        try (Server server = Server.start(Configs.withHttp(config()))) {
+        try (Server server = Server.start(Configs.withHttp(config())).found()) {
             InetSocketAddress http = server.httpAddress().orElseThrow();
             for (String page : List.of("GET /", "GET /cluster", "GET /status", "GET /metrics")) {
                 Map.of("localhost:8101", 200, "127.0.0.1", 200, "evil.example", 403, "127.0.0.1.evil.example", 403)
@@ -291,7 +295,7 @@ class OperatorsTest {
 
     @Test
     void aWebPageCannotSendJson() throws IOException {
-        try (Server server = Server.start(config())) {
+        try (Server server = Server.start(config()).found()) {
             Await.until("it leads", () -> server.status().leads());
             InetSocketAddress etcd = server.etcdAddress().orElseThrow();
             String request = "POST /v3/maintenance/status";

@@ -2,6 +2,7 @@ package dev.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
@@ -17,12 +18,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks are emptied, and each server is started again as always. */
@@ -115,7 +119,7 @@ class ReplacedDiskTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
-    void aNewClusterBeginsWhenAllItsServersHaveAnswered(String protocol) throws IOException {
+    void aNewClusterIsFoundedWhenAllItsServersHaveAnswered(String protocol) throws IOException {
         try (TestCluster cluster = TestCluster.silent(3, folder, protocol)) {
             cluster.start(ONE);
             cluster.start(TWO);
@@ -124,11 +128,39 @@ class ReplacedDiskTest {
                     () -> trouble(cluster, ONE).startsWith("waiting for server 3:")
                             && trouble(cluster, TWO).startsWith("waiting for server 3:"));
             cluster.start(THREE);
+            assertEquals(0, cluster.member("found", code(cluster, TWO)));
             cluster.leader();
             try (EtcdClient client = cluster.client()) {
                 put(client, "k", "v");
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, 1", "raft, 3", "multi-paxos, 1", "zab, 1"})
+    void theSameCommandsFoundNoSecondCluster(String protocol, int size) throws IOException {
+        try (TestCluster cluster = TestCluster.silent(size, folder, protocol)) {
+            Set<NodeId> all = cluster.proxies().keySet();
+            all.forEach(cluster::start);
+            String first = code(cluster, ONE);
+            assertEquals(0, cluster.member("found", first));
+            assertEquals(0, cluster.member("found", first), "the answer may have been lost");
+            for (NodeId id : all) {
+                cluster.stop(id);
+                cluster.empty(id);
+            }
+            all.forEach(cluster::start);
+            assertNotEquals(first, code(cluster, ONE));
+            assertEquals(2, cluster.member("found", first));
+            assertEquals(List.of(), cluster.leaders());
+        }
+    }
+
+    /** Waits until a server asks an operator to found the cluster, and returns the code. */
+    private static String code(TestCluster cluster, NodeId id) {
+        Matcher command = Pattern.compile("`quorate admin found (\\w+)`").matcher("");
+        Await.until("it shows a code", () -> command.reset(trouble(cluster, id)).find());
+        return command.group(1);
     }
 
     /** The second failure again, and now somebody does what the servers say. */
@@ -159,11 +191,13 @@ class ReplacedDiskTest {
     }
 
     /** The first configuration makes server 1 a quorum. Under its old name, the empty server would elect itself. */
-    @Test
-    void theOnlyFounderOfAGrownClusterIsReplacedAndNothingIsLost() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theOnlyFounderOfAGrownClusterIsReplacedAndNothingIsLost(boolean withItsFirstCommand) throws IOException {
         try (TestCluster cluster = TestCluster.of(1, folder);
                 EtcdClient client = cluster.client(ONE)) {
             put(client, "k", "v");
+            ServerConfig first = cluster.config(ONE);
             for (NodeId added : List.of(TWO, THREE)) {
                 cluster.move(added);
                 cluster.start(added);
@@ -171,7 +205,7 @@ class ReplacedDiskTest {
             }
             cluster.stop(ONE);
             cluster.empty(ONE);
-            cluster.start(ONE);
+            cluster.start(withItsFirstCommand ? first : cluster.config(ONE));
             Await.until("it says why", () -> trouble(cluster, ONE).contains(EMPTIED));
             try (AdminClient admin =
                     AdminClient.open(cluster.addresses(), "quorate", Optional.empty(), Duration.ofMinutes(1))) {

@@ -47,6 +47,7 @@ final class TestCluster implements AutoCloseable {
     TestCluster(int size, Path folder, Replica.Options options, String protocol) throws IOException {
         this(folder, options, protocol, size);
         proxies.keySet().forEach(this::start);
+        server(new NodeId("1")).found();
         leader();
     }
 
@@ -69,7 +70,12 @@ final class TestCluster implements AutoCloseable {
     }
 
     void start(NodeId id) {
-        Server server = Server.start(config(id));
+        start(config(id));
+    }
+
+    void start(ServerConfig config) {
+        NodeId id = config.id();
+        Server server = Server.start(config);
         endpoints.put(id, server.etcdAddress().orElseThrow());
         servers.put(id, server);
         proxies.get(id)

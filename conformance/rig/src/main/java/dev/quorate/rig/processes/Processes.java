@@ -42,6 +42,7 @@ public final class Processes implements AutoCloseable {
     private final List<LocalServer> servers;
     private final Map<Link, Proxy> proxies;
     private final List<ChildProcess> processes = new ArrayList<>();
+    private volatile boolean isFounded;
 
     /** Prepares a cluster. No server runs yet. */
     public Processes(ServerProgram program, List<LocalServer> servers) throws IOException {
@@ -138,10 +139,14 @@ public final class Processes implements AutoCloseable {
                 .toList();
     }
 
-    /** Starts or resumes all servers. */
+    /** Starts or resumes all servers. The first time, it waits until they have founded the cluster. */
     public void startAll() {
         processes.forEach(ChildProcess::resume);
         processes.forEach(ChildProcess::start);
+        if (!isFounded) {
+            // Whoever waits for the servers next reports a failure.
+            isFounded = within(START_TIMEOUT, () -> program.found(server(0)));
+        }
     }
 
     /** Kills all servers like {@code kill -9}. */

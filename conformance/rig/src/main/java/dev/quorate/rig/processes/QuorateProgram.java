@@ -85,6 +85,15 @@ public record QuorateProgram(
         return ChildProcess.java(jvm.apply(server), classPath, MAIN, arguments);
     }
 
+    @Override
+    public boolean found(LocalServer server) {
+        try (AdminClient client = AdminClient.open(List.of(), name, Optional.empty(), Duration.ZERO)) {
+            return client.foundIfNew(server.peerAddress());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** The status of a server, if it answers within a second. */
     public Optional<ReplicaStatus> status(LocalServer server) {
         try (AdminClient client = AdminClient.open(List.of(), name, Optional.empty(), Duration.ZERO)) {

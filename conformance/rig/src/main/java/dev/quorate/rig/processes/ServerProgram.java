@@ -21,6 +21,11 @@ public interface ServerProgram {
      */
     List<String> command(LocalServer server, List<Integer> peerPorts) throws IOException;
 
+    /** Asks a new server to found the cluster, if this system needs that. Returns whether it is founded. */
+    default boolean found(LocalServer server) {
+        return true;
+    }
+
     /** Asks a server for its role, if this system can be asked. */
     default Role role(LocalServer server) {
         return Role.UNKNOWN;

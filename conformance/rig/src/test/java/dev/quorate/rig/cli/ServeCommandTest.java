@@ -147,8 +147,9 @@ class ServeCommandTest {
         NodeId one = new NodeId("1");
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), free());
         InputStream in = System.in;
-        try (Server server =
-                Server.start(ServerConfig.of(one, Map.of(one, address), folder.resolve("data"), "raft", address))) {
+        try (Server server = Server.start(
+                        ServerConfig.of(one, Map.of(one, address), folder.resolve("data"), "raft", address))
+                .found()) {
             String at = Addresses.text(server.etcdAddress().orElseThrow());
             client(at, "put", "k", "v").assertEnds(0, "OK\n");
             client(at, "put", "k", "w", "--prev-kv").assertEnds(0, "OK\nk\nv\n");

@@ -112,6 +112,9 @@ final class SimulatedServer {
                             () -> new Response.Load(0, 0, 0)));
             sockets = network.open(number, process, parts.handler());
             parts.sendBy(sockets);
+            if (!hasBegun) {
+                parts.found();
+            }
             FrontEndHost host = new FrontEndHost(frontEnd, own, millis);
             zookeeper = servesZooKeeper ? Optional.of(parts.serve(host)) : Optional.empty();
             if (!servesZooKeeper) {

@@ -76,6 +76,28 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
         ask(new Request.ChangeMember(member, step), Response.Begun.class);
     }
 
+    /** Founds the cluster whose servers show this code. Returns when one of them has saved the members. */
+    public void found(String code) {
+        ask(new Request.Found(code), Response.Begun.class);
+    }
+
+    /**
+     * Lets a server found a cluster, whatever its code is. Only for a program that runs all servers itself, and so knows
+     * that there are no others.
+     *
+     * @return whether the server belongs to a cluster; until then, repeat the call
+     */
+    public boolean foundIfNew(InetSocketAddress server) {
+        try {
+            if (send(server, new Request.Found(""), ATTEMPT_TIMEOUT).join() instanceof Response.OtherCode other) {
+                send(server, new Request.Found(other.code()), ATTEMPT_TIMEOUT).join();
+            }
+            return status(server).join().joined();
+        } catch (CompletionException notUpYet) {
+            return false;
+        }
+    }
+
     /** Asks the leader to transfer the leadership to another server. Returns when the transfer has started. */
     public void transfer(NodeId to) {
         ask(new Request.Transfer(to), Response.Begun.class);
@@ -142,6 +164,9 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
                     return new Answered<>(server, expected.cast(response));
                 } else if (response instanceof Response.Refused refused && refused.cause() == Cause.INVALID) {
                     throw new IllegalArgumentException(refused.why());
+                } else if (response instanceof Response.OtherCode) {
+                    throw new IllegalArgumentException(
+                            "this code belongs to other data folders, so nothing was founded; see `quorate admin status`");
                 } else if (response instanceof Response.NotLeader other
                         && other.leader().isPresent()) {
                     InetSocketAddress leader =

@@ -1,6 +1,7 @@
 package dev.quorate.server.admin;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.server.wire.Utf8;
 
 /** A request of an operator to a server. */
 public sealed interface Request {
@@ -9,6 +10,9 @@ public sealed interface Request {
 
     /** Asks for the members of the cluster. */
     record Members() implements Request {}
+
+    /** Asks a new server to found the cluster with this code. Repeat it until it is answered with {@link Response.Begun}. */
+    record Found(@Utf8 String code) implements Request {}
 
     /** A step of a change of the members. Each can be repeated. */
     enum MemberStep {

@@ -43,6 +43,9 @@ public sealed interface Response {
     /** The server has started the leadership transfer, or a change of the members. */
     record Begun() implements Response {}
 
+    /** The server could found a cluster, but that has another code than the request. */
+    record OtherCode(@Utf8 String code) implements Response {}
+
     /** The server has begun a backup, which has this number there. */
     record BackupBegun(long number) implements Response {}
 

@@ -18,7 +18,8 @@ public final class Wire {
                     Request.Members.class,
                     Request.ChangeMember.class,
                     Request.BeginBackup.class,
-                    Request.ContinueBackup.class);
+                    Request.ContinueBackup.class,
+                    Request.Found.class);
 
     private static final ByteFormat<Response> RESPONSES = new RecordFormats()
             .ofKinds(
@@ -29,7 +30,8 @@ public final class Wire {
                     Response.Refused.class,
                     Response.Members.class,
                     Response.BackupBegun.class,
-                    Response.BackupPiece.class);
+                    Response.BackupPiece.class,
+                    Response.OtherCode.class);
 
     private Wire() {}
 

@@ -31,6 +31,19 @@ import picocli.CommandLine.Parameters;
 final class AdminCommand {
     private static final Duration UNLIMITED = Duration.ofNanos(Long.MAX_VALUE);
 
+    @Command(
+            mixinStandardHelpOptions = true,
+            description = "Found a new cluster. Start all its servers first, with empty data folders.")
+    int found(
+            @Mixin AdminOptions options,
+            @Parameters(paramLabel = "CODE", description = "The code that `quorate admin status` shows.") String code) {
+        return options.with(client -> {
+            client.found(code);
+            System.out.println("the cluster is founded");
+            return 0;
+        });
+    }
+
     @Command(mixinStandardHelpOptions = true, description = "Print the servers and what each of them does.")
     int list(@Mixin AdminOptions options) {
         return options.with(client -> {

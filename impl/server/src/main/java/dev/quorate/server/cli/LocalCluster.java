@@ -230,6 +230,7 @@ final class LocalCluster {
     /** Reports leaders and ended servers. If one ends before the first leader, the others are stopped. */
     private int watch(AdminClient client, List<String> options) {
         long complain = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        boolean isFounded = false;
         boolean hasBegun = false;
         boolean needsLeader = true;
         for (; !running.isEmpty(); client.pause(LOOK_MILLIS)) {
@@ -248,6 +249,7 @@ final class LocalCluster {
                 running.remove(ended.get());
                 needsLeader = true;
             }
+            isFounded = isFounded || hasBegun || client.foundIfNew(Addresses.parse(peerAddress(1)));
             Optional<Integer> leader = needsLeader ? leader(client) : Optional.empty();
             if (leader.isPresent()) {
                 leader.ifPresent(hasBegun ? this::announce : this::greet);

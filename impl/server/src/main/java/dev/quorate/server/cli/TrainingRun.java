@@ -1,8 +1,13 @@
 package dev.quorate.server.cli;
 
+import dev.quorate.server.admin.Addresses;
+import dev.quorate.server.admin.AdminClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Runs a server and its clients once. The script {@code quorate} lets the JVM archive the classes that this loads, so that
@@ -21,7 +26,13 @@ final class TrainingRun {
             clients = String.valueOf(other.getLocalPort());
         }
         String[] serve = {"serve", "--id=1", "--cluster=1=" + peers, "--etcd=" + clients, "--data=" + arguments[0]};
-        new Thread(() -> ServerCommands.run(serve)).start();
+        Thread server = new Thread(() -> ServerCommands.run(serve));
+        server.start();
+        try (AdminClient admin = AdminClient.open(List.of(), "quorate", Optional.empty(), Duration.ZERO)) {
+            while (server.isAlive() && !admin.foundIfNew(Addresses.parse(peers))) {
+                admin.pause(100);
+            }
+        }
         System.exit(ServerCommands.run("client", "--endpoints=127.0.0.1:" + clients, "put", "key", "value")
                 | ServerCommands.run("client", "--endpoints=127.0.0.1:" + clients, "get", "key")
                 | ServerCommands.run("admin", "status", "--cluster=" + peers));

@@ -21,6 +21,9 @@ record Founding(NodeId self, Roster own) {
         /** It waits; the reason is for people. */
         record Wait(String why) implements Decision {}
 
+        /** All servers are new. They found a cluster with this roster, but only if an operator says so. */
+        record Found(Roster roster) implements Decision {}
+
         /** It takes part from now on, with this roster. */
         record Join(Roster roster) implements Decision {}
     }
@@ -41,14 +44,13 @@ record Founding(NodeId self, Roster own) {
     }
 
     private Decision found(Map<NodeId, Notice> heard) {
-        Set<NodeId> others = without(own.founders());
-        Set<NodeId> missing = new TreeSet<>(others);
+        Set<NodeId> missing = without(own.founders());
         missing.removeAll(heard.keySet());
         if (!missing.isEmpty()) {
             return new Decision.Wait("waiting for server " + Roster.names(missing)
-                    + ": a new server takes part when all other servers have answered once");
+                    + ": a new server needs an answer from all other servers");
         }
-        for (NodeId other : others) {
+        for (NodeId other : heard.keySet()) {
             Roster theirs = heard.get(other).roster();
             if (!theirs.founders().equals(own.founders())) {
                 return new Decision.Wait(
@@ -64,7 +66,10 @@ record Founding(NodeId self, Roster own) {
         merge(own, heard)
                 .members()
                 .forEach((id, member) -> members.put(id, member.hasJoined() ? member : member.next()));
-        return new Decision.Join(new Roster(own.founders(), members));
+        Roster roster = new Roster(own.founders(), members);
+        return heard.values().stream().anyMatch(Notice::hasJoined)
+                ? new Decision.Join(roster)
+                : new Decision.Found(roster);
     }
 
     /** @param admitting the roster of a server that has accepted this one into a running cluster */

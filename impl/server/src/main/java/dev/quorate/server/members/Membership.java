@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +46,15 @@ public final class Membership implements Service, Transport.Handler {
     private volatile Roster roster;
     private volatile boolean joined;
     private volatile String trouble = "";
+
+    /** The code of the cluster that this server could found now. */
+    private volatile Optional<String> foundingCode = Optional.empty();
+
+    /** Which cluster an operator wants to found, by its code. A restart forgets this. */
+    private Predicate<String> ordered = code -> false;
+
+    /** Members of a running cluster that have called this new server, and are not in its start command. */
+    private final Set<NodeId> callers = new ConcurrentSkipListSet<>();
 
     /** The last notice of each other server. Only needed before this server has joined. */
     private final Map<NodeId, Notice> heard = new TreeMap<>();
@@ -156,6 +166,19 @@ public final class Membership implements Service, Transport.Handler {
         return trouble;
     }
 
+    /** The code of the cluster that this server could found now, if any. Any thread may ask. */
+    public Optional<String> foundingCode() {
+        return foundingCode;
+    }
+
+    /** Founds a cluster as soon as all its servers are new, and its code is the wanted one. Any thread may call. */
+    public void found(Predicate<String> code) {
+        later(() -> {
+            ordered = code;
+            decide();
+        });
+    }
+
     // Called by the network's threads.
 
     @Override
@@ -173,6 +196,11 @@ public final class Membership implements Service, Transport.Handler {
     @Override
     public Optional<Refusal> introduced(NodeId node, Introduction introduction) {
         if (!joined) {
+            boolean isUnlisted =
+                    introduction.generation() > 0 && !founding.own().founders().contains(node);
+            if (isUnlisted && callers.size() < MAX_APPLICANTS && callers.add(node)) {
+                later(() -> callBack(node, introduction.address()));
+            }
             return Optional.empty();
         }
         Optional<Refusal> refusal = Refusals.check(roster, node, introduction);
@@ -191,6 +219,7 @@ public final class Membership implements Service, Transport.Handler {
             later(() -> {
                 heard.remove(by);
                 refusals.put(by, refusal.text());
+                foundingCode = Optional.empty();
                 complain("");
             });
         }
@@ -350,18 +379,47 @@ public final class Membership implements Service, Transport.Handler {
             return;
         }
         Founding.Decision decision = founding.decide(heard);
+        foundingCode = Optional.empty();
         if (decision instanceof Founding.Decision.Join join) {
-            if (change(join.roster())) {
-                joined = true;
-                trouble = "";
-                heard.clear();
-                LOG.info(
-                        "{}: joined the cluster of servers {}",
-                        self,
-                        Roster.names(roster.present().keySet()));
-            }
+            join(join.roster());
+        } else if (decision instanceof Founding.Decision.Wait wait) {
+            complain(wait.why());
+        } else if (refusals.isEmpty()) {
+            foundIfOrdered(((Founding.Decision.Found) decision).roster());
+        }
+    }
+
+    private void foundIfOrdered(Roster founders) {
+        foundingCode = Optional.of(founders.code());
+        if (ordered.test(founders.code())) {
+            join(founders);
         } else {
-            complain(((Founding.Decision.Wait) decision).why());
+            complain(
+                    "all servers in --cluster have empty data folders. If this cluster has run before, mount their disks,"
+                            + " or start its other servers. Only if it is new, run `quorate admin found "
+                            + founders.code() + "`");
+        }
+    }
+
+    private void join(Roster members) {
+        if (change(members)) {
+            joined = true;
+            trouble = "";
+            heard.clear();
+            callers.removeAll(members.present().keySet());
+            callers.forEach(network::disconnect);
+            callers.forEach(refusals::remove);
+            LOG.info(
+                    "{}: joined the cluster of servers {}",
+                    self,
+                    Roster.names(members.present().keySet()));
+        }
+    }
+
+    /** The cluster may have grown since the start command was written. Then the caller's refusal says what to do. */
+    private void callBack(NodeId caller, String address) {
+        if (!joined) {
+            network.connect(caller, address);
         }
     }
 

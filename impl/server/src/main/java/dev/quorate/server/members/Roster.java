@@ -1,5 +1,7 @@
 package dev.quorate.server.members;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.replica.NodeNames;
 import dev.quorate.server.wire.ByteFormat;
@@ -58,6 +60,13 @@ public record Roster(Set<NodeId> founders, Map<NodeId, Member> members) {
                 .filter(Member::isNewNode)
                 .map(one -> NodeNames.of(id, one.folder()))
                 .orElse(id);
+    }
+
+    /** A short text that stands for exactly these data folders. It does not reveal their numbers. */
+    public String code() {
+        Hasher hasher = Hashing.sha256().newHasher();
+        members.values().forEach(member -> hasher.putLong(member.folder()));
+        return hasher.hash().toString().substring(0, 12);
     }
 
     Roster with(NodeId id, Member member) {

@@ -6,9 +6,16 @@
  * simply continued, acknowledged writes could be lost. To the server itself, an emptied disk looks like a new one. So
  * each data folder has a random identity, and the other servers remember it.
  *
- * <p><b>How a cluster begins.</b> A server with a new folder connects to the others, but has no replica. It takes part
- * when every other server has answered it once, and each of them is new, too, or knows this very folder. Before that,
- * it saves the folders of all servers. From then on it refuses a server that comes with another folder.
+ * <p><b>How a cluster begins.</b> A server with a new folder connects to the others, but has no replica. When every
+ * other server has answered it once, and all are new, an operator can found the cluster. The command names these very
+ * folders by {@linkplain dev.quorate.server.members.Roster#code a code}, so it cannot be repeated with emptied ones. The
+ * other servers follow when all have answered them, and each is new, too, or knows their folder.
+ *
+ * <p>Suppose that new servers began by themselves. Server 1 founds a cluster alone, which grows to three. Then server 1
+ * starts without its disk, and founds a second cluster. No server can tell this from a first start; only an operator can.
+ *
+ * <p>Before a server takes part, it saves the folders of all servers. From then on it refuses a server that comes with
+ * another folder.
  *
  * <p><b>Why no acknowledged write is lost.</b> Assume that server 1 began with folder A, and comes back with an empty
  * folder B. Let S be a server that has a write to which A contributed.

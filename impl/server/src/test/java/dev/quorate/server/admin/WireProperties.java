@@ -95,6 +95,7 @@ class WireProperties {
                 nodes().map(Request.Transfer::new),
                 Arbitraries.just(new Request.Members()),
                 Arbitraries.just(new Request.BeginBackup()),
+                Arbitraries.strings().ascii().map(Request.Found::new),
                 Arbitraries.longs().map(Request.ContinueBackup::new),
                 Combinators.combine(nodes(), Arbitraries.of(MemberStep.values()))
                         .as(Request.ChangeMember::new));
@@ -106,6 +107,7 @@ class WireProperties {
                 standings(),
                 members(),
                 Arbitraries.just(new Response.Begun()),
+                Arbitraries.strings().ascii().map(Response.OtherCode::new),
                 Arbitraries.longs().map(Response.BackupBegun::new),
                 Arbitraries.strings().withCharRange('\0', '\u00ff').map(Response.BackupPiece::new),
                 Combinators.combine(nodes(), texts())

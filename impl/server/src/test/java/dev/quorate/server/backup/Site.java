@@ -87,6 +87,7 @@ public final class Site implements AutoCloseable {
         for (int server = 1; server <= members.size(); server++) {
             start(server);
         }
+        server(1).found();
         awaitLeader();
         return this;
     }

@@ -86,8 +86,13 @@ class FoundingTest {
             return saved.isPresent() && !roster().members().get(id).isFounder();
         }
 
+        /** The worst operator founds a cluster whenever that is possible. */
         Server decide() {
-            return new Founding(id, own()).decide(heard) instanceof Decision.Join join
+            Decision decision = new Founding(id, own()).decide(heard);
+            if (decision instanceof Decision.Found found) {
+                return new Server(id, folder, Optional.of(found.roster()), Map.of());
+            }
+            return decision instanceof Decision.Join join
                     ? new Server(id, folder, Optional.of(join.roster()), Map.of())
                     : this;
         }

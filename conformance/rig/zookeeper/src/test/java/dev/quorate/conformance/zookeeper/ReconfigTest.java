@@ -98,7 +98,9 @@ class ReconfigTest {
                         new NodeId(String.valueOf(id)), members, folder.resolve("data-" + id), protocol, peers.get(id))
                 .withZooKeeper(ClientPort.Config.of(
                         clients.get(id), Optional.of(tls).filter(files -> isSecure), Optional.of(SUPERUSER)));
-        servers.put(id, Server.start(isSecure ? Configs.withTls(config, tls) : config));
+        servers.put(
+                id,
+                Server.start(isSecure ? Configs.withTls(config, tls) : config).found());
     }
 
     /** What ZooKeeper's client needs for TLS. */

@@ -1,10 +1,15 @@
 package org.apache.zookeeper.server.quorum;
 
+import dev.quorate.server.admin.Addresses;
+import dev.quorate.server.admin.AdminClient;
 import dev.quorate.server.cli.ServerCommands;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
@@ -29,10 +34,11 @@ public final class QuorumPeerMain {
                 .map(name -> name.substring(SERVER.length()) + "=127.0.0.1:"
                         + file.getProperty(name).split(":", -1)[1])
                 .collect(Collectors.joining(","));
-        ServerCommands.main(new String[] {
+        String id = Files.readString(data.resolve("myid")).strip();
+        String[] serve = {
             "serve",
             "--id",
-            Files.readString(data.resolve("myid")).strip(),
+            id,
             "--cluster",
             cluster,
             "--data",
@@ -43,6 +49,14 @@ public final class QuorumPeerMain {
             file.getProperty("clientPort"),
             "--zookeeper-superuser",
             System.getProperty("zookeeper.DigestAuthenticationProvider.superDigest")
-        });
+        };
+        Thread server = new Thread(() -> ServerCommands.main(serve));
+        server.start();
+        String own = "127.0.0.1:" + file.getProperty(SERVER + id).split(":", -1)[1];
+        try (AdminClient admin = AdminClient.open(List.of(), "quorate", Optional.empty(), Duration.ZERO)) {
+            while (server.isAlive() && !admin.foundIfNew(Addresses.parse(own))) {
+                admin.pause(100);
+            }
+        }
     }
 }
