@@ -42,6 +42,11 @@ public final class Environment {
         profile = profile.calmed();
     }
 
+    /** Changes a setting from now on. */
+    void change(Setting setting, double value) {
+        profile = profile.with(setting, value);
+    }
+
     public boolean isCalm() {
         return isCalm;
     }

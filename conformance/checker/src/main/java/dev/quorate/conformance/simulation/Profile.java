@@ -58,7 +58,11 @@ public final class Profile {
         BACKLOG(0, 1e5, "with --replicas: number of writes that each client sends at once when a partition begins"),
 
         ZOOKEEPER(0, 1, "with --replicas: probability that a cluster serves the clients of ZooKeeper, and not of etcd"),
-        HEAD_START(0, 1e15, "first index, term and round of the production protocols; no spec explains such a log");
+        HEAD_START(0, 1e15, "first index, term and round of the production protocols; no spec explains such a log"),
+        SICK(
+                0,
+                1,
+                "with --replicas: 1 if a minority gets sick after the other faults, and stays so while clients write");
 
         final double min;
         final double max;
@@ -152,7 +156,11 @@ public final class Profile {
             "swarm",
             Arrays.stream(Setting.values()).collect(Collectors.toMap(setting -> setting, setting -> Double.NaN)));
 
-    private static final Profile[] ALL = {CALM, LOSSY, PARTITIONS, CRASHES, CHAOS, SWARM};
+    /** A minority is sick, and stays so; see {@link Progress}. There are no other faults. */
+    public static final Profile SICK =
+            CALM.named("sick").with(Setting.SICK, 1).with(Setting.CLIENTS, 1).with(Setting.COMPACT_EVERY, 0);
+
+    private static final Profile[] ALL = {CALM, LOSSY, PARTITIONS, CRASHES, CHAOS, SICK, SWARM};
 
     /**
      * The profile with this name.

@@ -78,7 +78,8 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider, Distribu
             names = "--profile",
             description = {
                 "Fault profile: calm, lossy, partitions, crashes or chaos. Default: chaos.",
-                "With --replicas, the default is swarm: each run draws its own settings."
+                "With --replicas, the default is swarm: each run draws its own settings.",
+                "With --replicas and sick, a minority stays sick while clients write."
             })
     private String profile;
 
@@ -262,6 +263,9 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider, Distribu
         }
         for (String setting : settings) {
             faults = faults.with(setting);
+        }
+        if (faults.get(Setting.SICK) > 0 && !replicas) {
+            throw new BadInputException("a sick minority needs --replicas");
         }
         if (seed == null) {
             seed = (long) new SecureRandom().nextInt(1_000_000_000);

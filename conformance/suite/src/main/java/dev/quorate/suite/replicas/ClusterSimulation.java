@@ -6,6 +6,7 @@ import dev.quorate.conformance.binding.Code;
 import dev.quorate.conformance.simulation.Environment;
 import dev.quorate.conformance.simulation.Profile;
 import dev.quorate.conformance.simulation.Profile.Setting;
+import dev.quorate.conformance.simulation.Progress;
 import dev.quorate.conformance.simulation.Statistics;
 import dev.quorate.conformance.simulation.Violation;
 import dev.quorate.conformance.value.Failure;
@@ -22,21 +23,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 
 /**
  * Simulates a cluster of whole servers with their clients, in one thread and in virtual time. Only sockets, clocks and disks
  * are replaced. Everything follows from the seed.
  *
  * <p>A run has three parts. First, faults strike while clients work. Then only a bare majority of the servers is left, and
- * a write must succeed. At last all servers return, and must reach the same state. The README of this module lists the
- * properties.
+ * a write must succeed; or a minority stays sick, as {@link Progress} describes. At last all servers return, and must
+ * reach the same state. The README of this module lists the properties.
  */
 public final class ClusterSimulation {
     /** The longest election timeout of a server, in microseconds. */
-    private static final long ELECTION_TIMEOUT = SECOND;
-
-    /** A bare majority acknowledges a write of a new client within this many election timeouts, whatever was before. */
-    public static final int PROGRESS_TIMEOUTS = 10;
+    static final long ELECTION_TIMEOUT = SECOND;
 
     private static final long MAX_SETTLING = 60 * SECOND;
 
@@ -143,7 +142,11 @@ public final class ClusterSimulation {
         boolean isDecided = true;
         try {
             withFaults(plan);
-            withABareMajority();
+            if (environment.settings.get(Setting.SICK) > 0) {
+                withASickMinority();
+            } else {
+                withABareMajority();
+            }
             withAllServers();
             HistoryReport report =
                     Checker.of(Models.named("key-value").orElseThrow()).check(history.build());
@@ -169,12 +172,8 @@ public final class ClusterSimulation {
     private void withFaults(List<Faults.Fault> plan) {
         cluster.servers.forEach(SimulatedServer::start);
         for (int i = 0; i < environment.profile().get(Setting.CLIENTS); i++) {
-            clients.add(new SimulatedClient(
-                    i,
-                    i < environment.profile().get(Setting.READERS) ? Workload.READS : Workload.ALL,
-                    cluster,
-                    history.new Recorder(),
-                    random.split()));
+            addClient(
+                    i < environment.profile().get(Setting.READERS) ? Workload.READS : Workload.ALL, cluster::anyServer);
         }
         plan.forEach(fault -> environment.agenda.in(fault.time(), () -> faults.strike(fault)));
         environment.agenda.in(end, faults::stop);
@@ -189,6 +188,21 @@ public final class ClusterSimulation {
         }
     }
 
+    private SimulatedClient addClient(Workload workload, Function<SplittableRandom, SimulatedServer> servers) {
+        SimulatedClient client =
+                new SimulatedClient(clients.size(), workload, cluster, servers, history.new Recorder(), random.split());
+        clients.add(client);
+        return client;
+    }
+
+    private void withASickMinority() {
+        List<SimulatedClient> writers = cluster.servers.stream()
+                .map(server -> addClient(Workload.ALL, any -> server))
+                .toList();
+        SickServers servers = new SickServers(cluster, faults, writers, addClient(Workload.ALL, cluster::anyServer));
+        progress = Progress.check(servers, environment, random.split());
+    }
+
     /** The others go down at the moment at which the faults stop, so they cannot help to clean up. */
     private void withABareMajority() {
         List<SimulatedServer> left = new ArrayList<>(cluster.servers);
@@ -197,15 +211,13 @@ public final class ClusterSimulation {
         }
         faults.tell("bare majorities", "the faults stop, and only " + Faults.names(left) + " run");
         cluster.advertised = left;
-        SimulatedClient fresh = new SimulatedClient(
-                clients.size(), Workload.WRITE_FIRST, cluster, history.new Recorder(), random.split());
-        clients.add(fresh);
+        SimulatedClient fresh = addClient(Workload.WRITE_FIRST, cluster::anyServer);
         long start = environment.now();
-        if (!environment.await(() -> fresh.writes() > 0, PROGRESS_TIMEOUTS * ELECTION_TIMEOUT)) {
+        if (!environment.await(() -> fresh.writes() > 0, Progress.TIMEOUTS * ELECTION_TIMEOUT)) {
             throw cluster.stuck(
                     "Progress",
                     "a healthy majority acknowledges no write within %d election timeouts"
-                            .formatted(PROGRESS_TIMEOUTS));
+                            .formatted(Progress.TIMEOUTS));
         }
         progress = environment.now() - start;
     }

@@ -6,6 +6,7 @@ import dev.quorate.conformance.simulation.Environment;
 import dev.quorate.conformance.simulation.Profile.Setting;
 import dev.quorate.conformance.simulation.Violation;
 import dev.quorate.kv.Operation;
+import dev.quorate.kv.Operation.CompareAndSet;
 import dev.quorate.kv.Operation.Get;
 import dev.quorate.kv.Operation.Put;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +27,14 @@ final class SimulatedClient {
     /** Opening a session is a write. A client that gave it up too soon would never get to its requests. */
     private static final long CONNECT_TIMEOUT = 2 * SECOND;
 
+    /** The name under which the statistics count the writes of {@link #load} that have succeeded. */
+    static final String LOAD = "writes as load";
+
+    /** How many of these writes may be unanswered. */
+    private static final int MAX_LOAD = 64;
+
     private final int number;
+    private final Function<SplittableRandom, SimulatedServer> servers;
     private final ClientSession session;
     private final SimulatedCluster cluster;
     private final Environment environment;
@@ -41,6 +50,12 @@ final class SimulatedClient {
     private boolean isReady;
     private final Workload workload;
     private boolean isDraining;
+    private boolean isDead;
+
+    /** The writes of {@link #load} on this connection: how many were sent, and how many answered. */
+    private long loadSent;
+
+    private long loadAnswered;
 
     /** Counts what the client has waited for, so that a timeout knows whether it is still needed. */
     private long waits;
@@ -61,13 +76,16 @@ final class SimulatedClient {
         long endedAt = Long.MAX_VALUE;
     }
 
+    /** @param servers chooses the server for each connection */
     SimulatedClient(
             int number,
             Workload workload,
             SimulatedCluster cluster,
+            Function<SplittableRandom, SimulatedServer> servers,
             ClientHistory.Recorder history,
             SplittableRandom random) {
         this.number = number;
+        this.servers = servers;
         this.cluster = cluster;
         this.history = history;
         this.random = random;
@@ -101,8 +119,33 @@ final class SimulatedClient {
         }
     }
 
+    /** Sends one more write beside its other requests. The first one creates a key that nobody reads. */
+    void load() {
+        if (isReady && loadSent - loadAnswered < MAX_LOAD) {
+            Operation write = loadSent++ == 0 ? new CompareAndSet("load", Optional.empty(), "0") : new Put("load", "0");
+            session.request(write, reply -> {
+                loadAnswered++;
+                if (reply instanceof ClientSession.Done) {
+                    environment.statistics.count(LOAD);
+                }
+            });
+        }
+    }
+
+    /** Stops for ever, without closing its lease or session. */
+    void die() {
+        isDead = true;
+        link.ifPresent(used -> leave());
+        session.abandon();
+    }
+
     private void connect() {
-        SimulatedServer server = cluster.anyServer(random);
+        if (isDead) {
+            return;
+        }
+        loadSent = 0;
+        loadAnswered = 0;
+        SimulatedServer server = servers.apply(random);
         if (server.life().isEmpty()) {
             environment.agenda.in(environment.about(Setting.THINK, random) + 10_000, this::connect);
             return;

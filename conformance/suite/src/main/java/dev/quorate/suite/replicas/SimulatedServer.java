@@ -214,8 +214,9 @@ final class SimulatedServer {
     private Replica.Options limits() {
         int every = (int) environment.settings.get(Setting.COMPACT_EVERY);
         int applied = (int) environment.settings.get(Setting.APPLIED);
-        // The state that a backlog leaves would take many seconds to send in tiny pieces.
-        int pieceBytes = environment.settings.get(Setting.BACKLOG) > 0 ? 1 << 15 : 200;
+        // The state that many writes leave would take many seconds to send in tiny pieces.
+        boolean isLarge = environment.settings.get(Setting.BACKLOG) > 0 || environment.settings.get(Setting.SICK) > 0;
+        int pieceBytes = isLarge ? 1 << 15 : 200;
         Replica.Options limits = every == 0
                 ? Replica.Options.DEFAULT
                 : new Replica.Options(64, 1 << 16, 1000, Math.max(2, every), every / 4, pieceBytes);
@@ -232,6 +233,10 @@ final class SimulatedServer {
     /** Whether the server has ever had a leader. Then it has saved who the members are. */
     boolean hasBegun() {
         return hasBegun;
+    }
+
+    boolean hasAlarm() {
+        return life.filter(up -> !up.status().alarms().isEmpty()).isPresent();
     }
 
     boolean leads() {

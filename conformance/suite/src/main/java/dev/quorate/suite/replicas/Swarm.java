@@ -61,6 +61,8 @@ final class Swarm {
             case COMPACT_EVERY -> oneOf(0, 40, 40, 400);
             // A short run crosses the ends of int and of unsigned int.
             case HEAD_START -> oneOf(0, 0, 0x1p31 - 4, 0x1p32 - 4);
+            // Such runs take much longer, so they must be asked for.
+            case SICK -> 0;
             // Only the simulation of the cores has these.
             case DUPLICATION, SKEW, SESSIONS, SNAPSHOTS -> Profile.CALM.get(setting);
         };

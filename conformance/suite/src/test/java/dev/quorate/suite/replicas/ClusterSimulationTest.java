@@ -78,6 +78,17 @@ class ClusterSimulationTest {
     }
 
     @Tag("long")
+    @Tag("sized")
+    @ParameterizedTest
+    @ValueSource(strings = {"raft"})
+    void aHealthyMajorityMakesProgressWhileTheOthersStaySick(String protocol) {
+        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 100 : 12); seed++) {
+            Result result = run(protocol, seed % 5 == 0 ? 5 : 3, seed, Profile.SICK);
+            assertEquals(1, result.statistics().of("recoveries"), "seed " + seed);
+        }
+    }
+
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"raft, chaos", "multi-paxos, chaos", "zab, chaos"})
     void whatReplicasWriteDownIsABehaviourOfTheSpec(String protocol, String profile, @TempDir Path folder) {

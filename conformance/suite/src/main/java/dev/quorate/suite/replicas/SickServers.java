@@ -1,0 +1,126 @@
+package dev.quorate.suite.replicas;
+
+import dev.quorate.conformance.simulation.Progress;
+import dev.quorate.conformance.simulation.Violation;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+
+/**
+ * Whole servers, as {@link Progress} sees them.
+ *
+ * @param writers one client for each server
+ * @param mortal the client that dies
+ */
+record SickServers(SimulatedCluster cluster, Faults faults, List<SimulatedClient> writers, SimulatedClient mortal)
+        implements Progress.Subject {
+    /** Longer than any run, in microseconds. */
+    private static final long FOR_EVER = Long.MAX_VALUE / 2;
+
+    private SimulatedServer server(int node) {
+        return cluster.servers.get(node);
+    }
+
+    @Override
+    public int size() {
+        return cluster.servers.size();
+    }
+
+    @Override
+    public long electionTimeout() {
+        return ClusterSimulation.ELECTION_TIMEOUT;
+    }
+
+    @Override
+    public OptionalInt leader() {
+        return cluster.leader().stream().mapToInt(server -> server.number).findAny();
+    }
+
+    @Override
+    public long term(int node) {
+        return server(node).life().map(life -> life.status().term()).orElse(0L);
+    }
+
+    @Override
+    public long applied(int node) {
+        return server(node).life().map(life -> life.status().applied()).orElse(0L);
+    }
+
+    @Override
+    public void write(int node) {
+        writers.get(node).load();
+    }
+
+    @Override
+    public long writes() {
+        return cluster.environment.statistics.of(SimulatedClient.LOAD);
+    }
+
+    @Override
+    public int bytesPerWrite() {
+        return 100;
+    }
+
+    @Override
+    public BooleanSupplier killClient() {
+        mortal.die();
+        return mortal::isDone;
+    }
+
+    @Override
+    public Runnable cut(int from, int to) {
+        return cluster.network.link(from, to).cut();
+    }
+
+    @Override
+    public Runnable switchOff(int node) {
+        server(node).switchOff(true);
+        return () -> server(node).switchOff(false);
+    }
+
+    @Override
+    public Map<String, IntFunction<Runnable>> ownFaults() {
+        return Map.of(
+                "is paused", this::pause, "has a full disk", this::fillDisk, "has a hanging disk", this::hangDisk);
+    }
+
+    private Runnable pause(int node) {
+        return server(node).life().orElseThrow().process.stop();
+    }
+
+    /** The log has reserved some space. The fault begins when that is used up; short records may then still fit. */
+    private Runnable fillDisk(int node) {
+        SimulatedServer server = server(node);
+        server.limitDisk(0);
+        for (int i = 0; i < 1000 && !server.hasAlarm(); i++) {
+            writers.forEach(SimulatedClient::load);
+            cluster.environment.await(server::hasAlarm, electionTimeout() / 50);
+        }
+        return () -> {
+            server.repair();
+            server.start();
+        };
+    }
+
+    private Runnable hangDisk(int node) {
+        server(node).life().orElseThrow().stall(FOR_EVER);
+        return server(node)::repair;
+    }
+
+    @Override
+    public String name(int node) {
+        return server(node).id.name();
+    }
+
+    @Override
+    public void tell(String what, String how) {
+        faults.tell(what, how);
+    }
+
+    @Override
+    public Violation stuck(String property, String meaning) {
+        return cluster.stuck(property, meaning);
+    }
+}
