@@ -79,6 +79,11 @@ final class Persistence<S, E, M> {
         storage.sync();
     }
 
+    /** Whether the records that last found the disk full would fit now. */
+    boolean reserveSpace() {
+        return storage.reserveSpace();
+    }
+
     /**
      * Starts to write a checkpoint of a state that is on disk already. Returns false if another one is being written,
      * or the disk is full.

@@ -29,8 +29,10 @@ import org.slf4j.LoggerFactory;
  * no clock of its own, so that a simulator can drive it just as a server's {@link ReplicaThread} does. Not thread-safe,
  * except for its mailbox and {@link #status}.
  *
- * <p>A full disk is treated like a crash with an immediate restart. The turn is undone before anybody was told about
- * it, and the replica continues from what is on disk.
+ * <p>A full disk is treated like a crash. The turn is undone before anybody was told about it. The replica then neither
+ * receives messages nor runs its timers until there is space again, and continues from what is on disk. Suppose that it
+ * went on at once. Its history is as good as any, so it can win the next election, and fail at its first write. With
+ * Zab, it wins every time if it has the highest id.
  *
  * @param <S> the local state of a node
  * @param <E> the events at a node
@@ -39,8 +41,8 @@ import org.slf4j.LoggerFactory;
 public final class Replica<S, E, M> implements Turns {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
-    /** On a full disk, short records may still fit while others do not. It has space when none failed for this long. */
-    private static final long FULL_MICROS = 5_000_000;
+    /** How often a replica with a full disk looks for space, in microseconds. Others can elect a leader in that time. */
+    private static final long FULL_MICROS = 2_000_000;
 
     /** Sends messages to other replicas. */
     public interface Network {
@@ -147,10 +149,10 @@ public final class Replica<S, E, M> implements Turns {
     /** Whether the first turn was taken. Before that, the replica does not know the time. */
     private boolean started;
 
-    /** Whether the disk is full, as far as the last writes tell. */
+    /** Whether the disk is full, so that the replica takes no part in the protocol. */
     private boolean full;
 
-    /** When the disk was full last. */
+    /** When the disk was last found to be full. */
     private long fullAt;
 
     /** The index of the last snapshot for which a checkpoint was started. */
@@ -260,6 +262,9 @@ public final class Replica<S, E, M> implements Turns {
             driver.start();
         }
         mailbox.drain(inbox, options.turn() - inbox.size());
+        if (full && now - fullAt >= FULL_MICROS) {
+            lookForSpace(now);
+        }
         try {
             compact();
             held.release(driver.state(), inbox);
@@ -270,20 +275,17 @@ public final class Replica<S, E, M> implements Turns {
             services.forEach(service -> service.inputs(now).forEach(this::take));
             requests.submit(answers);
             help();
-            driver.ring();
-            boolean writes = disk.pendingBytes() > 0;
-            driver.sync();
-            if (full && writes && driver.alarms().now() - fullAt > FULL_MICROS) {
-                full = false;
-                LOG.info("{}: the disk has free space again; commands succeed", self);
+            if (!full) {
+                driver.ring();
             }
+            driver.sync();
         } catch (DiskFullException e) {
             takeBack(e.getMessage());
         }
         driver.send();
         apply();
         report();
-        long next = driver.alarms().next();
+        long next = full ? fullAt + FULL_MICROS : driver.alarms().next();
         for (Service service : services) {
             next = Math.min(next, service.turn(now));
         }
@@ -315,6 +317,9 @@ public final class Replica<S, E, M> implements Turns {
     }
 
     private void receive(Input.Received input) {
+        if (full) {
+            return;
+        }
         Envelope<M> envelope;
         try {
             Decoder in = new Decoder(input.payload());
@@ -410,6 +415,15 @@ public final class Replica<S, E, M> implements Turns {
         fullAt = driver.alarms().now();
         driver.takeBack();
         requests.giveUp();
+    }
+
+    private void lookForSpace(long now) {
+        fullAt = now;
+        if (disk.reserveSpace()) {
+            full = false;
+            driver.start();
+            LOG.info("{}: the disk has free space again; commands succeed", self);
+        }
     }
 
     private void apply() {

@@ -80,7 +80,7 @@ public final class Segment implements Closeable {
     }
 
     /** Fills the file with zeros, so that later batches are written to blocks that exist. */
-    private void fill(long wanted) throws IOException {
+    void fill(long wanted) throws IOException {
         if (wanted <= filled) {
             return;
         }

@@ -36,6 +36,10 @@ public final class Storage implements AutoCloseable {
     private final Recovery recovery;
     private Segment segment;
     private boolean used;
+
+    /** The length of the last batch for which there was no space. */
+    private int refusedBytes;
+
     private volatile long synced;
     private volatile long checkpoint;
     private volatile Optional<DiskException> failure = Optional.empty();
@@ -194,12 +198,12 @@ public final class Storage implements AutoCloseable {
             return;
         }
         int records = batch.records();
+        int bytes = batch.length();
         try {
-            if (!segment.isEmpty() && segment.end() + batch.length() > options.segmentBytes()) {
-                startSegment();
-            }
+            chooseSegment(bytes);
             segment.write(batch.written());
         } catch (NoSpaceException e) {
+            refusedBytes = bytes;
             batch.clear();
             throw new DiskFullException(
                     "disk full: " + records + " records were not written to " + folder.path() + "; free some space", e);
@@ -209,6 +213,31 @@ public final class Storage implements AutoCloseable {
         long last = position();
         batch.clear();
         synced = last;
+    }
+
+    /**
+     * Reserves as much space in the log as the last {@link #sync} that failed would have needed.
+     *
+     * @return false if the disk is still full
+     * @throws DiskException if the disk failed
+     */
+    public boolean reserveSpace() {
+        requireSound();
+        try {
+            chooseSegment(refusedBytes);
+            segment.fill(segment.end() + refusedBytes);
+            return true;
+        } catch (NoSpaceException e) {
+            return false;
+        } catch (IOException e) {
+            throw fail("reserve space for the log", e);
+        }
+    }
+
+    private void chooseSegment(int bytes) throws IOException {
+        if (!segment.isEmpty() && segment.end() + bytes > options.segmentBytes()) {
+            startSegment();
+        }
     }
 
     private void startSegment() throws IOException {

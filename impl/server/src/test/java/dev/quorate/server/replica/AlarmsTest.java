@@ -1,6 +1,7 @@
 package dev.quorate.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -132,6 +133,18 @@ class AlarmsTest {
                 cluster.pass(SECOND);
             }
             assertEquals("", alarms(leader));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theOthersGoOnWhileTheDiskOfTheLeaderIsFull(TestAdapters engines) {
+        try (Replicas cluster = cluster(engines, OPTIONS)) {
+            Running sick = cluster.leader();
+            cluster.disks.get(cluster.id(sick)).full = true;
+            cluster.ask(sick, cluster.put("k1", "v"), SECOND);
+            cluster.apply(cluster.put("k2", "v"));
+            assertNotEquals(cluster.id(sick), cluster.id(cluster.leader()));
         }
     }
 
