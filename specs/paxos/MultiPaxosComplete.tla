@@ -28,8 +28,8 @@
 (*    which it has accepted that leader's proposal, and asks for the       *)
 (*    others (CatchUp; PML, section 4.2). The leader sends them as         *)
 (*    proposals of its own ballot, so there is only one way to fill a      *)
-(*    slot. It sends at most Window slots at once. A node that needs       *)
-(*    more asks again at the next heartbeat.                               *)
+(*    slot. It answers with at most Window slots, and may send more        *)
+(*    without waiting for the next request (SendChosen).                   *)
 (*  - A log has at most Window slots that its node does not know to be     *)
 (*    chosen. PMS uses this limit for membership changes. Here it          *)
 (*    keeps messages short, and tells a restarted node how much is         *)
@@ -59,6 +59,9 @@
 (*    Practice" (2014), section 6.4. A new leader does not know which      *)
 (*    of the slots that it took over are chosen, so reads wait until       *)
 (*    all of them are.                                                     *)
+(*  - The papers leave open how a leader is chosen. Here a node asks for   *)
+(*    pre-votes before it begins a ballot, and a leader without a quorum   *)
+(*    steps down (Ongaro, sections 9.6 and 6.2). Safety needs neither.     *)
 (*  - Left out: membership changes and leases.                             *)
 (*                                                                         *)
 (* The network is the set of messages that may still arrive. A received    *)
@@ -136,6 +139,14 @@ InstallSnapshot(from, to, ballot, snapshot) ==
 \* The sender has promised this ballot, and ignores a request of a lower one.
 Refusal(from, to, ballot) ==
     [type |-> "Refusal", from |-> from, to |-> to, ballot |-> ballot]
+
+\* The sender has no leader in this ballot, and asks whether it should begin a higher one.
+PreVote(from, to, ballot, firstOpenSlot) ==
+    [type |-> "PreVote", from |-> from, to |-> to, ballot |-> ballot, firstOpenSlot |-> firstOpenSlot]
+
+\* Yes. ballot: the same as in the question.
+PreVoteReply(from, to, ballot) ==
+    [type |-> "PreVoteReply", from |-> from, to |-> to, ballot |-> ballot]
 
 -----------------------------------------------------------------------------
 \* Helpers.  Those marked "replaceable" are where a model plants a known fault.
@@ -223,6 +234,12 @@ CanTell(s, firstOpenSlot) == firstOpenSlot > s.snapshot.lastIndex
 
 \* May s promise to a candidate whose first open slot this is? Replaceable.
 MayPromise(s, firstOpenSlot) == ~s.recovering /\ LastSlot(s) < firstOpenSlot + Window
+
+\* Does s say yes to a pre-vote? It must have lost its leader, too. Replaceable.
+Encourages(s, m) == s.role = "PreCandidate" /\ MayPromise(s, m.firstOpenSlot)
+
+\* s after a heartbeat of its leader.
+Reassured(s) == IF s.role = "PreCandidate" THEN Follower(s) ELSE s
 
 \* The proposals that a promise reports: all from the candidate's first open slot on. Replaceable.
 Told(s, firstOpenSlot) == LogAfter(s, firstOpenSlot - 1)
@@ -324,7 +341,8 @@ InitialNode ==
      snapshot    |-> NoSnapshot,    \* the state after the slots up to lastIndex; durable
      log         |-> <<>>,          \* the last accepted proposal of each later slot, [ballot, command]; durable
      role        |-> "Follower",
-     promises    |-> {},            \* candidate: the nodes that have promised its ballot
+     promises    |-> {},            \* candidate: the nodes that have promised its ballot;
+                                    \* pre-candidate: those that have said yes
      adopted     |-> <<>>,          \* candidate: the proposals in these promises, from slot commitIndex + 1 on
      acks        |-> <<>>,          \* leader: the nodes that have accepted its proposals, from slot commitIndex + 1 on
      commitIndex |-> 0,             \* the node knows that every slot up to this one is chosen
@@ -346,7 +364,8 @@ Init ==
 
 \* Node n has not heard from a leader, and becomes a candidate in a new ballot of its own: phase 1a
 \* for all open slots (PMS, section 3). Safe because no other node uses this ballot, and n has never
-\* led in it. See OneProposalPerBallot.
+\* led in it. It is safe at any time, but it deposes the leader, so the election timer first causes
+\* Suspect. See OneProposalPerBallot.
 Timeout(n) ==
     LET s == nodes[n]
         candidate == [Follower(s) EXCEPT !.ballot = NextBallot(Order, n, s.ballot),
@@ -355,6 +374,22 @@ Timeout(n) ==
                                          !.adopted = LogAfter(s, s.commitIndex)]
     IN  /\ s.role # "Leader" /\ ~s.recovering
         /\ Step(n, Lead(n, candidate), {Prepare(n, p, candidate.ballot, s.commitIndex + 1) : p \in Peers(n)})
+
+\* Node n has not heard from a leader, and asks whether the others have lost theirs, too. Safe
+\* because n keeps its ballot, and at most gives up being a candidate. See BallotMonotonic.
+Suspect(n) ==
+    LET s == nodes[n]
+    IN  /\ s.role # "Leader" /\ ~s.recovering
+        /\ Step(n, [Follower(s) EXCEPT !.role = "PreCandidate", !.promises = {n}],
+                {PreVote(n, p, s.ballot, s.commitIndex + 1) : p \in Peers(n)})
+
+\* Leader n began this round of reads an election timeout ago, and has committed nothing since. It
+\* steps down unless a quorum has answered. Safe because n never leads in this ballot again. See
+\* OneProposalPerBallot.
+CheckQuorum(n, round) ==
+    LET s == nodes[n]
+    IN  /\ round \in 1..s.reading.round
+        /\ Step(n, IF IsQuorum(Heard(n, s, round)) THEN s ELSE Follower(s), {})
 
 \* A client sends a command to node n, which leads or still believes that it does. Safe because no
 \* node of the quorum that promised its ballot had accepted a proposal in the next slot. So no
@@ -374,6 +409,16 @@ SendAccept(n, p, slot) ==
     IN  /\ s.role = "Leader"
         /\ slot \in s.commitIndex + 1..LastSlot(s)
         /\ p \notin s.acks[slot - s.commitIndex]
+        /\ Step(n, s, {AskToAccept(n, s, p, slot)})
+
+\* Leader n sends a chosen slot to p, which lags behind, before p asks for it. Safe because every
+\* proposal in a higher ballot than the one in which a command was chosen has the same command. See
+\* ChosenStays.
+SendChosen(n, p, slot) ==
+    LET s == nodes[n]
+    IN  /\ s.role = "Leader"
+        /\ p # n
+        /\ slot \in s.snapshot.lastIndex + 1..s.commitIndex
         /\ Step(n, s, {AskToAccept(n, s, p, slot)})
 
 \* A client asks leader n for a read, which starts a round. Safe because n answers only after it has
@@ -496,7 +541,7 @@ HandleCommit(m) ==
         learned == Learned(s, m.ballot, m.commitIndex)
     IN  IF Outdated(s, m.ballot)
         THEN Step(n, s, {Refusal(n, m.from, s.ballot)})
-        ELSE Step(n, [s EXCEPT !.commitIndex = learned, !.recovering = @ /\ learned < m.floor],
+        ELSE Step(n, [Reassured(s) EXCEPT !.commitIndex = learned, !.recovering = @ /\ learned < m.floor],
                   (IF learned < m.commitIndex THEN {CatchUp(n, m.from, m.ballot, learned + 1)} ELSE {})
                       \cup (IF m.round > 0 THEN {CommitReply(n, m.from, m.ballot, m.round)} ELSE {}))
 
@@ -541,6 +586,25 @@ HandleInstallSnapshot(m) ==
 HandleRefusal(m) ==
     Step(m.to, Adopt(nodes[m.to], m.ballot), {})
 
+\* A node answers a pre-vote. Safe because it changes nothing, and the answer is no promise. See
+\* PromisesAreTrue.
+HandlePreVote(m) ==
+    LET n == m.to
+        s == nodes[n]
+    IN  IF Outdated(s, m.ballot)
+        THEN Step(n, s, {Refusal(n, m.from, s.ballot)})
+        ELSE Step(n, s, IF Encourages(s, m) THEN {PreVoteReply(n, m.from, m.ballot)} ELSE {})
+
+\* A pre-candidate begins a ballot once a quorum has said yes. Safe because it may do so at any time,
+\* and then counts promises from the start. See OneProposalPerBallot and ChosenStays.
+HandlePreVoteReply(m) ==
+    LET n == m.to
+        s == nodes[n]
+        counts == m.ballot = s.ballot /\ s.role = "PreCandidate"
+    IN  IF counts /\ IsQuorum(s.promises \cup {m.from})
+        THEN Timeout(n)
+        ELSE Step(n, IF counts THEN [s EXCEPT !.promises = @ \cup {m.from}] ELSE s, {})
+
 Receive(m) ==
     CASE m.type = "Prepare"         -> HandlePrepare(m)
       [] m.type = "Promise"         -> HandlePromise(m)
@@ -551,6 +615,8 @@ Receive(m) ==
       [] m.type = "CatchUp"         -> HandleCatchUp(m)
       [] m.type = "InstallSnapshot" -> HandleInstallSnapshot(m)
       [] m.type = "Refusal"         -> HandleRefusal(m)
+      [] m.type = "PreVote"         -> HandlePreVote(m)
+      [] m.type = "PreVoteReply"    -> HandlePreVoteReply(m)
 
 -----------------------------------------------------------------------------
 \* The network.
@@ -563,9 +629,11 @@ Lose(m) ==
 
 -----------------------------------------------------------------------------
 Next ==
-    \/ \E n \in Node : Timeout(n) \/ ReadIndex(n) \/ Restart(n)
+    \/ \E n \in Node : Timeout(n) \/ Suspect(n) \/ ReadIndex(n) \/ Restart(n)
+    \/ \E n \in Node : \E round \in 1..nodes[n].reading.round : CheckQuorum(n, round)
     \/ \E n \in Node, c \in Command : ClientRequest(n, c)
     \/ \E n, p \in Node : SendCommit(n, p) \/ \E slot \in 1..LastSlot(nodes[n]) : SendAccept(n, p, slot)
+    \/ \E n, p \in Node : \E slot \in 1..LastSlot(nodes[n]) : SendChosen(n, p, slot)
     \/ \E n \in Node : \E index \in 1..LastSlot(nodes[n]) : Compact(n, index)
     \/ \E n \in Node, ballot \in Nat \ {0} : KnowsBallots(n, ballot) /\ Replace(n, ballot)
     \/ \E m \in network : Receive(m) \/ Lose(m)
@@ -596,11 +664,13 @@ NodeOK(n, s) ==
     /\ SnapshotOK(s.snapshot)
     /\ IsLog(s.log)
     /\ \A i \in DOMAIN s.log : s.log[i].ballot <= s.ballot
-    /\ s.role \in {"Follower", "Candidate", "Leader"}
-    /\ s.role # "Follower" => BallotOwner(Order, s.ballot) = n /\ ~s.recovering
+    /\ s.role \in {"Follower", "PreCandidate", "Candidate", "Leader"}
+    /\ s.role # "Follower" => ~s.recovering
+    /\ s.role \in {"Candidate", "Leader"} => BallotOwner(Order, s.ballot) = n
     /\ s.promises \in SUBSET Node
     /\ IsLog(s.adopted)
-    /\ s.role # "Candidate" => s.promises = {} /\ s.adopted = <<>>
+    /\ s.role \in {"Follower", "Leader"} => s.promises = {}
+    /\ s.role # "Candidate" => s.adopted = <<>>
     /\ s.acks \in Seq(SUBSET Node)
     /\ Len(s.acks) = IF s.role = "Leader" THEN LastSlot(s) - s.commitIndex ELSE 0
     /\ s.commitIndex \in s.snapshot.lastIndex..LastSlot(s)
@@ -641,6 +711,10 @@ MessageOK(m) ==
               /\ SnapshotOK(m.snapshot)
          [] m.type = "Refusal" ->
               m \in [type : {m.type}, from : Node, to : Node, ballot : Ballot]
+         [] m.type = "PreVote" ->
+              m \in [type : {m.type}, from : Node, to : Node, ballot : Nat, firstOpenSlot : Slot]
+         [] m.type = "PreVoteReply" ->
+              m \in [type : {m.type}, from : Node, to : Node, ballot : Nat]
 
 TypeOK ==
     /\ DOMAIN nodes = Node

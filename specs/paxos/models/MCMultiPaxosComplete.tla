@@ -43,6 +43,10 @@ MCInit ==
 MCNext ==
     \/ \E n \in Node :
           \/ Timeout(n) /\ event' = [type |-> "Timeout", node |-> n]
+          \/ "Suspect" \notin Without /\ Suspect(n) /\ event' = [type |-> "Suspect", node |-> n]
+          \/ /\ "CheckQuorum" \notin Without
+             /\ \E round \in 1..nodes[n].reading.round :
+                   CheckQuorum(n, round) /\ event' = [type |-> "CheckQuorum", node |-> n, round |-> round]
           \/ "ReadIndex" \notin Without /\ ReadIndex(n) /\ event' = [type |-> "ReadIndex", node |-> n]
           \/ "Restart" \notin Without /\ Restart(n) /\ event' = [type |-> "Restart", node |-> n]
     \/ \E n \in Node, c \in Command :
@@ -51,6 +55,9 @@ MCNext ==
           \/ SendCommit(n, p) /\ event' = [type |-> "SendCommit", node |-> n, peer |-> p]
           \/ \E slot \in 1..LastSlot(nodes[n]) :
                 SendAccept(n, p, slot) /\ event' = [type |-> "SendAccept", node |-> n, peer |-> p, slot |-> slot]
+          \/ /\ "SendChosen" \notin Without
+             /\ \E slot \in 1..LastSlot(nodes[n]) :
+                   SendChosen(n, p, slot) /\ event' = [type |-> "SendChosen", node |-> n, peer |-> p, slot |-> slot]
     \/ /\ "Compact" \notin Without
        /\ \E n \in Node : \E index \in 1..LastSlot(nodes[n]) :
              Compact(n, index) /\ event' = [type |-> "Compact", node |-> n, index |-> index]

@@ -89,8 +89,12 @@ Script(name) ==
       [] name = "five nodes" ->
             LET D == Order[4]
                 Joins(n, p, ballot) == Arrives("Prepare", n, p, ballot) \o Arrives("Promise", p, n, ballot)
+                Agrees(n, p, ballot) == Arrives("PreVote", n, p, ballot) \o Arrives("PreVoteReply", p, n, ballot)
             IN  Elects(A, B, 1) \o Joins(A, C, 1) \o Requests(A, a) \o Chooses(A, B, 1, 1) \o Chooses(A, C, 1, 1)
-                    \o Reads(A, B, 1) \o Elects(D, C, 4) \o Joins(D, Order[5], 4)
+                    \o With(Does("SendChosen", A), "peer", D) \o Compacts(A, 1)
+                    \o Reads(A, B, 1) \o Does("Suspect", C) \o Does("Suspect", Order[5]) \o Does("Suspect", D)
+                    \o Arrives("PreVote", D, C, 0) \o Arrives("Refusal", C, D, 1) \o Does("Suspect", D)
+                    \o Agrees(D, C, 1) \o Agrees(D, Order[5], 1) \o Joins(D, C, 4) \o Joins(D, Order[5], 4)
       [] name = "two disks" ->
             Does("Timeout", A) \o Does("Timeout", A) \o Does("Timeout", A) \o Replaces(A, 1)
                 \o Elects(B, C, 2) \o Beats(B, A, 2) \o Arrives("Prepare", A, C, 7) \o Replaces(C, 3)
@@ -120,10 +124,11 @@ Situation(name) ==
 -----------------------------------------------------------------------------
 \* The events that a node starts by itself.
 OwnEvents ==
-    [type : {"Timeout", "ReadIndex", "Restart"}, node : Node]
+    [type : {"Timeout", "Suspect", "ReadIndex", "Restart"}, node : Node]
+        \cup [type : {"CheckQuorum"}, node : Node, round : 1..2]
         \cup [type : {"ClientRequest"}, node : Node, command : Command]
         \cup [type : {"SendCommit"}, node : Node, peer : Node]
-        \cup [type : {"SendAccept"}, node : Node, peer : Node, slot : 1..MaxSlot]
+        \cup [type : {"SendAccept", "SendChosen"}, node : Node, peer : Node, slot : 1..MaxSlot]
         \cup [type : {"Compact"}, node : Node, index : 1..MaxSlot]
         \cup [type : {"Replace"}, node : Node, ballot : NewBallots]
 
@@ -131,11 +136,14 @@ Receipt(m) == [type |-> "Receive", node |-> m.to, message |-> m]
 
 Do(e) ==
     /\ CASE e.type = "Timeout"       -> Timeout(e.node)
+         [] e.type = "Suspect"       -> Suspect(e.node)
+         [] e.type = "CheckQuorum"   -> CheckQuorum(e.node, e.round)
          [] e.type = "ReadIndex"     -> ReadIndex(e.node)
          [] e.type = "Restart"       -> Restart(e.node)
          [] e.type = "ClientRequest" -> ClientRequest(e.node, e.command)
          [] e.type = "SendCommit"    -> SendCommit(e.node, e.peer)
          [] e.type = "SendAccept"    -> SendAccept(e.node, e.peer, e.slot)
+         [] e.type = "SendChosen"    -> SendChosen(e.node, e.peer, e.slot)
          [] e.type = "Compact"       -> Compact(e.node, e.index)
          [] e.type = "Replace"       -> Replace(e.node, e.ballot)
          [] e.type = "Receive"       -> Receive(e.message)

@@ -620,6 +620,22 @@ multi-paxos-complete/no-catch-up:
   violates: AllCatchUp
   distinct: 109
 
+multi-paxos-complete/no-pre-vote:
+  about: >-
+    Planted fault: a node begins a ballot without asking. A node that hears no leader deposes one after the other.
+  like: sick-node
+  with: Suspect <- Timeout  INVARIANT LeaderStays
+  violates: LeaderStays
+  distinct: 932
+
+multi-paxos-complete/no-quorum-check:
+  about: >-
+    Planted fault: a leader without a quorum stays. It hears nobody, and its heartbeats prevent every election.
+  like: sick-node
+  with: CheckQuorum <- Stay  PROPERTY QuorumFollows
+  violates: QuorumFollows
+  distinct: 1262
+
 multi-paxos-complete/no-promise:
   about: >-
     Planted fault: an acceptor promises only if it has nothing to report. After the crash of a leader, two nodes that
@@ -915,7 +931,9 @@ multi-paxos-complete/rules-accept-late:
   about: >-
     The planted fault of `accept-late` breaks the rules with the acceptance.
   like: rules-replaced
-  with: Without = {"Compact", "ReadIndex", "Replace", "Restart"}  Outdated <- NeverOutdated  PROPERTY KeepsRules
+  with: >-
+    Without = {"Compact", "ReadIndex", "Replace", "Restart", "Suspect", "CheckQuorum", "SendChosen"}
+    Outdated <- NeverOutdated  PROPERTY KeepsRules
   violates: KeepsRules
   size: medium
   distinct: 3830
@@ -925,7 +943,8 @@ multi-paxos-complete/rules-compacted-as-empty:
     The planted fault of `compacted-as-empty` breaks the rules with the proposal of the second leader.
   like: rules-compaction
   with: |
-    Node = {n1, n2, n3}  Without = {"ReadIndex", "Replace", "Restart"}  CanTell <- AlwaysTells  Told <- CompactedAsEmpty
+    Node = {n1, n2, n3}  Without = {"ReadIndex", "Replace", "Restart", "Suspect", "CheckQuorum", "SendChosen"}
+    CanTell <- AlwaysTells  Told <- CompactedAsEmpty
     Command = {a}  PROPERTY KeepsRules
   violates: KeepsRules
   size: medium

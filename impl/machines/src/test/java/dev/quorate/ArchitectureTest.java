@@ -125,6 +125,9 @@ class ArchitectureTest {
             .doNotHaveSimpleName("MultiPaxosTiming") // No core: it remembers what to send again, and when.
             .and()
             .areDeclaredInClassesThat()
+            .haveNameNotMatching(".*MultiPaxosFlowControl.*") // No core: it remembers what is in flight.
+            .and()
+            .areDeclaredInClassesThat()
             .haveSimpleNameNotEndingWith("Builder") // Generated with the withX methods, which do not use it.
             .should()
             .beFinal();

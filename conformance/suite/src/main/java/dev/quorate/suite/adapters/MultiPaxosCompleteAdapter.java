@@ -26,7 +26,7 @@ final class MultiPaxosCompleteAdapter extends CoreAdapter<Node, Event, Message> 
     }
 
     private MultiPaxosCompleteAdapter(Host host, MultiPaxosComplete paxos) {
-        super(host, paxos, new MultiPaxosReplicatedLog(paxos), new MultiPaxosTiming(names(host.voters())), TICK);
+        super(host, paxos, new MultiPaxosReplicatedLog(paxos), new MultiPaxosTiming(paxos), TICK);
     }
 
     private static int window(long seed) {

@@ -3,10 +3,10 @@ package dev.quorate.suite.paxos;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Timing;
 import dev.quorate.paxos.complete.Event;
+import dev.quorate.paxos.complete.MultiPaxosComplete;
 import dev.quorate.paxos.complete.MultiPaxosTiming;
 import dev.quorate.paxos.complete.Node;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -24,8 +24,8 @@ final class ClusterTiming implements Timing<Node, Event> {
 
     private final int compaction;
 
-    ClusterTiming(List<NodeId> nodes) {
-        nodes.forEach(node -> servers.put(node, new MultiPaxosTiming(new HashSet<>(nodes), ELECTION_TIMEOUT)));
+    ClusterTiming(List<NodeId> nodes, MultiPaxosComplete paxos) {
+        nodes.forEach(node -> servers.put(node, new MultiPaxosTiming(paxos, ELECTION_TIMEOUT)));
         any = servers.get(nodes.get(0));
         compaction = any.timers();
     }

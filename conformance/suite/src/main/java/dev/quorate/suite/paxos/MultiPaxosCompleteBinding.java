@@ -60,7 +60,7 @@ public final class MultiPaxosCompleteBinding extends Binding<Node, Event, Messag
     public Simulation<Node, Event, ?> simulation(Constants constants) {
         LogView<Node, Command> log = log(constants.headStart());
         MultiPaxosReplicatedLog paxos = new MultiPaxosReplicatedLog(code(constants));
-        return simulated(() -> new ClusterTiming(constants.nodes()))
+        return simulated(() -> new ClusterTiming(constants.nodes(), paxos.paxos()))
                 .serving(
                         new ClientService.Log<>(s -> s.commands(s.commitIndex()), Optional.of(paxos), Optional.empty()))
                 .ghost(LogView.Ghost.initial(constants.headStart()), log.next(paxos))

@@ -8,8 +8,20 @@ public sealed interface Event {
     /** The node at which the event happens. */
     NodeId node();
 
-    /** The node has not heard from a leader for an election timeout. */
+    /** The node has no leader, and begins a ballot without asking for pre-votes. */
     record Timeout(NodeId node) implements Event {}
+
+    /** The node has not heard from a leader for an election timeout. */
+    record Suspect(NodeId node) implements Event {}
+
+    /** The leader began this round of reads an election timeout ago, and has committed nothing since. */
+    record CheckQuorum(NodeId node, long round) implements Event {
+        public CheckQuorum {
+            if (round < 1) {
+                throw new IllegalArgumentException("rounds count from 1, found " + round);
+            }
+        }
+    }
 
     /** A client sends a command to the node. */
     record ClientRequest(NodeId node, Command command) implements Event {
@@ -25,6 +37,9 @@ public sealed interface Event {
 
     /** The leader asks a peer to accept its proposal in a slot, for the first time or again. */
     record SendAccept(NodeId node, NodeId peer, long slot) implements Event {}
+
+    /** The leader sends a chosen slot to a peer that lags behind. */
+    record SendChosen(NodeId node, NodeId peer, long slot) implements Event {}
 
     /** The leader sends a peer a heartbeat, which says which slots are chosen. */
     record SendCommit(NodeId node, NodeId peer) implements Event {}

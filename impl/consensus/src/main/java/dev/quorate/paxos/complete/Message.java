@@ -55,4 +55,10 @@ public sealed interface Message {
 
     /** The sender refuses a request of a lower ballot. {@code ballot} is the one that it has promised. */
     record Refusal(NodeId from, NodeId to, long ballot) implements Message {}
+
+    /** The sender has no leader in {@code ballot}, and asks whether it should begin a higher one. */
+    record PreVote(NodeId from, NodeId to, long ballot, long firstOpenSlot) implements Message {}
+
+    /** Says yes to a pre-vote. {@code ballot} is the same as in the question. */
+    record PreVoteReply(NodeId from, NodeId to, long ballot) implements Message {}
 }

@@ -4,6 +4,7 @@ import static dev.quorate.core.Sets.minus;
 import static dev.quorate.core.Sets.plus;
 import static dev.quorate.paxos.complete.Role.CANDIDATE;
 import static dev.quorate.paxos.complete.Role.LEADER;
+import static dev.quorate.paxos.complete.Role.PRE_CANDIDATE;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
@@ -18,6 +19,8 @@ import dev.quorate.paxos.complete.Message.CatchUp;
 import dev.quorate.paxos.complete.Message.Commit;
 import dev.quorate.paxos.complete.Message.CommitReply;
 import dev.quorate.paxos.complete.Message.InstallSnapshot;
+import dev.quorate.paxos.complete.Message.PreVote;
+import dev.quorate.paxos.complete.Message.PreVoteReply;
 import dev.quorate.paxos.complete.Message.Prepare;
 import dev.quorate.paxos.complete.Message.Promise;
 import dev.quorate.paxos.complete.Message.Refusal;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Multi-Paxos: a replicated log in which Paxos chooses the command of every slot. A leader runs phase 1 once for all
@@ -46,8 +50,8 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
 
     private static final int WINDOW = 1024;
 
-    private final Set<NodeId> nodes;
-    private final int window;
+    final Set<NodeId> nodes;
+    final int window;
     final Ballots ballots;
     private final UnaryOperator<List<Command>> condense;
 
@@ -60,7 +64,7 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
      * A cluster of these nodes.
      *
      * @param window the maximum number of slots in a log that its node does not know to be chosen. This also limits the
-     *     slots in a promise, and those that a leader sends at once to a follower that is catching up
+     *     slots in a promise, and those with which a leader answers a follower that is catching up
      * @param condense replaces the commands of a snapshot by fewer ones that lead to the same state
      */
     public MultiPaxosComplete(Set<NodeId> nodes, int window, UnaryOperator<List<Command>> condense) {
@@ -83,12 +87,18 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         NodeId n = event.node();
         if (event instanceof Event.Timeout) {
             return timeout(n, s);
+        } else if (event instanceof Event.Suspect) {
+            return suspect(n, s);
+        } else if (event instanceof Event.CheckQuorum check) {
+            return checkQuorum(n, s, check.round());
         } else if (event instanceof Event.ClientRequest request) {
             return clientRequest(n, s, request.command());
         } else if (event instanceof Event.ReadIndex) {
             return readIndex(n, s);
         } else if (event instanceof Event.SendAccept send) {
             return sendAccept(n, s, send.peer(), send.slot());
+        } else if (event instanceof Event.SendChosen send) {
+            return sendChosen(n, s, send.peer(), send.slot());
         } else if (event instanceof Event.SendCommit send) {
             return sendCommit(n, s, send.peer());
         } else if (event instanceof Event.Compact compact) {
@@ -193,6 +203,16 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         return !s.recovering() && s.lastSlot() < firstOpenSlot + window;
     }
 
+    /** Whether s says yes to a pre-vote. It must have lost its leader, too. */
+    private boolean encourages(Node s, PreVote m) {
+        return s.role() == PRE_CANDIDATE && mayPromise(s, m.firstOpenSlot());
+    }
+
+    /** s after a heartbeat of its leader. */
+    private static Node reassured(Node s) {
+        return s.role() == PRE_CANDIDATE ? follower(s) : s;
+    }
+
     /** The proposals that a promise reports: all from the candidate's first open slot on. */
     private static List<Proposal> told(Node s, long firstOpenSlot) {
         return logAfter(s, firstOpenSlot - 1);
@@ -286,6 +306,13 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         return s.withReading(round == 0 ? Reading.first(peers(n)) : s.reading().withRound(round + 1));
     }
 
+    /** The nodes that have confirmed leader n in this round or a later one. */
+    private Set<NodeId> heard(NodeId n, Node s, long round) {
+        return nodes.stream()
+                .filter(p -> p.equals(n) || s.reading().acked().get(p) >= round)
+                .collect(Collectors.toSet());
+    }
+
     /**
      * Confirms the rounds of reads that a quorum has answered, if the leader has committed all that earlier leaders may
      * have.
@@ -320,6 +347,35 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
     }
 
     /**
+     * Node n has not heard from a leader, and asks whether the others have lost theirs, too.
+     *
+     * <p>Suppose that n3 can send but not receive, and begins a ballot at each timeout. It never leads, but each of its
+     * ballots deposes the leader of n1 and n2. See {@code quorate show paxos-pre-vote}.
+     */
+    private Step<Node, Message> suspect(NodeId n, Node s) {
+        if (s.role() == LEADER || s.recovering()) {
+            return Step.to(s);
+        }
+        return Step.toEach(
+                follower(s).withRole(PRE_CANDIDATE).withPromises(Set.of(n)),
+                peers(n),
+                p -> new PreVote(n, p, s.ballot(), s.commitIndex() + 1));
+    }
+
+    /**
+     * Leader n steps down unless a quorum has answered a round of reads that it began an election timeout ago.
+     *
+     * <p>Suppose that leader n1 can send but not receive, and stays. It commits nothing, and its heartbeats keep n2 and
+     * n3 from electing another leader. See {@code quorate show paxos-deaf-leader}.
+     */
+    private Step<Node, Message> checkQuorum(NodeId n, Node s, long round) {
+        if (round > s.reading().round()) {
+            return Step.to(s);
+        }
+        return Step.to(Quorum.isMajority(heard(n, s, round), nodes) ? s : follower(s));
+    }
+
+    /**
      * A client sends a command to node n. If n leads or still believes that it does, and its window is not full, it
      * appends the command to its log.
      */
@@ -337,6 +393,19 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
                 || slot <= s.commitIndex()
                 || slot > s.lastSlot()
                 || s.acksOf(slot).contains(p)) {
+            return Step.to(s);
+        }
+        return Step.sending(s, askToAccept(n, s, p, slot));
+    }
+
+    /**
+     * Leader n sends a chosen slot to p, which lags behind, before p asks for it.
+     *
+     * <p>Suppose that n3 must ask for each window of slots. In that round trip, n1 and n2 can choose another window, so n3
+     * never catches up. See {@code quorate show paxos-send-ahead}.
+     */
+    private static Step<Node, Message> sendChosen(NodeId n, Node s, NodeId p, long slot) {
+        if (s.role() != LEADER || p.equals(n) || slot <= s.snapshot().lastIndex() || slot > s.commitIndex()) {
             return Step.to(s);
         }
         return Step.sending(s, askToAccept(n, s, p, slot));
@@ -468,7 +537,8 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         if (m.round() > 0) {
             answers.add(new CommitReply(n, m.from(), m.ballot(), m.round()));
         }
-        return new Step<>(s.withCommitIndex(learned).withRecovering(s.recovering() && learned < m.floor()), answers);
+        return new Step<>(
+                reassured(s).withCommitIndex(learned).withRecovering(s.recovering() && learned < m.floor()), answers);
     }
 
     /** A leader counts the answers to a round of reads. An answer also counts for all earlier rounds. */
@@ -515,6 +585,24 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         return Step.to(adopt(s, m.ballot()));
     }
 
+    /** A node answers a pre-vote. This changes nothing, so a node that asks in vain disturbs nobody. */
+    private Step<Node, Message> handlePreVote(NodeId n, Node s, PreVote m) {
+        if (outdated(s, m.ballot())) {
+            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
+        }
+        return encourages(s, m) ? Step.sending(s, new PreVoteReply(n, m.from(), m.ballot())) : Step.to(s);
+    }
+
+    /** A pre-candidate begins a ballot once a quorum has said yes. */
+    private Step<Node, Message> handlePreVoteReply(NodeId n, Node s, PreVoteReply m) {
+        boolean counts = m.ballot() == s.ballot() && s.role() == PRE_CANDIDATE;
+        if (!counts) {
+            return Step.to(s);
+        }
+        Set<NodeId> agreed = plus(s.promises(), m.from());
+        return Quorum.isMajority(agreed, nodes) ? timeout(n, s) : Step.to(s.withPromises(agreed));
+    }
+
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {
         if (m instanceof Prepare prepare) {
             return handlePrepare(n, s, prepare);
@@ -532,8 +620,12 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
             return handleCatchUp(n, s, lagging);
         } else if (m instanceof InstallSnapshot install) {
             return handleInstallSnapshot(n, s, install);
+        } else if (m instanceof Refusal refusal) {
+            return handleRefusal(s, refusal);
+        } else if (m instanceof PreVote question) {
+            return handlePreVote(n, s, question);
         } else {
-            return handleRefusal(s, (Refusal) m);
+            return handlePreVoteReply(n, s, (PreVoteReply) m);
         }
     }
 

@@ -47,7 +47,7 @@ public record MultiPaxosReplicatedLog(MultiPaxosComplete paxos) implements Repli
 
     /** The owner of the promised ballot leads, or is trying to. */
     private Optional<NodeId> leader(NodeId node, Node s) {
-        if (s.ballot() == 0 || s.role() == Role.CANDIDATE) {
+        if (s.ballot() == 0 || s.role() == Role.PRE_CANDIDATE || s.role() == Role.CANDIDATE) {
             return Optional.empty();
         }
         NodeId owner = paxos.ballots.owner(s.ballot());

@@ -12,24 +12,27 @@ import dev.quorate.paxos.complete.Message.Commit;
 import dev.quorate.paxos.complete.Message.InstallSnapshot;
 import dev.quorate.paxos.complete.Message.Prepare;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
- * The timers and the flow control of Multi-Paxos. A leader proposes new commands after it has received all
+ * The timers of Multi-Paxos, and when a leader sends. A leader proposes new commands after it has received all
  * that arrived together. Before that, it says how far the log is chosen, because a follower accepts only a limited
  * number of slots after that. With each heartbeat, it repeats the proposals that are older than the last heartbeat and
  * not chosen yet. It remembers how far it has proposed, so each node needs its own object.
  */
 public final class MultiPaxosTiming implements Timing<Node, Event> {
     private static final int ELECTION = 0;
-    private static final int PROPOSAL = 1;
-    private static final int HEARTBEAT = 2;
+
+    /** Expires when a node begins a ballot for which it needs no pre-votes. */
+    private static final int STAND = 1;
+
+    private static final int CHECK_QUORUM = 2;
+    private static final int PROPOSAL = 3;
+    private static final int HEARTBEAT = 4;
 
     private final Set<NodeId> nodes;
+    private final MultiPaxosFlowControl flow;
     private final long electionTimeout;
     private final long heartbeatInterval;
 
@@ -39,17 +42,12 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     /** The value of {@code proposed} at the last heartbeat. */
     private long proposedBefore;
 
-    /** The nodes that are fetching this node's snapshot. */
-    private Set<NodeId> fetching = Set.of();
-
-    /** The last request for missing slots that was taken from each node. */
-    private final Map<NodeId, CaughtUp> caughtUp = new HashMap<>();
-
-    private record CaughtUp(long from, long micros) {}
+    /** The round of reads that the next check of the quorum is about; 0 if a commit has made the check needless. */
+    private long roundToCheck;
 
     /** The timers of a server, with the same times as Raft's. */
-    public MultiPaxosTiming(Set<NodeId> nodes) {
-        this(nodes, 500_000);
+    public MultiPaxosTiming(MultiPaxosComplete paxos) {
+        this(paxos, 500_000);
     }
 
     /**
@@ -57,15 +55,16 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
      *
      * @param electionTimeout the shortest election timeout, in microseconds; the longest is twice as long
      */
-    public MultiPaxosTiming(Set<NodeId> nodes, long electionTimeout) {
-        this.nodes = new TreeSet<>(nodes);
+    public MultiPaxosTiming(MultiPaxosComplete paxos, long electionTimeout) {
+        nodes = paxos.nodes;
         this.electionTimeout = electionTimeout;
         heartbeatInterval = electionTimeout / 5;
+        flow = new MultiPaxosFlowControl(paxos.window, 2 * heartbeatInterval);
     }
 
     @Override
     public int timers() {
-        return 3;
+        return 5;
     }
 
     @Override
@@ -78,35 +77,45 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     @Override
     public void stepped(Node before, Event event, Node after, Timers timers) {
         if (after.role() == LEADER) {
-            if (before.role() != LEADER) {
-                proposed = after.commitIndex();
-                proposedBefore = proposed;
-                timers.stop(ELECTION);
-                timers.start(PROPOSAL, 0, 0);
-                timers.start(HEARTBEAT, 0, 0);
-            } else if (after.lastSlot() > proposed || event instanceof Event.ReadIndex || isCatchUp(event)) {
-                timers.start(PROPOSAL, 0, 0);
-            }
+            leads(before, event, after, timers);
         } else {
             follows(before, event, after, timers);
         }
     }
 
-    /**
-     * A node that has received some missing slots asks for more when it learns the commit index. So it is told at once.
-     */
-    private static boolean isCatchUp(Event event) {
-        return event instanceof Event.Receive receive && receive.message() instanceof CatchUp;
+    private void leads(Node before, Event event, Node after, Timers timers) {
+        if (before.role() != LEADER) {
+            proposed = after.commitIndex();
+            proposedBefore = proposed;
+            roundToCheck = 0;
+            flow.elected();
+            timers.stop(ELECTION);
+            timers.start(CHECK_QUORUM, electionTimeout, electionTimeout);
+            timers.start(PROPOSAL, 0, 0);
+            timers.start(HEARTBEAT, 0, 0);
+        } else if (event instanceof Event.Receive receive && receive.message() instanceof CatchUp lagging) {
+            flow.answered(lagging, after);
+            // The node asks for more when it learns the commit index. So it is told at once.
+            timers.start(PROPOSAL, 0, 0);
+        } else if (after.lastSlot() > proposed || event instanceof Event.ReadIndex) {
+            timers.start(PROPOSAL, 0, 0);
+        }
+        if (after.commitIndex() > before.commitIndex()) {
+            roundToCheck = 0;
+        }
     }
 
     private void follows(Node before, Event event, Node after, Timers timers) {
         if (before.role() == LEADER) {
+            timers.stop(CHECK_QUORUM);
             timers.stop(HEARTBEAT);
             timers.stop(PROPOSAL);
         }
         if (before.role() == CANDIDATE && event instanceof Event.Receive receive && isAhead(receive.message(), after)) {
-            timers.start(ELECTION, 0, 0);
-        } else if (before.role() == LEADER || hasHope(event, after)) {
+            timers.start(STAND, 0, 0);
+        } else if (before.role() == LEADER
+                || (before.role() != CANDIDATE && after.role() == CANDIDATE)
+                || hasHope(event, after)) {
             timers.start(ELECTION, electionTimeout, 2 * electionTimeout);
         }
     }
@@ -132,38 +141,29 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
                             || m instanceof Prepare
                             || m instanceof InstallSnapshot);
         }
-        return event instanceof Event.Timeout || event instanceof Event.Restart || event instanceof Event.Replace;
+        return event instanceof Event.Timeout
+                || event instanceof Event.Suspect
+                || event instanceof Event.Restart
+                || event instanceof Event.Replace;
     }
 
     @Override
     public void fetching(NodeId node, Set<NodeId> others) {
-        fetching = others;
+        flow.fetching(others);
     }
 
-    /**
-     * Ignores repeated requests for missing slots for a while. A node that lags behind sends one at each heartbeat and
-     * each round of reads, but the answer is long and takes time. A node that is fetching the snapshot cannot use the
-     * slots after it yet.
-     */
     @Override
     public boolean takes(Event receipt, long now) {
-        if (!(receipt instanceof Event.Receive receive && receive.message() instanceof CatchUp lagging)) {
-            return true;
-        }
-        CaughtUp last = caughtUp.get(lagging.from());
-        boolean repeats =
-                last != null && lagging.firstOpenSlot() == last.from() && now - last.micros() < 2 * heartbeatInterval;
-        if (repeats || fetching.contains(lagging.from())) {
-            return false;
-        }
-        caughtUp.put(lagging.from(), new CaughtUp(lagging.firstOpenSlot(), now));
-        return true;
+        return !(receipt instanceof Event.Receive receive && receive.message() instanceof CatchUp lagging)
+                || flow.takes(lagging, now);
     }
 
     @Override
     public void ended(int timer, Timers timers) {
         if (timer == HEARTBEAT) {
             timers.start(HEARTBEAT, heartbeatInterval, heartbeatInterval);
+        } else if (timer == CHECK_QUORUM) {
+            timers.start(CHECK_QUORUM, 2 * electionTimeout, 2 * electionTimeout);
         }
     }
 
@@ -171,13 +171,17 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     public List<Event> due(NodeId node, int timer, Node state) {
         List<Event> events = new ArrayList<>();
         switch (timer) {
-            case ELECTION -> events.add(new Event.Timeout(node));
+            case ELECTION -> events.add(nodes.size() == 1 ? new Event.Timeout(node) : new Event.Suspect(node));
+            case STAND -> events.add(new Event.Timeout(node));
+            case CHECK_QUORUM -> checkQuorum(node, state, events);
             case PROPOSAL -> {
+                flow.sendAhead(node, state, proposed, events);
                 sendCommits(node, events);
                 propose(node, state, Math.max(proposed, state.commitIndex()) + 1, state.lastSlot(), events);
                 proposed = state.lastSlot();
             }
             case HEARTBEAT -> {
+                flow.sendAhead(node, state, proposed, events);
                 sendCommits(node, events);
                 propose(node, state, state.commitIndex() + 1, proposedBefore, events);
                 proposedBefore = proposed;
@@ -185,6 +189,15 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
             default -> throw new IllegalArgumentException("unknown timer " + timer);
         }
         return events;
+    }
+
+    /** Checks the answers to the round that began with the last check. If there were enough, begins another one. */
+    private void checkQuorum(NodeId node, Node state, List<Event> events) {
+        if (roundToCheck > 0) {
+            events.add(new Event.CheckQuorum(node, roundToCheck));
+        }
+        events.add(new Event.ReadIndex(node));
+        roundToCheck = state.reading().round() + 1;
     }
 
     private void sendCommits(NodeId node, List<Event> events) {

@@ -17,7 +17,8 @@ import java.util.Set;
  * @param snapshot the state after the slots up to its {@code lastIndex}
  * @param log the proposals last accepted in the slots after the snapshot; a persistent list, so copies are cheap
  * @param role the node's role in its ballot
- * @param promises for a candidate: the nodes that have promised its ballot
+ * @param promises for a candidate: the nodes that have promised its ballot; for a pre-candidate: those that
+ *     have said yes
  * @param adopted for a candidate: the latest proposals that it knows of, from slot {@code commitIndex + 1} on
  * @param acks for a leader: the nodes that have accepted its proposals, from slot {@code commitIndex + 1} on
  * @param commitIndex all slots up to this one are known to be chosen

@@ -3,6 +3,7 @@ package dev.quorate.paxos.complete;
 /** The role of a node in the ballot that it has promised. */
 public enum Role {
     FOLLOWER,
+    PRE_CANDIDATE,
     CANDIDATE,
     LEADER
 }

@@ -10,6 +10,8 @@ import dev.quorate.paxos.complete.Message.CatchUp;
 import dev.quorate.paxos.complete.Message.Commit;
 import dev.quorate.paxos.complete.Message.CommitReply;
 import dev.quorate.paxos.complete.Message.InstallSnapshot;
+import dev.quorate.paxos.complete.Message.PreVote;
+import dev.quorate.paxos.complete.Message.PreVoteReply;
 import dev.quorate.paxos.complete.Message.Prepare;
 import dev.quorate.paxos.complete.Message.Promise;
 import dev.quorate.paxos.complete.Message.Refusal;
@@ -71,7 +73,9 @@ public final class MultiPaxosCodec implements ProtocolCodec<Node, Event, Message
             CommitReply.class,
             CatchUp.class,
             InstallSnapshot.class,
-            Refusal.class);
+            Refusal.class,
+            PreVote.class,
+            PreVoteReply.class);
 
     private static final ByteFormat<DiskRecord> RECORDS = FORMATS.ofKinds(
             DiskRecord.class,

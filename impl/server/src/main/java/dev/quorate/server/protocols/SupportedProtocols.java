@@ -66,7 +66,7 @@ public final class SupportedProtocols {
                 Map.of("Window", window),
                 paxos,
                 new MultiPaxosReplicatedLog(paxos),
-                new MultiPaxosTiming(nodes),
+                new MultiPaxosTiming(paxos),
                 new MultiPaxosHeadStart(Set.copyOf(nodes)),
                 new MultiPaxosCodec(),
                 new OperatorFeatures<>() {
