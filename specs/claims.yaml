@@ -1389,7 +1389,7 @@
   claim: Clients of the Java code that sync before they read see a linearizable store.
   source: ZOOKEEPER-1675
   command: >-
-    simulate zab-complete --nodes 3 --seed 5 --steps 100000 --reads sync --consistency linearizable
+    simulate zab-complete --nodes 3 --seed 1 --steps 100000 --reads sync --consistency linearizable
     --profile partitions --set clients=5 --set think=1000 --set skew=2
   finds: not linearizable
   verdict: refuted
@@ -1422,7 +1422,7 @@
   claim: Clients of Zab's Java code see a linearizable store if a quorum confirms their reads.
   source: Ongaro (2014), section 6.4, for Raft
   command: >-
-    simulate zab-complete --nodes 3 --seed 5 --steps 100000 --reads quorum
+    simulate zab-complete --nodes 3 --seed 1 --steps 100000 --reads quorum
     --profile partitions --set clients=5 --set think=1000 --set skew=2
   finds: linearizable
   verdict: tested

@@ -28,9 +28,11 @@
 (*    it needs compacted transactions, it gets the leader's snapshot       *)
 (*    (Snap).  Then it gets the transactions that it is missing (Diff),    *)
 (*    and at last NewLeader.  Unlike in ZooKeeper, a Diff has at most      *)
-(*    MaxBatch transactions, and the follower asks for each further        *)
-(*    message (Continue).  So neither messages nor queues grow with the    *)
-(*    history.                                                             *)
+(*    MaxBatch transactions, and after Window bytes the leader waits until *)
+(*    they have arrived (Continue).  So neither messages nor queues grow   *)
+(*    with the history.                                                    *)
+(*  - A leader gives up if a caller has accepted a later epoch, and keeps  *)
+(*    that epoch, as a leader of Raft does with a later term.              *)
 (*  - A follower may come back to its leader after it has accepted the     *)
 (*    epoch.  In the paper, it waits for a later epoch.  In ZooKeeper, it  *)
 (*    answers, but does not count among the servers that accept the epoch. *)
@@ -187,6 +189,10 @@ At(s, stage) == {p \in DOMAIN s.learners : s.learners[p].stage = stage}
 \* Has leader s chosen its epoch?
 HasChosen(s) == s.acceptedEpoch = s.newEpoch
 
+\* Has the sender of a CEpoch accepted a later epoch than the established leader s?  Then it can
+\* never follow s.  Replaceable.
+IsAhead(s, m) == s.phase = "Broadcast" /\ m.acceptedEpoch > s.newEpoch
+
 \* When a leader knows the accepted epochs of a quorum, it chooses a later epoch than all of them
 \* (Phase 1, step l.1.1).
 ChooseEpoch(n, s) ==
@@ -248,6 +254,40 @@ Missing(n, s, p, zxid) ==
         ELSE IF last # zxid THEN Trunc(n, p, last)
         ELSE IF common = Length(history) THEN NewLeader(n, p, s.newEpoch)
         ELSE Diff(n, p, Batch(history, common))
+
+\* A leader sends no further batch while this many bytes are on their way to a follower.  Replaceable.
+Window == 1
+
+\* The size of a command in bytes.  Replaceable.
+SizeOf(command) == 1
+
+RECURSIVE Bytes(_)
+Bytes(transactions) ==
+    IF transactions = <<>> THEN 0 ELSE SizeOf(Head(transactions).command) + Bytes(Tail(transactions))
+
+\* The last zxid in a Diff.
+EndOf(diff) == diff.transactions[Len(diff.transactions)].zxid
+
+\* Does NewLeader follow a batch even if the window is full?  The history of an established leader
+\* grows, so a later Continue might never find it complete.  Replaceable.
+Completes(s, diff) == s.phase = "Broadcast" /\ EndOf(diff) = LastZxid(Known(s))
+
+\* The messages that p gets without asking again, if `sent` bytes are on their way already.
+RECURSIVE Burst(_, _, _, _, _)
+Burst(n, s, p, zxid, sent) ==
+    LET m == Missing(n, s, p, zxid)
+    IN  IF m.type = "Diff" /\ (sent + Bytes(m.transactions) < Window \/ Completes(s, m))
+        THEN <<m>> \o Burst(n, s, p, EndOf(m), sent + Bytes(m.transactions))
+        ELSE <<m>>
+
+\* What a leader knows of a follower after a burst.  After several batches, it notes where they end.
+AfterBurst(messages) ==
+    LET last == messages[Len(messages)]
+    IN  IF last.type = "NewLeader" THEN [stage |-> "Synchronized", zxid |-> NoZxid]
+        ELSE [stage |-> "Synchronizing", zxid |-> IF Len(messages) > 1 THEN EndOf(last) ELSE NoZxid]
+
+\* Does a Continue answer the last message that leader s has sent?  Replaceable.
+EndsBurst(s, m) == m.from \in At(s, "Synchronizing") /\ ~Precedes(m.zxid, s.learners[m.from].zxid)
 
 \* The servers that a new leader sends its history to: all that have answered, whether they count or
 \* not.  Replaceable.
@@ -340,7 +380,7 @@ InitialNode ==
      newEpoch       |-> 0,            \* a leader: the epoch that it leads, once it has accepted it
      learners       |-> <<>>,         \* a leader: the stage of each follower, and
                                       \* the last transaction that the follower is known to have on
-                                      \* disk
+                                      \* disk; or the end of the batches on their way to it
      round          |-> 0,            \* a leader: the last round of reads that it has begun in its epoch
      acked          |-> <<>>,         \* a leader: for each follower, the last round that it has answered
      confirmed      |-> 0]            \* a leader: the last round that a quorum has answered
@@ -429,8 +469,9 @@ Replace(n, epoch) ==
 
 \* Leader n learns the accepted epoch of a server that wants to follow it. It answers with its own
 \* epoch as soon as it has chosen one (Phase 1, step l.1.1). Safe because the epoch is only proposed
-\* so far. Two leaders may propose the same one, but at most one gets a quorum to accept it. See
-\* OneLeaderPerEpoch.
+\* so far. Two leaders may propose the same one, but at most one gets a quorum to accept it. If
+\* the caller is ahead, n gives up and takes its epoch, so that the next election gets beyond it.
+\* That only keeps n from following earlier epochs. See OneLeaderPerEpoch and EpochsMonotonic.
 HandleCEpoch(m) ==
     LET n == m.to
         s == nodes[n]
@@ -439,6 +480,8 @@ HandleCEpoch(m) ==
              ELSE ChooseEpoch(n, [connected EXCEPT !.newEpoch = Max(@, m.acceptedEpoch + 1)])
         invited == IF ~HasChosen(t) THEN {} ELSE IF HasChosen(s) THEN {m.from} ELSE DOMAIN t.learners
     IN  IF s.leader # n THEN Step(n, s, Taken(m), <<>>)
+        ELSE IF IsAhead(s, m)
+        THEN Step(n, [Looking(s) EXCEPT !.acceptedEpoch = m.acceptedEpoch], HungUp(network, n), <<>>)
         ELSE Step(n, t, Taken(m), ToEach([p \in invited |-> <<NewEpoch(n, p, t.newEpoch)>>]))
 
 \* A follower accepts its leader's epoch, unless it has accepted a later one, and answers with the
@@ -460,11 +503,9 @@ HandleNewEpoch(m) ==
 \* Leader n sends some followers the next part of the initial history.  `ends` has the last zxid of
 \* each of them.
 Synchronize(n, s, ends, channels) ==
-    LET messages == [p \in DOMAIN ends |-> Missing(n, s, p, ends[p])]
-        Stage(p) == IF messages[p].type = "NewLeader" THEN "Synchronized" ELSE "Synchronizing"
-        learners == [p \in DOMAIN s.learners |->
-                        IF p \in DOMAIN ends THEN [stage |-> Stage(p), zxid |-> NoZxid] ELSE s.learners[p]]
-    IN  Step(n, [s EXCEPT !.learners = learners], channels, ToEach([p \in DOMAIN ends |-> <<messages[p]>>]))
+    LET messages == [p \in DOMAIN ends |-> Burst(n, s, p, ends[p], 0)]
+        learners == [p \in DOMAIN s.learners |-> IF p \in DOMAIN ends THEN AfterBurst(messages[p]) ELSE s.learners[p]]
+    IN  Step(n, [s EXCEPT !.learners = learners], channels, ToEach(messages))
 
 \* Leader n learns that a follower accepts its epoch, and where the follower's history ends. Once a
 \* quorum without a later history than n's has accepted, n sends its history to all followers that
@@ -508,11 +549,14 @@ HandleTrunc(m) ==
 HandleSnap(m) ==
     Keep(m, [snapshot |-> m.snapshot, transactions |-> <<>>])
 
-\* Leader n learns how far a follower has received the initial history, and sends the next part.
+\* Leader n learns how far a follower has received the initial history. If nothing else is on its
+\* way, n sends the next part.
 \* Safe because the next part starts where the follower's copy ends, and the follower adopts the
 \* history only when it is complete. See InPlace and LocalPrimaryOrder.
 HandleContinue(m) ==
-    Synchronize(m.to, nodes[m.to], [p \in {m.from} |-> m.zxid], Taken(m))
+    IF EndsBurst(nodes[m.to], m)
+    THEN Synchronize(m.to, nodes[m.to], [p \in {m.from} |-> m.zxid], Taken(m))
+    ELSE Step(m.to, nodes[m.to], Taken(m), <<>>)
 
 \* A follower has received the whole initial history. It writes the history to disk, and
 \* acknowledges it (Phase 2, step f.2.1). Safe because the history is on disk before the epoch, and

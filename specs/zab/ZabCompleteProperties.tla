@@ -100,7 +100,7 @@ InPlace ==
               [] m.type = "Propose" -> s.leader = m.from /\ s.phase \in {"Synchronization", "Broadcast"}
               [] m.type \in {"Commit", "Ping"} -> s.leader = m.from /\ s.phase = "Broadcast"
               [] m.type = "AckEpoch" -> s.leader = m.to /\ m.from \in At(s, "Connected")
-              [] m.type = "Continue" -> s.leader = m.to /\ m.from \in At(s, "Synchronizing")
+              [] m.type = "Continue" -> s.leader = m.to /\ m.from \in At(s, "Synchronizing") \cup At(s, "Synchronized")
               [] m.type = "AckLeader" -> s.leader = m.to /\ m.from \in At(s, "Synchronized")
               [] m.type \in {"Ack", "PingReply"} -> s.leader = m.to /\ m.from \in At(s, "Active")
 

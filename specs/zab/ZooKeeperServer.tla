@@ -96,13 +96,9 @@ Ended(n, p, replies) ==
 
 Broken(n, p) == Ended(n, p, {HangUp(n, p, links[n].open[p].connection)})
 
-\* Has the caller accepted a later epoch than leader n?  Then it can never follow n.
-IsAhead(n, call) == nodes[n].leader = n /\ nodes[n].phase = "Broadcast" /\ call.acceptedEpoch > nodes[n].newEpoch
-
 \* A call replaces the connection with its sender, unless the same run has opened a later one. A
 \* follower refuses calls. During an election, they wait. Safe because Zab starts again with a
-\* follower that calls. A leader gives up if the caller is ahead, so that the next one chooses a
-\* later epoch. See HandledInPlace and LinksFit.
+\* follower that calls. See HandledInPlace and LinksFit.
 ReceiveCall(n, p, m) ==
     LET l == links[n]
         isOutdated == /\ p \in DOMAIN l.open
@@ -110,7 +106,6 @@ ReceiveCall(n, p, m) ==
                       /\ m.connection.call < l.open[p].connection.call
     IN  IF IsOpen(l, p, m.connection) THEN Outcome(l, {}, NoTask)
         ELSE IF isOutdated \/ nodes[n].leader \notin {None, n} THEN Refused(n, p, m.connection)
-        ELSE IF IsAhead(n, m.message) THEN Outcome(l, {HangUp(n, p, m.connection)}, [type |-> "GiveUp"])
         ELSE IF nodes[n].leader = n THEN Outcome(Linked(l, p, End(m.connection, 1, None)), {}, Handle(m.message))
         ELSE Outcome(Linked(l, p, End(m.connection, 1, m.message)), {}, NoTask)
 

@@ -10,9 +10,8 @@
 (* No server has a later history, because the election ensures this        *)
 (* (LatestHistory in FastLeaderElection).                                  *)
 (*                                                                         *)
-(* A server only gives up when it waits in vain: a follower whose leader   *)
-(* has given up, or a leader that one server cannot follow, because it has *)
-(* accepted a later epoch.                                                 *)
+(* A server only times out when it waits in vain, as a follower whose      *)
+(* leader has given up.                                                    *)
 (*                                                                         *)
 (* There is no symmetry and no CONSTRAINT, because TLC's liveness checking *)
 (* is unsound with either.  The actions have bounds instead.               *)
@@ -92,11 +91,7 @@ StableElect(n) ==
 \* Does a follower wait in vain?
 InVain(n) == {<<n, First>>, <<First, n>>} \cap DOMAIN network = {}
 
-\* Is there a server that cannot follow, because it has accepted a later epoch?  Replaceable.
-Ahead == \E n \in up : nodes[n].acceptedEpoch > nodes[First].newEpoch
-
-MayTimeout(n) ==
-    n \in up /\ IF n = First THEN Established /\ Ahead ELSE nodes[n].leader = First /\ InVain(n)
+MayTimeout(n) == n \in up \ {First} /\ nodes[n].leader = First /\ InVain(n)
 
 StableTimeout(n) ==
     /\ MayTimeout(n)
@@ -172,8 +167,8 @@ NoQuorum(S) == FALSE
 \* For HandleCommit: a follower ignores commits.
 Deaf(m) == Step(m.to, nodes[m.to], Taken(m), <<>>)
 
-\* For Ahead: a leader ignores servers that cannot follow.
-Careless == FALSE
+\* For IsAhead: a leader ignores servers that cannot follow.
+Careless(s, m) == FALSE
 
 \* For Waiting: a new leader only sends its history to servers that count.
 OnlyCounted(s) == At(s, "Accepted")

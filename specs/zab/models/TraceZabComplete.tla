@@ -9,6 +9,10 @@ EXTENDS ZabComplete, TraceLog
 \* For MaxBatch: the value in the log's header, or else that of the Java code.
 LogMaxBatch == LogConstant("MaxBatch", 10)
 
+\* For Window and SizeOf, likewise.
+LogWindow == LogConstant("Window", 1)
+LogSize(command) == Len(command)
+
 \* For IsLarge: the limit of the Java code.  In a log, a command is a string.
 IsLong(command) == Len(command) >= 65536
 

@@ -331,10 +331,11 @@ zab-complete/accept-earlier:
   like: refinement
   module: MCZabCompleteFaults
   with: |
-    Command = {a}  HandleNewEpoch <- AcceptEarlier  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT DeliveredSurvives
+    Command = {a}  HandleNewEpoch <- AcceptEarlier  SYMMETRY Symmetry  CONSTRAINT Bounds
+    ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmButForTimeouts  INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 2628
-  depth: 28
+  distinct: 71799
+  depth: 25
 
 zab-complete/ack-early:
   about: >-
@@ -345,7 +346,7 @@ zab-complete/ack-early:
     Command = {a}  HandleNewLeader <- AckEarly  HandlePropose <- KeepInMemory  HandleCommitLeader <- WriteLate
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 3478
+  distinct: 3517
   depth: 28
 
 zab-complete/ahead:
@@ -353,9 +354,9 @@ zab-complete/ahead:
     A server has accepted a later epoch than the others know of, and their leader does not choose a higher one. The
     server can never follow it.
   like: liveness-ahead
-  with: Ahead <- Careless  PROPERTY AllFollow
+  with: IsAhead <- Careless  PROPERTY AllFollow
   violates: AllFollow
-  distinct: 2184
+  distinct: 2250
 
 zab-complete/answered-early:
   about: >-
@@ -366,7 +367,7 @@ zab-complete/answered-early:
     MaxHistory = 1  Writer = {c1, c2}  Reader = {}  Kinds = {}  IsWritten <- InHistory
     ACTION_CONSTRAINT NoGiveUp CalmClients NoDisconnect NoRestart FollowLeaders  INVARIANT WritesLinearizable
   violates: WritesLinearizable
-  distinct: 2431
+  distinct: 2528
   depth: 22
 
 zab-complete/any-server:
@@ -390,7 +391,7 @@ zab-complete/by-zxid:
     Command = {a}  MaxEpoch = 3  IsLater <- ByZxid
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 14832
+  distinct: 15152
   depth: 34
 
 zab-complete/cut-snapshot:
@@ -402,7 +403,7 @@ zab-complete/cut-snapshot:
     MaxHistory = 1  MayCompact <- CompactLogged
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT SnapshotsKept
   violates: SnapshotsKept
-  distinct: 2799
+  distinct: 2848
   depth: 22
 
 zab-complete/deaf:
@@ -421,7 +422,7 @@ zab-complete/deliver-again:
   module: MCZabCompleteFaults
   with: Command = {a}  Adopt <- DeliverAgain  SYMMETRY Symmetry  CONSTRAINT Bounds  PROPERTY LastCommittedMonotonic
   violates: LastCommittedMonotonic
-  distinct: 605
+  distinct: 617
   depth: 19
 
 zab-complete/deliver-later:
@@ -431,7 +432,7 @@ zab-complete/deliver-later:
   module: MCZabCompleteFaults
   with: Command = {a}  Establish <- DeliverLater  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT PrimaryIntegrity
   violates: PrimaryIntegrity
-  distinct: 1160
+  distinct: 1170
   depth: 22
 
 zab-complete/deliver-nothing:
@@ -441,7 +442,7 @@ zab-complete/deliver-nothing:
   module: MCZabCompleteCompaction
   with: MaxEpoch = 1  MaxHistory = 1  Holding <- DeliverNothing  INVARIANT TypeOK
   violates: TypeOK
-  distinct: 172
+  distinct: 175
   depth: 11
 
 zab-complete/deliver-uncommitted:
@@ -454,7 +455,7 @@ zab-complete/deliver-uncommitted:
     Node = {n1, n2, n3, o1}  MaxEpoch = 2  Deliverable <- DeliverAll  CONSTRAINT Bounds InTurns
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads FewFollow CalmElections  INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 8626
+  distinct: 8759
   depth: 27
 
 zab-complete/delivered-everywhere:
@@ -466,7 +467,7 @@ zab-complete/delivered-everywhere:
     MaxEpoch = 1  MaxInFlight = 4  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmElections
     INVARIANT NeverDeliveredEverywhere
   violates: NeverDeliveredEverywhere
-  distinct: 1081
+  distinct: 1110
   depth: 21
 
 zab-complete/delivered-later:
@@ -478,7 +479,7 @@ zab-complete/delivered-later:
     Command = {a}  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmButForTimeouts
     INVARIANT NeverDeliveredLater
   violates: NeverDeliveredLater
-  distinct: 9638
+  distinct: 9561
   depth: 21
 
 zab-complete/diff-across-gap:
@@ -489,7 +490,7 @@ zab-complete/diff-across-gap:
     MaxEpoch = 1  Missing <- SkipCompacted  SYMMETRY Symmetry  CONSTRAINT Bounds
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders Calm  INVARIANT LocalPrimaryOrder
   violates: LocalPrimaryOrder
-  distinct: 1294
+  distinct: 1344
   depth: 25
 
 zab-complete/epoch-first:
@@ -502,7 +503,7 @@ zab-complete/epoch-first:
     Command = {a}  MaxEpoch = 3  Keep <- EpochFirst
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 18498
+  distinct: 18864
   depth: 35
 
 zab-complete/forget-accepted:
@@ -535,7 +536,7 @@ zab-complete/forget-snapshot:
     MaxHistory = 1  Durable <- ForgetSnapshot  ACTION_CONSTRAINT NoDisconnect FollowLeaders OneLeads Calm
     INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 916
+  distinct: 934
   depth: 23
 
 zab-complete/forgotten:
@@ -545,7 +546,7 @@ zab-complete/forgotten:
   like: liveness-ahead
   with: MaxEpoch = 1  Waiting <- OnlyCounted  PROPERTY AllFollow
   violates: AllFollow
-  distinct: 1013
+  distinct: 1057
 
 zab-complete/half-quorum:
   about: >-
@@ -589,7 +590,7 @@ zab-complete/in-front:
     Command = {a}  MaxHistory = 2  HandleDiff <- InFront
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads Calm  INVARIANT GlobalPrimaryOrder
   violates: GlobalPrimaryOrder
-  distinct: 3782
+  distinct: 3883
   depth: 38
 
 zab-complete/keep-listening:
@@ -610,7 +611,7 @@ zab-complete/later-in-log:
   module: MCZabCompleteCompaction
   with: MaxRound = 0  Without = {"ReadIndex", "Replace"}  LastZxid <- LastInLog  INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 1133
+  distinct: 1144
   depth: 25
 
 zab-complete/leave-out:
@@ -623,7 +624,7 @@ zab-complete/leave-out:
     MaxEpoch = 1  MaxHistory = 2  MaxInFlight = 3  MaxInChannel = 3  Proposees <- LeaveOut
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmElections  INVARIANT LocalPrimaryOrder
   violates: LocalPrimaryOrder
-  distinct: 2584
+  distinct: 2628
   depth: 22
 
 zab-complete/lonely:
@@ -640,7 +641,7 @@ zab-complete/lost:
   module: MCZabCompleteFaults
   with: ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT NeverLost
   violates: NeverLost
-  distinct: 3642
+  distinct: 3651
   depth: 19
 
 zab-complete/mistaken-trunc:
@@ -653,7 +654,7 @@ zab-complete/mistaken-trunc:
     Command = {a}  MaxEpoch = 3  Known <- KnownDelivered  ACTION_CONSTRAINT NoDisconnect FollowLeaders Calm
     INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 3502
+  distinct: 4504
   depth: 33
 
 zab-complete/never-truncate:
@@ -666,7 +667,7 @@ zab-complete/never-truncate:
     Command = {a}  MaxHistory = 2  Missing <- NeverTruncate
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT Agreement
   violates: Agreement
-  distinct: 13178
+  distinct: 13455
   depth: 36
 
 zab-complete/never-truncate-order:
@@ -679,7 +680,7 @@ zab-complete/never-truncate-order:
     Command = {a}  MaxHistory = 2  Missing <- NeverTruncate
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT TotalOrder
   violates: TotalOrder
-  distinct: 8839
+  distinct: 9080
   depth: 31
 
 zab-complete/no-quorum:
@@ -732,7 +733,7 @@ zab-complete/outdated:
   like: liveness
   with: IsBest <- AnyServerIsBest  PROPERTY LeaderEstablished
   violates: LeaderEstablished
-  distinct: 4860
+  distinct: 4996
 
 zab-complete/own-history:
   about: >-
@@ -742,7 +743,7 @@ zab-complete/own-history:
   module: MCZabCompleteFaults
   with: Command = {a}  IsLater <- OwnHistory  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 1142
+  distinct: 1153
   depth: 23
 
 zab-complete/propose-early:
@@ -751,11 +752,12 @@ zab-complete/propose-early:
   like: compaction
   module: MCZabCompleteFaults
   with: |
-    MaxEpoch = 1  Without = {"Compact", "ReadIndex", "Replace"}  Proposees <- ProposeEarly
+    MaxEpoch = 1  MaxHistory = 3  MaxInFlight = 3
+    Without = {"Compact", "ReadIndex", "Replace"}  Proposees <- ProposeEarly
     ACTION_CONSTRAINT NoDisconnect  INVARIANT LocalPrimaryOrder
   violates: LocalPrimaryOrder
-  distinct: 432
-  depth: 18
+  distinct: 741
+  depth: 19
 
 zab-complete/read-any-round:
   about: >-
@@ -764,7 +766,7 @@ zab-complete/read-any-round:
   module: MCZabCompleteReads
   with: MaxRound = 2  Confirm <- AnyRound  INVARIANT ReadsLinearizable
   violates: ReadsLinearizable
-  distinct: 3072
+  distinct: 3047
   depth: 25
 
 zab-complete/read-before-write:
@@ -773,7 +775,7 @@ zab-complete/read-before-write:
   like: read-behind-write
   with: HasCaughtUp <- AtOnce  INVARIANT ReadsBehindWritesLinearizable
   violates: ReadsBehindWritesLinearizable
-  distinct: 11959
+  distinct: 12147
   depth: 25
 
 zab-complete/read-confirmed:
@@ -793,7 +795,7 @@ zab-complete/read-late-answer:
   like: late-answers
   with: HandlePingReply <- CountForLast
   violates: ReadsLinearizable
-  distinct: 2978
+  distinct: 2838
   depth: 26
 
 zab-complete/read-observer:
@@ -805,7 +807,7 @@ zab-complete/read-observer:
     Node = {n1, n2, n3, o1}  Observer = {o1}  Confirm <- ObserversAnswer
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders Calm FirstReads  INVARIANT ReadsLinearizable
   violates: ReadsLinearizable
-  distinct: 6845
+  distinct: 6299
   depth: 32
 
 zab-complete/read-undelivered:
@@ -816,7 +818,7 @@ zab-complete/read-undelivered:
   module: MCZabCompleteReads
   with: Establish <- DeliverLater  ACTION_CONSTRAINT NoDisconnect FollowLeaders Calm  INVARIANT ReadsLinearizable
   violates: ReadsLinearizable
-  distinct: 2868
+  distinct: 2836
   depth: 26
 
 zab-complete/read-without-round:
@@ -826,7 +828,7 @@ zab-complete/read-without-round:
   module: MCZabCompleteReads
   with: Confirm <- AskNobody  INVARIANT ReadsLinearizable
   violates: ReadsLinearizable
-  distinct: 905
+  distinct: 926
   depth: 22
 
 zab-complete/replaced-counted:
@@ -836,7 +838,7 @@ zab-complete/replaced-counted:
   like: replaced
   with: Accepts <- AcceptBlank  INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 2893
+  distinct: 2905
   depth: 29
 
 zab-complete/replaced-in-no-epoch:
@@ -855,7 +857,7 @@ zab-complete/replaced-leads:
   like: replaced
   with: Accepting <- LeadBlank  INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 852
+  distinct: 873
   depth: 22
 
 zab-complete/replaced-without-epoch:
@@ -865,7 +867,7 @@ zab-complete/replaced-without-epoch:
   like: replaced
   with: Blank <- WithoutEpoch  INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 3314
+  distinct: 3330
   depth: 29
 
 zab-complete/request-early:
@@ -931,7 +933,7 @@ zab-complete/snapshot-sent:
     MaxEpoch = 1  MaxRound = 0  Without = {"ReadIndex", "Replace"}  SYMMETRY Symmetry  CONSTRAINT Bounds
     INVARIANT NeverSnapshotSent
   violates: NeverSnapshotSent
-  distinct: 251
+  distinct: 256
   depth: 18
 
 zab-complete/snapshot-uncommitted:
@@ -966,7 +968,7 @@ zab-complete/start-again:
     MaxEpoch = 1  Without = {"Compact", "ReadIndex", "Replace"}  HandleDiff <- StartAgain
     ACTION_CONSTRAINT NoDisconnect  INVARIANT LocalPrimaryOrder
   violates: LocalPrimaryOrder
-  distinct: 292
+  distinct: 291
   depth: 15
 
 zab-complete/sync-asks-no-quorum:
@@ -976,7 +978,7 @@ zab-complete/sync-asks-no-quorum:
   like: read-behind-write
   with: Command = {a}  MaxHistory = 1  Kinds = {"SyncedRead"}  INVARIANT SyncedReadsLinearizable
   violates: SyncedReadsLinearizable
-  distinct: 6196
+  distinct: 6456
   depth: 25
 
 zab-complete/truncated:
@@ -988,7 +990,7 @@ zab-complete/truncated:
     Command = {a}  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers
     PROPERTY NeverTruncated
   violates: NeverTruncated
-  distinct: 2171
+  distinct: 2209
   depth: 24
 
 zab-complete/two-leaders:
@@ -1008,7 +1010,7 @@ zab-complete/unfair:
   like: liveness-ahead
   with: SPECIFICATION UnfairSpec  PROPERTY LeaderEstablished
   violates: LeaderEstablished
-  distinct: 4564
+  distinct: 4147
 
 zab-complete/wiped:
   about: >-
@@ -1017,7 +1019,7 @@ zab-complete/wiped:
   like: replaced
   with: Blank <- Wiped  INVARIANT DeliveredSurvives
   violates: DeliveredSurvives
-  distinct: 3437
+  distinct: 3461
   depth: 29
 
 zab-rules/accept-twice:

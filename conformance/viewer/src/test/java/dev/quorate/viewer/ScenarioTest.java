@@ -63,7 +63,7 @@ class ScenarioTest {
 
     @Test
     void aNodeWithAReplacedDiskMayForgetWhatItHasPromised() {
-        Trace trace = Committed.trace("zab-complete/coverage/replaced-02");
+        Trace trace = Committed.trace("zab-complete/coverage/replaced-03");
         assertEquals(OptionalInt.empty(), Scenario.of(trace).violatedAt());
     }
 

@@ -5,6 +5,8 @@ import dev.quorate.bugs.Original;
 import dev.quorate.bugs.Planted;
 import dev.quorate.core.NodeId;
 import dev.quorate.zab.complete.Message;
+import dev.quorate.zab.complete.Node;
+import dev.quorate.zab.complete.ZabComplete;
 import dev.quorate.zab.zookeeper.ConnectionId;
 import dev.quorate.zab.zookeeper.PeerConnections;
 import dev.quorate.zab.zookeeper.ServerTransition;
@@ -28,8 +30,9 @@ public final class ZooKeeperBugs {
 
     @Bug(
             value = "A leader goes on although a server has accepted a later epoch, and can never follow it.",
+            in = ZabComplete.class,
             method = "isAhead")
-    public static boolean leftOut(Original<Boolean> isAhead, ServerTransition server, Message.CEpoch call) {
+    public static boolean leftOut(Node s, Message.CEpoch call) {
         return false;
     }
 

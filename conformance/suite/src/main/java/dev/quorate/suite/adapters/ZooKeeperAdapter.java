@@ -22,6 +22,9 @@ import java.util.function.UnaryOperator;
 
 /** {@link ZooKeeper}, which is Zab with its election, with the timers of a server. */
 final class ZooKeeperAdapter extends CoreAdapter<ServerState, ServerEvent, ServerMessage> {
+    /** In bytes. It holds several batches of the judge's short commands only if the batches are short, too. */
+    private static final int WINDOW = 8;
+
     /**
      * What differs from run to run.
      *
@@ -44,7 +47,7 @@ final class ZooKeeperAdapter extends CoreAdapter<ServerState, ServerEvent, Serve
     private ZooKeeperAdapter(Host host, Settings settings) {
         super(
                 host,
-                new ZooKeeper(names(host.voters()), settings.maxBatch(), UnaryOperator.identity()),
+                new ZooKeeper(names(host.voters()), settings.maxBatch(), WINDOW, UnaryOperator.identity()),
                 new ZabReplicatedLog(host.random()::nextLong),
                 new ZabTiming(),
                 settings.tick());

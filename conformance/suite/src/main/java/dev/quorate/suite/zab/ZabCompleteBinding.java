@@ -59,6 +59,7 @@ public final class ZabCompleteBinding extends Binding<Node, Event, Message> {
                                 constants.nodes("Node"),
                                 observers(constants),
                                 constants.number("MaxBatch", 10),
+                                constants.number("Window", 1),
                                 large(constants)::contains,
                                 UnaryOperator.identity()),
                         constants.headStart()));

@@ -44,8 +44,11 @@ public final class ZooKeeperBinding extends MachineBinding {
     @Override
     public void take(Value value, Constants constants, Step step) {
         SpecValue turn = new SpecValue(value);
-        ZooKeeper code =
-                new ZooKeeper(constants.nodes("Node"), constants.number("MaxBatch", 0), UnaryOperator.identity());
+        ZooKeeper code = new ZooKeeper(
+                constants.nodes("Node"),
+                constants.number("MaxBatch", 0),
+                constants.number("Window", 1),
+                UnaryOperator.identity());
         ServerState after = states.decode(turn.get("after").value());
         if (turn.text("type").equals("Init")) {
             step.compare(

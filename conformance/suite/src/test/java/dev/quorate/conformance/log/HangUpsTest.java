@@ -30,7 +30,7 @@ class HangUpsTest {
     private static final List<NodeId> NODES = List.of(N1, N2, N3);
     private static final Message CALL = new Message.CEpoch(N1, N2, 0);
 
-    private final ZabComplete zab = new ZabComplete(Set.copyOf(NODES), Set.of(), 10, commands -> commands);
+    private final ZabComplete zab = new ZabComplete(Set.copyOf(NODES), Set.of(), 10, 1, commands -> commands);
 
     @TempDir
     private Path folder;

@@ -100,7 +100,7 @@ class SimulateCommandTest {
             "simulate",
             "zab-complete",
             "--seed",
-            "5",
+            "1",
             "--reads",
             "sync",
             "--steps",

@@ -80,7 +80,7 @@ class ClusterSimulationTest {
     @Tag("long")
     @Tag("sized")
     @ParameterizedTest
-    @ValueSource(strings = {"raft", "multi-paxos"})
+    @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aHealthyMajorityMakesProgressWhileTheOthersStaySick(String protocol) {
         for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 100 : 12); seed++) {
             Result result = run(protocol, seed % 5 == 0 ? 5 : 3, seed, Profile.SICK);

@@ -37,6 +37,7 @@ import dev.quorate.zab.complete.Message.PingReply;
 import dev.quorate.zab.complete.Message.Propose;
 import dev.quorate.zab.complete.Message.Snap;
 import dev.quorate.zab.complete.Message.Trunc;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -65,12 +66,14 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     private final Set<NodeId> voters;
     private final Set<NodeId> observers;
     private final int maxBatch;
+    private final int window;
     private final Predicate<Command> isLarge;
     private final UnaryOperator<List<Command>> condense;
 
     /** A cluster in which commands of 64 KiB are large. */
-    public ZabComplete(Set<NodeId> nodes, Set<NodeId> observers, int maxBatch, UnaryOperator<List<Command>> condense) {
-        this(nodes, observers, maxBatch, command -> command.name().length() >= LARGE, condense);
+    public ZabComplete(
+            Set<NodeId> nodes, Set<NodeId> observers, int maxBatch, int window, UnaryOperator<List<Command>> condense) {
+        this(nodes, observers, maxBatch, window, command -> command.name().length() >= LARGE, condense);
     }
 
     /**
@@ -78,6 +81,7 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
      *
      * @param observers the servers among them that follow but count in no quorum
      * @param maxBatch maximum number of transactions in a message
+     * @param window a leader sends no further batch while this many bytes are on their way to a follower
      * @param isLarge whether a command ends a batch
      * @param condense replaces the commands of a snapshot by fewer ones that lead to the same state
      */
@@ -85,10 +89,12 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
             Set<NodeId> nodes,
             Set<NodeId> observers,
             int maxBatch,
+            int window,
             Predicate<Command> isLarge,
             UnaryOperator<List<Command>> condense) {
         this.observers = Set.copyOf(observers);
         this.maxBatch = maxBatch;
+        this.window = window;
         this.isLarge = isLarge;
         this.condense = condense;
         voters = difference(nodes, observers);
@@ -169,6 +175,17 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     /** Whether leader s has chosen its epoch. */
     private static boolean hasChosen(Node s) {
         return s.acceptedEpoch() == s.newEpoch();
+    }
+
+    /**
+     * Whether a caller has accepted a later epoch than the established leader s, from a leader that never got a quorum.
+     * It can never follow s, so s gives up, and takes that epoch.
+     *
+     * <p>Suppose that n3 is 20 epochs ahead and far away, and leader n1 only gives up. n1 and n2 begin the next epoch
+     * before n3 calls again, so n3 causes 20 elections. See {@code quorate show zab-caller-ahead}.
+     */
+    private static boolean isAhead(Node s, CEpoch m) {
+        return s.phase() == BROADCAST && m.acceptedEpoch() > s.newEpoch();
     }
 
     /** A leader that knows which epochs a quorum has accepted chooses one later than all of them (step l.1.1). */
@@ -256,6 +273,52 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
             return new Trunc(n, p, last);
         }
         return common == history.length() ? new NewLeader(n, p, s.newEpoch()) : new Diff(n, p, batch(history, common));
+    }
+
+    private static long bytes(List<Transaction> transactions) {
+        return transactions.stream().mapToLong(t -> t.command().name().length()).sum();
+    }
+
+    private static Zxid endOf(Diff diff) {
+        return diff.transactions().get(diff.transactions().size() - 1).zxid();
+    }
+
+    /**
+     * Whether NewLeader follows a batch even if the window is full.
+     *
+     * <p>Suppose that leader n1 waits until n3 has confirmed the last batch. If clients write in each round trip, there is
+     * always one more batch, and n3 never joins. See {@code quorate show zab-join-under-load}.
+     */
+    private static boolean completes(Node s, Diff diff) {
+        return s.phase() == BROADCAST && endOf(diff).equals(known(s).lastZxid());
+    }
+
+    /** The messages that p gets without asking again. With one batch in each round trip, it could lag behind for ever. */
+    private List<Message> burst(NodeId n, Node s, NodeId p, Zxid zxid) {
+        List<Message> messages = new ArrayList<>(List.of(missing(n, s, p, zxid)));
+        long sent = 0;
+        while (messages.get(messages.size() - 1) instanceof Diff diff) {
+            sent += bytes(diff.transactions());
+            if (sent >= window && !completes(s, diff)) {
+                break;
+            }
+            messages.add(missing(n, s, p, endOf(diff)));
+        }
+        return messages;
+    }
+
+    /** What a leader knows of a follower after a burst. After several batches, it notes where they end. */
+    private static Learner afterBurst(List<Message> messages) {
+        Message last = messages.get(messages.size() - 1);
+        return last instanceof NewLeader
+                ? new Learner(SYNCHRONIZED, Zxid.NONE)
+                : new Learner(SYNCHRONIZING, messages.size() > 1 ? endOf((Diff) last) : Zxid.NONE);
+    }
+
+    /** Whether a Continue answers the last message that leader s has sent. */
+    private static boolean endsBurst(Node s, Continue m) {
+        return at(s, SYNCHRONIZING).contains(m.from())
+                && !m.zxid().precedes(s.learners().get(m.from()).zxid());
     }
 
     /** The followers that get the initial history once their leader has one: also those that it did not count. */
@@ -375,6 +438,8 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     private Step<Node, Message> handleCEpoch(NodeId n, Node s, CEpoch m) {
         if (!leads(n, s)) {
             return Step.to(s);
+        } else if (isAhead(s, m)) {
+            return Step.to(looking(s).withAcceptedEpoch(m.acceptedEpoch()));
         }
         Node connected = s.withLearners(with(s.learners(), m.from(), CONNECTED, Zxid.NONE));
         if (hasChosen(s)) {
@@ -406,9 +471,9 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
         Map<NodeId, Learner> learners = new HashMap<>(s.learners());
         Set<Message> messages = new LinkedHashSet<>();
         ends.forEach((p, zxid) -> {
-            Message next = missing(n, s, p, zxid);
-            messages.add(next);
-            learners.put(p, new Learner(next instanceof NewLeader ? SYNCHRONIZED : SYNCHRONIZING, Zxid.NONE));
+            List<Message> next = burst(n, s, p, zxid);
+            messages.addAll(next);
+            learners.put(p, afterBurst(next));
         });
         return new Step<>(s.withLearners(learners), messages);
     }
@@ -458,9 +523,9 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
         return keep(s, m, new History(m.snapshot(), List.of()));
     }
 
-    /** Leader n learns how much of the initial history a follower has received, and sends what comes next. */
+    /** Leader n learns how much of the initial history a follower has received. If that is all it sent, it sends more. */
     private Step<Node, Message> handleContinue(NodeId n, Node s, Continue m) {
-        return synchronize(n, s, Map.of(m.from(), m.zxid()));
+        return endsBurst(s, m) ? synchronize(n, s, Map.of(m.from(), m.zxid())) : Step.to(s);
     }
 
     /** A follower has received the whole initial history, writes it to disk and acknowledges it (step f.2.1). */

@@ -222,25 +222,12 @@ public final class ServerTransition {
             refuse(call.from(), call.connection());
             return;
         }
-        if (leads && isAhead((Message.CEpoch) call.message())) {
-            refuse(call.from(), call.connection());
-            zab(new Event.Timeout(n));
-            return;
-        }
         links = links.with(
                 call.from(),
                 PeerConnection.called(call.connection(), leads ? Optional.empty() : Optional.of(call.message())));
         if (leads) {
             zab(new Event.Receive(n, call.message()));
         }
-    }
-
-    /**
-     * Whether a caller has accepted a later epoch, from a leader that never got a quorum. It can never follow this one. So
-     * this leader gives up, and the next one chooses a later epoch.
-     */
-    private boolean isAhead(Message.CEpoch call) {
-        return zab.phase() == Phase.BROADCAST && call.acceptedEpoch() > zab.newEpoch();
     }
 
     /**

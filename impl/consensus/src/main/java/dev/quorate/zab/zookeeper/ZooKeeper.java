@@ -28,11 +28,12 @@ public final class ZooKeeper implements Protocol<ServerState, ServerEvent, Serve
      * An ensemble of these servers.
      *
      * @param maxBatch maximum number of transactions in a message
+     * @param window a leader sends no further batch while this many bytes are on their way to a follower
      * @param condense replaces the commands of a snapshot by fewer ones that lead to the same state
      */
-    public ZooKeeper(Set<NodeId> servers, int maxBatch, UnaryOperator<List<Command>> condense) {
+    public ZooKeeper(Set<NodeId> servers, int maxBatch, int window, UnaryOperator<List<Command>> condense) {
         this.servers = Set.copyOf(servers);
-        zab = new ZabComplete(servers, Set.of(), maxBatch, condense);
+        zab = new ZabComplete(servers, Set.of(), maxBatch, window, condense);
         election = new FastLeaderElection(servers);
     }
 

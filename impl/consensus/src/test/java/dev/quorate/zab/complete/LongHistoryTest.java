@@ -29,7 +29,7 @@ class LongHistoryTest {
     private static final int LONG = 100_000;
     private static final int STEPS = 20_000;
     private static final ZabComplete ZAB =
-            new ZabComplete(Set.of(N1, N2, N3), Set.of(), 1_000, UnaryOperator.identity());
+            new ZabComplete(Set.of(N1, N2, N3), Set.of(), 1_000, 1, UnaryOperator.identity());
     private static final History HISTORY = new History(
             Snapshot.NONE,
             IntStream.rangeClosed(1, LONG)
@@ -119,7 +119,7 @@ class LongHistoryTest {
 
     @Test
     void theCounterOfAZxidGoesOnWhere32BitsEnd() {
-        ZabComplete alone = new ZabComplete(Set.of(N1), Set.of(), 1, commands -> commands);
+        ZabComplete alone = new ZabComplete(Set.of(N1), Set.of(), 1, 1, commands -> commands);
         Node leader = alone.step(alone.initial(N1), new Event.Elect(N1, N1)).state();
         for (long end : List.of(1L << 31, 1L << 32)) {
             Snapshot snapshot = new Snapshot(end - 1, new Zxid(1, end - 1), List.of());

@@ -41,7 +41,7 @@ class ZabCompleteTest {
     private static final NodeId N3 = new NodeId("n3");
     private static final NodeId OBSERVER = new NodeId("o1");
 
-    private final ZabComplete zab = new ZabComplete(Set.of(N1, N2, N3), Set.of(), 2, commands -> commands);
+    private final ZabComplete zab = new ZabComplete(Set.of(N1, N2, N3), Set.of(), 2, 1, commands -> commands);
     private final Map<NodeId, Node> servers = new HashMap<>();
     private List<Message> sent = List.of();
 
@@ -151,14 +151,15 @@ class ZabCompleteTest {
         arrives(new CEpoch(N3, N1, 1));
         arrives(new AckEpoch(N3, N1, true, 1, new Zxid(1, 1)));
         assertEquals(List.of(new Diff(N1, N3, List.of(txn(1, 2), txn(1, 3)))), sent, "at most two");
-        arrives(new Continue(N3, N1, new Zxid(1, 3)));
-        assertEquals(List.of(new Diff(N1, N3, List.of(txn(1, 4)))), sent, "the rest");
         happens(new Event.ClientRequest(N1, new Command("c")));
         assertEquals(List.of(new Propose(N1, N2, txn(2, 1))), sent, "no proposal before what it follows");
-        arrives(new Continue(N3, N1, new Zxid(1, 4)));
-        assertEquals(List.of(new Diff(N1, N3, List.of(txn(2, 1)))), sent, "what has come since");
+        arrives(new Continue(N3, N1, new Zxid(1, 3)));
+        assertEquals(
+                List.of(new Diff(N1, N3, List.of(txn(1, 4), txn(2, 1))), new NewLeader(N1, N3, 2)),
+                sent,
+                "the rest, with what has come since");
         arrives(new Continue(N3, N1, new Zxid(2, 1)));
-        assertEquals(List.of(new NewLeader(N1, N3, 2)), sent, "that was all");
+        assertEquals(List.of(), sent, "that was all");
     }
 
     @Test
@@ -290,7 +291,8 @@ class ZabCompleteTest {
 
     @Test
     void aSnapshotMayHoldFewerCommands() {
-        ZabComplete terse = new ZabComplete(Set.of(N1, N2, N3), Set.of(), 2, commands -> List.of(new Command("sum")));
+        ZabComplete terse =
+                new ZabComplete(Set.of(N1, N2, N3), Set.of(), 2, 1, commands -> List.of(new Command("sum")));
         Node s = onDisk(1, 1, txn(1, 1), txn(1, 2)).withLastCommitted(2);
         Node t = terse.step(s, new Event.Compact(N1, 2)).state();
         assertEquals(
@@ -447,7 +449,7 @@ class ZabCompleteTest {
     @Test
     void anObserverCountsInNoQuorum() {
         ZabComplete withObserver =
-                new ZabComplete(Set.of(N1, N2, N3, OBSERVER), Set.of(OBSERVER), 2, commands -> commands);
+                new ZabComplete(Set.of(N1, N2, N3, OBSERVER), Set.of(OBSERVER), 2, 1, commands -> commands);
         Node leading = withObserver
                 .step(withObserver.initial(N1), new Event.Elect(N1, N1))
                 .state();
@@ -470,7 +472,7 @@ class ZabCompleteTest {
 
     @Test
     void aSingleServerLeadsAtOnce() {
-        ZabComplete alone = new ZabComplete(Set.of(N1), Set.of(), 2, commands -> commands);
+        ZabComplete alone = new ZabComplete(Set.of(N1), Set.of(), 2, 1, commands -> commands);
         Node s = alone.step(alone.initial(N1), new Event.Elect(N1, N1)).state();
         assertEquals(Phase.BROADCAST, s.phase(), "its own quorum");
         assertEquals(1, alone.step(s, new Event.ReadIndex(N1)).state().confirmed(), "confirmed at once");

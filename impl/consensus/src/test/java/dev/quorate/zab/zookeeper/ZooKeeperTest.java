@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ZooKeeperTest {
     private static final NodeId FOLLOWER = new NodeId("n1");
     private static final NodeId LEADER = new NodeId("n2");
-    private static final ZooKeeper ZOOKEEPER = new ZooKeeper(Set.of(FOLLOWER, LEADER), 10, UnaryOperator.identity());
+    private static final ZooKeeper ZOOKEEPER = new ZooKeeper(Set.of(FOLLOWER, LEADER), 10, 1, UnaryOperator.identity());
 
     private final Map<NodeId, ServerState> servers = new HashMap<>();
     private final Deque<ServerMessage> network = new ArrayDeque<>();

@@ -34,6 +34,9 @@ public final class SupportedProtocols {
     /** Maximum number of entries that a leader of Raft sends ahead of the first reply. */
     private static final int WINDOW = 4096;
 
+    /** A leader of Zab sends this many bytes to a follower that lags behind, and then waits until they have arrived. */
+    private static final int ZAB_WINDOW = 4 << 20;
+
     private SupportedProtocols() {}
 
     /** The names of all protocols, sorted. */
@@ -96,8 +99,8 @@ public final class SupportedProtocols {
             Set<NodeId> nodes, int maxBatch, LongSupplier chance, UnaryOperator<List<Command>> condense) {
         return new ProtocolAdapter<>(
                 "zab",
-                Map.of("MaxBatch", maxBatch),
-                new ZooKeeper(nodes, maxBatch, condense),
+                Map.of("MaxBatch", maxBatch, "Window", ZAB_WINDOW),
+                new ZooKeeper(nodes, maxBatch, ZAB_WINDOW, condense),
                 new ZabReplicatedLog(chance),
                 new ZabTiming(),
                 ServerHeadStart.INSTANCE,
