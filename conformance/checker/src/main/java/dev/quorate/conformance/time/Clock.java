@@ -107,7 +107,7 @@ public final class Clock<S, E, M> {
 
     /** Whether an event of any protocol is the end of an election timer. */
     public static boolean isTimeout(Object event) {
-        return event.getClass().getSimpleName().equals("Timeout");
+        return List.of("Timeout", "Suspect").contains(event.getClass().getSimpleName());
     }
 
     /** A timer may run for any time within its bounds. If a timeout is chosen, it has run for the shortest. */

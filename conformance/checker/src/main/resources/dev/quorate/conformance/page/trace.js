@@ -75,7 +75,7 @@ class Trace {
         const [before, now] = [Math.max(0, i - 1), i].map(k => at(this.scene(k)?.timers, name));
         const {type, node} = this.event(i);
         // A state has the timers of its last moment. A node that has just heard something must not seem to time out at once.
-        return now === undefined || !same(node, name) ? now : type === "Timeout" ? 100 : now === 100 ? before ?? 0 : now;
+        return now === undefined || !same(node, name) ? now : ["Timeout", "Suspect"].includes(type) ? 100 : now === 100 ? before ?? 0 : now;
     }
 
     isLate(i, {key}) {
