@@ -156,7 +156,7 @@ public final class Profile {
             "swarm",
             Arrays.stream(Setting.values()).collect(Collectors.toMap(setting -> setting, setting -> Double.NaN)));
 
-    /** A minority is sick, and stays so; see {@link Progress}. There are no other faults. */
+    /** A minority is sick, and stays so; see {@link ProgressCheck}. There are no other faults. */
     public static final Profile SICK =
             CALM.named("sick").with(Setting.SICK, 1).with(Setting.CLIENTS, 1).with(Setting.COMPACT_EVERY, 0);
 

@@ -6,7 +6,7 @@ import dev.quorate.conformance.binding.Code;
 import dev.quorate.conformance.simulation.Environment;
 import dev.quorate.conformance.simulation.Profile;
 import dev.quorate.conformance.simulation.Profile.Setting;
-import dev.quorate.conformance.simulation.Progress;
+import dev.quorate.conformance.simulation.ProgressCheck;
 import dev.quorate.conformance.simulation.Statistics;
 import dev.quorate.conformance.simulation.Violation;
 import dev.quorate.conformance.value.Failure;
@@ -30,7 +30,7 @@ import java.util.function.Function;
  * are replaced. Everything follows from the seed.
  *
  * <p>A run has three parts. First, faults strike while clients work. Then only a bare majority of the servers is left, and
- * a write must succeed; or a minority stays sick, as {@link Progress} describes. At last all servers return, and must
+ * a write must succeed; or a minority stays sick, as {@link ProgressCheck} describes. At last all servers return, and must
  * reach the same state. The README of this module lists the properties.
  */
 public final class ClusterSimulation {
@@ -200,7 +200,7 @@ public final class ClusterSimulation {
                 .map(server -> addClient(Workload.ALL, any -> server))
                 .toList();
         SickServers servers = new SickServers(cluster, faults, writers, addClient(Workload.ALL, cluster::anyServer));
-        progress = Progress.check(servers, environment, random.split());
+        progress = ProgressCheck.check(servers, environment, random.split());
     }
 
     /** The others go down at the moment at which the faults stop, so they cannot help to clean up. */
@@ -213,11 +213,11 @@ public final class ClusterSimulation {
         cluster.advertised = left;
         SimulatedClient fresh = addClient(Workload.WRITE_FIRST, cluster::anyServer);
         long start = environment.now();
-        if (!environment.await(() -> fresh.writes() > 0, Progress.TIMEOUTS * ELECTION_TIMEOUT)) {
+        if (!environment.await(() -> fresh.writes() > 0, ProgressCheck.TIMEOUTS * ELECTION_TIMEOUT)) {
             throw cluster.stuck(
                     "Progress",
                     "a healthy majority acknowledges no write within %d election timeouts"
-                            .formatted(Progress.TIMEOUTS));
+                            .formatted(ProgressCheck.TIMEOUTS));
         }
         progress = environment.now() - start;
     }

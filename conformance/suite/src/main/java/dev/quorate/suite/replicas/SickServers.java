@@ -1,6 +1,6 @@
 package dev.quorate.suite.replicas;
 
-import dev.quorate.conformance.simulation.Progress;
+import dev.quorate.conformance.simulation.ProgressCheck;
 import dev.quorate.conformance.simulation.Violation;
 import java.util.List;
 import java.util.Map;
@@ -9,13 +9,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /**
- * Whole servers, as {@link Progress} sees them.
+ * Whole servers, as {@link ProgressCheck} sees them.
  *
  * @param writers one client for each server
  * @param mortal the client that dies
  */
 record SickServers(SimulatedCluster cluster, Faults faults, List<SimulatedClient> writers, SimulatedClient mortal)
-        implements Progress.Subject {
+        implements ProgressCheck.Subject {
     /** Longer than any run, in microseconds. */
     private static final long FOR_EVER = Long.MAX_VALUE / 2;
 

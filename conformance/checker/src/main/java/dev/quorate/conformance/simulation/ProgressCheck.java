@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  *       missed. The cluster then does without any other minority.
  * </ul>
  */
-public final class Progress {
+public final class ProgressCheck {
     /** How many election timeouts a cluster gets to recover. It must then work for just as long. */
     public static final int TIMEOUTS = 10;
 
@@ -97,7 +97,7 @@ public final class Progress {
     /** The longest time that the cluster has needed to recover. */
     private long slowest;
 
-    private Progress(Subject cluster, Environment environment, SplittableRandom random) {
+    private ProgressCheck(Subject cluster, Environment environment, SplittableRandom random) {
         this.cluster = cluster;
         this.environment = environment;
         this.random = random;
@@ -112,7 +112,7 @@ public final class Progress {
      * @throws Violation if a property does not hold
      */
     public static long check(Subject cluster, Environment environment, SplittableRandom random) {
-        Progress progress = new Progress(cluster, environment, random);
+        ProgressCheck progress = new ProgressCheck(cluster, environment, random);
         progress.run();
         return progress.slowest;
     }
