@@ -71,13 +71,16 @@ class ScenarioTest {
     @ValueSource(strings = {"raft", "raft-complete", "multi-paxos", "multi-paxos-complete", "zab", "zab-complete"})
     void oneRunReplacesALeaderThatHasCrashedOrIsCutOff(String protocol) {
         for (int size : new int[] {3, 5}) {
-            for (String fault : List.of("crash n1", "partition n1")) {
+            // A node of Multi-Paxos gives its pre-vote only after its own timeout. The one that completes a quorum
+            // wins.
+            String first = protocol.equals("multi-paxos-complete") ? "n" + (size / 2 + 1) : "n1";
+            for (String fault : List.of("crash " + first, "partition " + first)) {
                 Scenario<?, ?, ?, ?> scenario = Scenario.afresh(protocol, size);
-                assertEndsWith(" n1 leads.", scenario.take("run"));
-                scenario.take("propose n1 a");
+                assertEndsWith(" " + first + " leads.", scenario.take("run"));
+                scenario.take("propose " + first + " a");
                 scenario.take(fault);
                 String reason = scenario.take("run");
-                assertTrue(reason.matches(".* for a while. n[2-5] leads."), reason);
+                assertTrue(reason.matches(".* for a while. (?!" + first + ")n[1-5] leads."), reason);
                 assertTrue(isReplayed(scenario));
             }
         }
