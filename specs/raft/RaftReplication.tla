@@ -129,8 +129,10 @@ HandleAppendEntriesReply(m) ==
         s == Informed(nodes[n], m.term)
         heard == Confirm(n, [s EXCEPT !.leading.active = @ \cup {p}, !.leading.acked[p] = Max(@, Answered(s, m))])
         match == Matched(s, m)
+        \* No entries were sent beyond the window, so a nextIndex there is only the first guess. See FlowControl.
+        isGuess == match > s.log.snapshot.lastIndex /\ s.leading.nextIndex[p] > match + 1 + Window
         matched == AdvanceCommitIndex(n, [heard EXCEPT !.leading.matchIndex[p] = match,
-                                                       !.leading.nextIndex[p] = Max(@, match + 1)])
+                                                       !.leading.nextIndex[p] = IF isGuess THEN match + 1 ELSE Max(@, match + 1)])
         next == NextAfterRefusal(s, m)
     IN  IF m.term < s.currentTerm \/ p \notin DOMAIN s.leading.matchIndex THEN
             Step(n, s, {})

@@ -13,7 +13,7 @@
 (***************************************************************************)
 EXTENDS MCRaftCompleteFaults
 
-VARIABLE heard      \* heard[p]: the last leader that p has heard from, its term, and its round at that time; or None
+VARIABLE heard      \* heard[p]: the last leader that p has heard from, its term, and its latest round; or None
 
 leaseVars == <<nodes, network, committed, reading, heard, event>>
 
@@ -43,11 +43,13 @@ ClocksAgree == event'.type \in {"Timeout", "Restart"} => ~SupportsLease(event'.n
 \* Planted fault, for ClocksAgree: a clock may run at any rate, and a restart may be short.
 AnyClock == TRUE
 
-\* The effect of a step on `heard`.
+\* The effect of a step on `heard`. A late message of an earlier round does not make a timeout come sooner.
 Clocks ==
     /\ ClocksAgree
     /\ heard' = [p \in Node |->
           IF Hears(p)
-          THEN [leader |-> event'.message.from, term |-> event'.message.term, round |-> event'.message.round]
+          THEN [leader |-> event'.message.from, term |-> event'.message.term,
+                round |-> Max(event'.message.round,
+                              IF heard[p] # None /\ heard[p].term = event'.message.term THEN heard[p].round ELSE 0)]
           ELSE heard[p]]
 =============================================================================

@@ -30,6 +30,12 @@ public @interface Bug {
     /** The model that makes the same mistake in the spec, such as {@code raft/forget-vote}. */
     String model() default "";
 
+    /**
+     * The same mistake in the spec, without a model that was made to show it: pairs of a text that occurs once in the
+     * spec, and its replacement. A free walk must find such a wrong design, and TLC must confirm it.
+     */
+    String[] inSpec() default {};
+
     /** A simulation that finds the bug, if the protocol's usual ones do not; see {@link Planted#simulate}. */
     String simulate() default "";
 }

@@ -17,6 +17,7 @@ import dev.quorate.paxos.complete.Message.InstallSnapshot;
 import dev.quorate.paxos.complete.Message.Prepare;
 import dev.quorate.paxos.complete.Message.Promise;
 import dev.quorate.paxos.complete.MultiPaxosComplete;
+import dev.quorate.paxos.complete.MultiPaxosReplicatedLog;
 import dev.quorate.paxos.complete.Node;
 import dev.quorate.paxos.complete.Proposal;
 import dev.quorate.paxos.complete.Role;
@@ -322,5 +323,90 @@ public final class MultiPaxosCompleteBugs {
     @Bug(value = "A leader ignores the answers to its reads.", method = "handleCommitReply")
     public static Step<Node, Message> unansweredRead(NodeId n, Node s, CommitReply m) {
         return Step.to(s);
+    }
+
+    // Wrong designs: the spec makes the same mistake, and no model was made for it.
+
+    @Bug(
+            value = "A candidate counts promises of its earlier ballots.",
+            method = "handlePromise",
+            seen = "luohaha/MyPaxos#18 a late promise counts, and two values are chosen",
+            inSpec = {
+                "m.ballot = s.ballot /\\ s.role = \"Candidate\"",
+                "m.ballot <= s.ballot /\\ s.role = \"Candidate\""
+            })
+    public static Step<Node, Message> latePromiseCounts(
+            Original<Step<Node, Message>> handle, NodeId n, Node s, Promise m) {
+        long ballot = Math.max(m.ballot(), s.ballot());
+        return handle.call(n, s, new Promise(m.from(), m.to(), ballot, m.firstOpenSlot(), m.accepted()));
+    }
+
+    @Bug(
+            value = "A follower accepts a proposal of a higher ballot without promising that ballot.",
+            method = "handleAccept",
+            seen = "scylladb/scylladb#6139 a node accepts an earlier ballot after a later one",
+            inSpec = {
+                "Step(n, Put(s, m.slot,",
+                "Step(n, Put(IF nodes[n].role = \"Follower\" THEN nodes[n] ELSE s, m.slot,"
+            })
+    public static Step<Node, Message> acceptanceIsNoPromise(
+            Original<Step<Node, Message>> handle, NodeId n, Node s, Accept m) {
+        Step<Node, Message> step = handle.call(n, s, m);
+        return s.role() == Role.FOLLOWER && step.messages().stream().anyMatch(Message.Accepted.class::isInstance)
+                ? new Step<>(step.state().withBallot(s.ballot()), step.messages())
+                : step;
+    }
+
+    @Bug(
+            value = "A candidate aligns logs of different lengths at their ends, and so compares different slots.",
+            method = "merge",
+            seen = "Cjen1/OCons#21 logs of different lengths are merged with an offset",
+            inSpec = {
+                "Higher(ElementAt(adopted, i), ElementAt(accepted, i))",
+                "LET Padded(ps) == [j \\in 1..(Max(Len(adopted), Len(accepted)) - Len(ps)) |-> Hole] "
+                        + "\\o ps IN Higher(Padded(adopted)[i], Padded(accepted)[i])"
+            })
+    public static List<Proposal> mergedFromTheEnd(
+            Original<List<Proposal>> merge, List<Proposal> adopted, List<Proposal> accepted) {
+        int length = Math.max(adopted.size(), accepted.size());
+        return merge.call(padded(adopted, length), padded(accepted, length));
+    }
+
+    private static List<Proposal> padded(List<Proposal> proposals, int length) {
+        List<Proposal> padded = new ArrayList<>(Collections.nCopies(length - proposals.size(), Proposal.HOLE));
+        padded.addAll(proposals);
+        return padded;
+    }
+
+    @Bug(
+            value = "A former leader takes the proposals of its own ballots for chosen when it hears of a commit.",
+            method = "receive",
+            seen = "haraldng/omnipaxos#101 found in review: a former leader keeps what it has appended alone",
+            inSpec = {
+                "Learned(s, m.ballot, m.commitIndex)",
+                "Last({k \\in s.commitIndex..Max(s.commitIndex, m.commitIndex) : \\A i \\in "
+                        + "s.commitIndex + 1..k : LET b == ProposalAt(s, i).ballot IN b = m.ballot \\/ (b > 0 /\\"
+                        + " BallotOwner(Order, b) = n)})"
+            })
+    public static Step<Node, Message> ownBallotsAreChosen(
+            Original<Step<Node, Message>> receive, MultiPaxosComplete paxos, NodeId n, Node s, Message m) {
+        long k = s.commitIndex();
+        if (m instanceof Commit commit && m.ballot() >= s.ballot()) {
+            while (k < commit.commitIndex()
+                    && (s.proposalAt(k + 1).ballot() == m.ballot()
+                            || owns(paxos, n, s.proposalAt(k + 1).ballot()))) {
+                k++;
+            }
+        }
+        return receive.call(n, s.withCommitIndex(k), m);
+    }
+
+    /** A follower takes the owner of its ballot for the leader, unless that is the follower itself. */
+    private static boolean owns(MultiPaxosComplete paxos, NodeId n, long ballot) {
+        return ballot > 0
+                && new MultiPaxosReplicatedLog(paxos)
+                        .status(n, Node.INITIAL.withBallot(ballot))
+                        .leader()
+                        .isEmpty();
     }
 }

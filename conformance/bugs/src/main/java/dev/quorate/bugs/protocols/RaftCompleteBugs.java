@@ -5,10 +5,12 @@ import dev.quorate.bugs.Original;
 import dev.quorate.bugs.Planted;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
+import dev.quorate.core.Sets;
 import dev.quorate.core.Step;
 import dev.quorate.raft.complete.Configuration;
 import dev.quorate.raft.complete.Configuration.Membership;
 import dev.quorate.raft.complete.Entry;
+import dev.quorate.raft.complete.Event;
 import dev.quorate.raft.complete.Log;
 import dev.quorate.raft.complete.Message;
 import dev.quorate.raft.complete.Message.AppendEntries;
@@ -16,6 +18,7 @@ import dev.quorate.raft.complete.Message.AppendEntriesReply;
 import dev.quorate.raft.complete.Message.InstallSnapshot;
 import dev.quorate.raft.complete.Message.PreVote;
 import dev.quorate.raft.complete.Message.RequestVote;
+import dev.quorate.raft.complete.Message.RequestVoteReply;
 import dev.quorate.raft.complete.Node;
 import dev.quorate.raft.complete.Node.Leading;
 import dev.quorate.raft.complete.RaftComplete;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 
 /** Bugs of Raft with snapshots, membership changes, reads and leadership transfer. */
@@ -282,7 +286,8 @@ public final class RaftCompleteBugs {
     @Bug(
             value = "A refusal carries the round of an earlier term into the next, where it confirms reads.",
             method = "outdated",
-            model = "raft-complete/old-round")
+            model = "raft-complete/old-round",
+            inSpec = {"Refusal(s, m, LastIndex(s.log), 0)", "Refusal(s, m, LastIndex(s.log), m.round)"})
     public static AppendEntriesReply oldRound(Original<AppendEntriesReply> outdated, Node s, Message m) {
         AppendEntriesReply reply = outdated.call(s, m);
         long round = m instanceof AppendEntries entries ? entries.round() : ((InstallSnapshot) m).round();
@@ -423,5 +428,131 @@ public final class RaftCompleteBugs {
         Map<NodeId, Long> match = new HashMap<>(t.leading().matchIndex());
         match.put(p, s.leading().matchIndex().get(p));
         return Step.to(t.withLeading(t.leading().withMatchIndex(match)));
+    }
+
+    // Wrong designs: the spec makes the same mistake, and no model was made for it.
+
+    @Bug(
+            value = "A candidate or pre-candidate forgets its vote when it refuses entries of the same term.",
+            method = "handleAppendEntries",
+            seen = "microsoft/CCF#8094 a node steps down from a pre-vote, and votes again in the same term",
+            inSpec = {
+                "Step(n, follower, {Refusal(",
+                "Step(n, [follower EXCEPT !.votedFor = IF s.role = \"Follower\" THEN @ ELSE None], " + "{Refusal("
+            })
+    public static Step<Node, Message> stepDownClearsVote(
+            Original<Step<Node, Message>> handle, NodeId n, Node s, AppendEntries m) {
+        boolean forgets = m.term() == s.currentTerm()
+                && s.role() != Role.FOLLOWER
+                && !s.log().agrees(m.prevLogIndex(), m.prevLogTerm());
+        return handle.call(n, forgets ? s.withVotedFor(Optional.empty()) : s, m);
+    }
+
+    @Bug(
+            value = "A candidate counts votes of earlier terms.",
+            method = "handleRequestVoteReply",
+            seen = "andreev-io/little-raft#44 a late vote elects a second leader",
+            inSpec = {"m.term = s.currentTerm /\\ s.role = \"Candidate\"", "s.role = \"Candidate\""})
+    public static Step<Node, Message> lateVoteCounts(
+            Original<Step<Node, Message>> handle, NodeId n, Node s, RequestVoteReply m) {
+        long term = Math.max(m.term(), s.currentTerm());
+        return handle.call(n, s, new RequestVoteReply(m.from(), m.to(), term, m.granted()));
+    }
+
+    @Bug(
+            value = "A voter whose entries are all compacted takes its last term for 0.",
+            method = "upToDate",
+            seen = "eBay/NuRaft#668 after a full compaction, a node votes for a candidate that lacks entries",
+            inSpec = {
+                "own == TermAt(log, LastIndex(log))",
+                "own == IF log.entries = <<>> THEN 0 ELSE TermAt(log, LastIndex(log))"
+            })
+    public static boolean compactedLogHasNoTerm(Log log, long lastLogIndex, long lastLogTerm) {
+        long own = log.entries().isEmpty() ? 0 : log.termAt(log.lastIndex());
+        return lastLogTerm > own || (lastLogTerm == own && lastLogIndex >= log.lastIndex());
+    }
+
+    @Bug(
+            value = "A leader commits entries of earlier terms by counting their copies.",
+            method = "advanceCommitIndex",
+            seen = "logcabin/logcabin#44 an entry counts as committed as soon as a quorum stores it",
+            inSpec = {"TermAt(s.log, i) = s.currentTerm /\\ IsQuorum(", "IsQuorum("})
+    public static Node earlierTermCommits(Original<Node> advance, NodeId n, Node s) {
+        Configuration configuration = s.log().configurationAt(s.log().lastIndex());
+        return advance.call(n, committedUpToLast(s, i -> configuration.isQuorum(holders(n, s, i))));
+    }
+
+    private static Set<NodeId> holders(NodeId n, Node s, long index) {
+        Map<NodeId, Long> match = s.leading().matchIndex();
+        return Sets.plus(Sets.filter(match.keySet(), p -> match.get(p) >= index), n);
+    }
+
+    private static Node committedUpToLast(Node s, LongPredicate isAgreed) {
+        long index = s.log().lastIndex();
+        while (index > s.commitIndex() && !isAgreed.test(index)) {
+            index--;
+        }
+        return s.withCommitIndex(index);
+    }
+
+    @Bug(
+            value = "A leader that is no longer a voter still counts its own copy of an entry.",
+            method = "advanceCommitIndex",
+            seen = "RedisLabs/raft#13 a demoted leader counts itself",
+            inSpec = {
+                "IsQuorum(Configuration(s), Holders(i))",
+                "2 * Cardinality(Holders(i) \\cap (Configuration(s).voters \\cup {n})) > "
+                        + "Cardinality(Configuration(s).voters)"
+            })
+    public static Node demotedLeaderCounts(Original<Node> advance, NodeId n, Node s) {
+        Set<NodeId> voters = s.log().configurationAt(s.log().lastIndex()).voters();
+        LongPredicate isAgreed = i -> s.log().termAt(i) == s.currentTerm()
+                && 2 * Sets.intersection(holders(n, s, i), Sets.plus(voters, n)).size() > voters.size();
+        return advance.call(n, committedUpToLast(s, isAgreed));
+    }
+
+    @Bug(
+            value = "A follower whose entries are all compacted puts the first entries after its snapshot.",
+            method = "merge",
+            in = Log.class,
+            seen = "RedisLabs/raft#49 a repeated message with the first entries lands after the snapshot",
+            inSpec = {
+                "new == SubSeq(entries,",
+                "new == IF prevLogIndex = 0 /\\ log.entries = <<>> THEN entries ELSE SubSeq(entries,"
+            })
+    public static Log firstEntriesAgain(Original<Log> merge, Log log, long prevLogIndex, List<Entry> following) {
+        return merge.call(prevLogIndex == 0 && log.entries().isEmpty() ? log.lastIndex() : prevLogIndex, following);
+    }
+
+    @Bug(
+            value = "An aborted transfer restores the lease, although the request to take over may still arrive.",
+            method = "abortTransfer",
+            seen = "tikv/raft-rs#234 a late request to take over elects a leader during the lease",
+            inSpec = {"!.leading.transferee = None]", "!.leading.transferee = None, !.leading.transferred = FALSE]"})
+    public static Step<Node, Message> abortRestoresLease(Original<Step<Node, Message>> abort, Node s) {
+        boolean aborts = s.leading().transferee().isPresent();
+        return abort.call(aborts ? s.withLeading(s.leading().withTransferred(false)) : s);
+    }
+
+    @Bug(
+            value =
+                    "A removed node returns under its old name with an empty log, and believes in the first membership.",
+            method = "step",
+            inSpec = {
+                "Step(n, Durable(nodes[n]), {})",
+                "LET s == nodes[n] IN Step(n, IF n \\in Members(ConfigurationAt(s.log, s.commitIndex)) \\cup"
+                        + " Members(Configuration(s)) \\/ n \\notin Members(s.log.snapshot.configuration) THEN Durable(s)"
+                        + " ELSE [Durable(s) EXCEPT !.log.entries = <<>>], {})"
+            })
+    public static Step<Node, Message> emptiedFounder(Original<Step<Node, Message>> correct, Node s, Event e) {
+        Log log = s.log();
+        LongPredicate isMember = index -> log.configurationAt(index).members().contains(e.node());
+        boolean isEmptied = e instanceof Event.Restart
+                && isMember.test(log.snapshot().lastIndex())
+                && !isMember.test(s.commitIndex())
+                && !isMember.test(log.lastIndex());
+        return isEmptied
+                ? Step.to(Node.onDisk(s.currentTerm(), s.votedFor(), new Log(log.snapshot(), List.of())))
+                : correct.call(s, e);
     }
 }

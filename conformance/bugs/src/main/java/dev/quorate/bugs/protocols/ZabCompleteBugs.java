@@ -8,6 +8,7 @@ import dev.quorate.core.NodeId;
 import dev.quorate.core.Quorum;
 import dev.quorate.core.Step;
 import dev.quorate.zab.Zxid;
+import dev.quorate.zab.complete.Event;
 import dev.quorate.zab.complete.History;
 import dev.quorate.zab.complete.Learner;
 import dev.quorate.zab.complete.Message;
@@ -382,5 +383,64 @@ public final class ZabCompleteBugs {
     public static Step<Node, Message> lateAnswerConfirmsRead(
             Original<Step<Node, Message>> handle, NodeId n, Node s, PingReply m) {
         return handle.call(n, s, new PingReply(m.from(), m.to(), Math.max(m.round(), s.round())));
+    }
+
+    // Wrong designs: the spec makes the same mistake, and no model was made for it.
+
+    @Bug(
+            value = "After an interrupted synchronization, a follower reports transactions that it has not on disk.",
+            method = "step",
+            seen = "apache/zookeeper#2459 ZOOKEEPER-5094: the leader continues after them, and the log has a gap",
+            inSpec = {
+                "Step(n, Looking(nodes[n]),",
+                "Step(n, [Looking(nodes[n]) EXCEPT !.initialHistory = IF "
+                        + "Precedes(LastZxid(nodes[n].history), LastZxid(nodes[n].initialHistory)) THEN "
+                        + "nodes[n].initialHistory ELSE @],",
+                "Accepts(s, m.epoch), s.currentEpoch, LastZxid(s.history)",
+                "Accepts(s, m.epoch), s.currentEpoch, LastZxid(IF Precedes(LastZxid(s.history), "
+                        + "LastZxid(s.initialHistory)) THEN s.initialHistory ELSE s.history)"
+            })
+    public static Step<Node, Message> interruptedSyncCounts(Original<Step<Node, Message>> correct, Node s, Event e) {
+        Step<Node, Message> step = correct.call(s, e);
+        Zxid inMemory = s.initialHistory().lastZxid();
+        if (!s.history().lastZxid().precedes(inMemory)) {
+            return step;
+        }
+        return e instanceof Event.Timeout
+                ? new Step<>(step.state().withInitialHistory(s.initialHistory()), step.messages())
+                : reporting(step, inMemory);
+    }
+
+    /** The same step, with another zxid in its answer to a new epoch. */
+    private static Step<Node, Message> reporting(Step<Node, Message> step, Zxid zxid) {
+        for (Message m : step.messages()) {
+            if (m instanceof AckEpoch a) {
+                return Step.sending(step.state(), new AckEpoch(a.from(), a.to(), a.accepts(), a.currentEpoch(), zxid));
+            }
+        }
+        return step;
+    }
+
+    @Bug(
+            value = "A follower synchronizes from what it has delivered, and overlooks the rest of its log.",
+            method = "handleNewEpoch",
+            inSpec = {
+                "!.initialHistory = s.history]",
+                "!.initialHistory = UpTo(s.history, s.lastCommitted)]",
+                "Accepts(s, m.epoch), s.currentEpoch, LastZxid(s.history)",
+                "Accepts(s, m.epoch), s.currentEpoch, ZxidAt(s.history, s.lastCommitted)"
+            })
+    public static Step<Node, Message> undeliveredIsOverlooked(
+            Original<Step<Node, Message>> handle, NodeId n, Node s, NewEpoch m) {
+        Step<Node, Message> step = handle.call(n, s.withHistory(s.history().upTo(s.lastCommitted())), m);
+        return new Step<>(step.state().withHistory(s.history()), step.messages());
+    }
+
+    @Bug(
+            value = "A follower delivers the initial history when it acknowledges it, before a quorum has it.",
+            method = "adopt",
+            inSpec = {"!.currentEpoch = epoch,", "!.currentEpoch = epoch, !.lastCommitted = Length(s.initialHistory),"})
+    public static Node deliveryBeforeQuorum(Original<Node> adopt, Node s, long epoch) {
+        return adopt.call(s, epoch).withLastCommitted(s.initialHistory().length());
     }
 }

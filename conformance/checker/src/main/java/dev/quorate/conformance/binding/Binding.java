@@ -12,8 +12,10 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
@@ -21,6 +23,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Connects a Java protocol to its TLA+ spec, by naming the Java types that correspond to the spec's records. A class
@@ -148,6 +151,11 @@ public abstract class Binding<S, E, M> {
         return simulated(Simulation.NoTimers::new);
     }
 
+    /** The choices of a free walk, if the protocol has such walks. */
+    public Optional<WalkRules<S, E, M>> walkRules() {
+        return Optional.empty();
+    }
+
     /**
      * A simulation with these timers. Its methods add more to it.
      *
@@ -159,6 +167,14 @@ public abstract class Binding<S, E, M> {
 
     public final String spec() {
         return spec;
+    }
+
+    /** The name of the spec as a module has it: {@code BasicPaxos} for {@code basic-paxos}. */
+    public final String module() {
+        return Arrays.stream(spec.split("-", -1))
+                .filter(word -> !word.isEmpty())
+                .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
+                .collect(Collectors.joining());
     }
 
     public final Class<S> stateType() {

@@ -58,6 +58,14 @@ public record Cluster<S, E, M, G>(
         return states.get(world.nodes().indexOf(node));
     }
 
+    /** The states of all nodes but one, in order. */
+    public List<S> others(NodeId node) {
+        return world.nodes().stream()
+                .filter(other -> !other.equals(node))
+                .map(this::state)
+                .toList();
+    }
+
     /** The states of all nodes, in order. */
     public Map<NodeId, S> byNode() {
         Map<NodeId, S> all = new LinkedHashMap<>();

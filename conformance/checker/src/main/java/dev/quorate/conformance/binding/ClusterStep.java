@@ -26,6 +26,11 @@ public record ClusterStep<S, E, G>(
         return nodes.get(index);
     }
 
+    /** The new state of any node. */
+    public S state(NodeId node) {
+        return nodes.get(names.indexOf(node));
+    }
+
     /** Whether the step changes the ghost variables. What a step does not change stays the same object. */
     @SuppressWarnings("ReferenceEquality")
     public boolean changesGhost() {

@@ -14,6 +14,12 @@ public final class Constants {
     /** The name of the constant for {@link #headStart}. */
     public static final String HEAD_START = "HeadStart";
 
+    /**
+     * The name of a constant that no spec has. If it is true, a simulation also checks the properties that fail at the
+     * cause of a fault. A search wants those; a lesson wants to go on until the harm shows.
+     */
+    public static final String ALL_PROPERTIES = "AllProperties";
+
     private final Map<String, Value> values;
 
     public Constants(Map<String, Value> values) {
@@ -90,5 +96,10 @@ public final class Constants {
     /** The {@link dev.quorate.core.HeadStart} of a simulation; 0 for none. No spec has this constant. */
     public long headStart() {
         return values.get(HEAD_START) instanceof Value.Int number ? number.value() : 0;
+    }
+
+    /** Whether the model defines a constant as TRUE. */
+    public boolean isTrue(String name) {
+        return Value.of(true).equals(values.get(name));
     }
 }

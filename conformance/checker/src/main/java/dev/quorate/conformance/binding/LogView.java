@@ -9,6 +9,7 @@ import dev.quorate.core.NodeId;
 import dev.quorate.core.PersistentList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -38,8 +39,10 @@ public record LogView<S, T>(
      * @param origin the index at which the log began: 0, or a {@link dev.quorate.core.HeadStart}
      * @param committed every entry ever committed after that, in order
      * @param reads the linearizable reads that wait for a quorum
+     * @param heard for leases: the latest round of reads that each node has heard from a leader
      */
-    public record Ghost<T>(long origin, PersistentList<Committed<T>> committed, List<Read> reads) {
+    public record Ghost<T>(
+            long origin, PersistentList<Committed<T>> committed, List<Read> reads, Map<NodeId, Ticket> heard) {
         /** Nothing is committed, and nobody reads. */
         public static <T> Ghost<T> initial() {
             return initial(0);
@@ -47,7 +50,7 @@ public record LogView<S, T>(
 
         /** Nothing is committed after an index, and nobody reads. */
         public static <T> Ghost<T> initial(long origin) {
-            return new Ghost<>(origin, PersistentList.empty(), List.of());
+            return new Ghost<>(origin, PersistentList.empty(), List.of(), Map.of());
         }
 
         /** The index of the last committed entry. */
@@ -134,7 +137,9 @@ public record LogView<S, T>(
         for (long i = ghost.last(); i < last && i >= compacted.applyAsLong(after); i++) {
             grown = grown.plus(new Committed<>(entry(after, i + 1), term.applyAsLong(after)));
         }
-        return grown == ghost.committed && reads.equals(ghost.reads) ? ghost : new Ghost<>(ghost.origin, grown, reads);
+        return grown == ghost.committed && reads.equals(ghost.reads)
+                ? ghost
+                : new Ghost<>(ghost.origin, grown, reads, ghost.heard);
     }
 
     /** The pending reads, and the one that a step begins. */

@@ -69,18 +69,30 @@ public record Simulation<S, E, G>(
     /**
      * Safety properties that are checked together.
      *
+     * @param names their names in the spec
      * @param ofStep whether they are about single steps of one node, not about the state of the cluster
      * @param broken the name of a property that a step violates. All held before the step
      */
-    public record Property<S, E, G>(boolean ofStep, Function<ClusterStep<S, E, G>, Optional<String>> broken) {
+    public record Property<S, E, G>(
+            List<String> names, boolean ofStep, Function<ClusterStep<S, E, G>, Optional<String>> broken) {
         /** A property of the cluster's state. */
         public static <S, E, G> Property<S, E, G> invariant(String name, Predicate<ClusterStep<S, E, G>> holds) {
-            return new Property<>(false, step -> holds.test(step) ? Optional.empty() : Optional.of(name));
+            return new Property<>(
+                    List.of(name), false, step -> holds.test(step) ? Optional.empty() : Optional.of(name));
+        }
+
+        /**
+         * A property that is checked in every step, even in one that changes no node. A property of the spec's network
+         * is checked in this way, for each message when it arrives.
+         */
+        public static <S, E, G> Property<S, E, G> always(String name, Predicate<ClusterStep<S, E, G>> holds) {
+            return new Property<>(List.of(name), true, invariant(name, holds).broken);
         }
 
         /** A property of a step. */
         public static <S, E, G> Property<S, E, G> step(String name, StepTest<S, E> holds) {
             return new Property<>(
+                    List.of(name),
                     true,
                     step -> holds.test(step.before(), step.event(), step.after())
                             ? Optional.empty()

@@ -20,7 +20,9 @@ public record World<S, E, M, G>(
     public World<S, E, M, G> checkingOnly(Predicate<String> names) {
         List<Property<S, E, G>> chosen = simulation.properties().stream()
                 .map(each -> new Property<S, E, G>(
-                        each.ofStep(), step -> each.broken().apply(step).filter(names)))
+                        each.names().stream().filter(names).toList(),
+                        each.ofStep(),
+                        step -> each.broken().apply(step).filter(names)))
                 .toList();
         return new World<>(binding, nodes, protocol, simulation.checkingOnly(chosen));
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * All specs and models in a folder. A spec is {@code FOLDER/MODULE.tla}; its models are
  * {@code FOLDER/models/MODEL.cfg}, and the entries of {@code FOLDER/models/faults.yaml}. Modules that only models need may be in
- * that folder, too. So may trace specs, whose configurations {@code TraceSPEC.cfg} are no models.
+ * that folder, too. The configurations {@code TraceSPEC.cfg} and {@code WalkSPEC.cfg} are not models.
  *
  * @param root the folder that contains the folders of the specs
  * @param models all models, sorted by spec, size and name
@@ -86,7 +86,8 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         String name = file.getFileName().toString();
         return name.endsWith(".cfg")
                 && !isSecondName(file)
-                && (!name.startsWith("Trace") || ModelFile.readText(file).contains("@expect"));
+                && (!name.matches("Trace.*|Walk[A-Z].*")
+                        || ModelFile.readText(file).contains("@expect"));
     }
 
     /** Editors look for a configuration with the name of its module. A link gives that name to a model beside it. */

@@ -130,6 +130,16 @@ public final class ModelFile {
                 reader.configuration(reader.constants(), List.of()));
     }
 
+    /** The text of a configuration with other values for those of these constants that have a line of their own. */
+    public static String withValues(String configuration, Map<String, Value> constants) {
+        return Pattern.compile("(?m)^ +(\\w+) (=|<-) .*")
+                .matcher(configuration)
+                .replaceAll(line -> Matcher.quoteReplacement(
+                        constants.containsKey(line.group(1))
+                                ? line.group(1) + " = " + constants.get(line.group(1))
+                                : line.group()));
+    }
+
     /** Says which constant gets a value although no module declares it. TLC ignores such a constant. */
     public static Optional<String> unknownConstant(Path file, Path module, List<Path> library) {
         ModelFile reader = new ModelFile(file, true);

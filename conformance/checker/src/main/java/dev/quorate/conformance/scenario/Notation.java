@@ -190,7 +190,7 @@ final class Notation {
     }
 
     /** The elements of a set or map in this notation. */
-    private static List<String> elements(String text) {
+    static List<String> elements(String text) {
         return text.matches("\\{.*}") ? words(text.substring(1, text.length() - 1)) : List.of(text);
     }
 

@@ -6,12 +6,14 @@ import dev.quorate.conformance.log.LogWriter;
 import dev.quorate.conformance.tlc.TlcOptions;
 import dev.quorate.conformance.validation.Validation;
 import dev.quorate.conformance.value.Status;
+import dev.quorate.conformance.value.Value;
 import dev.quorate.core.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,7 +22,8 @@ import java.util.Map;
  *
  * @param initial the first states of the nodes, in order
  */
-public record PlayedLog<S, E, M>(Binding<S, E, M> binding, Map<NodeId, S> initial, List<Entry<S, E, M>> entries) {
+public record PlayedLog<S, E, M>(
+        Binding<S, E, M> binding, Map<String, Value> constants, Map<NodeId, S> initial, List<Entry<S, E, M>> entries) {
     /**
      * A step of a node.
      *
@@ -66,13 +69,26 @@ public record PlayedLog<S, E, M>(Binding<S, E, M> binding, Map<NodeId, S> initia
                             .forEach(step -> log.event(
                                     step.choice().node(), step.choice().event(), step.after(), step.sent(), Map.of()));
                 }
-                return Validation.of(binding.spec(), List.of(file), library, options, progress -> {});
+                return Validation.of(
+                        binding.spec(), loggedConstants(), List.of(file), library, options, progress -> {});
             } finally {
                 Files.delete(file);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the steps to a temporary file: " + e.getMessage(), e);
         }
+    }
+
+    /** In a log, nodes and commands are strings, and the header has the nodes. */
+    private Map<String, Value> loggedConstants() {
+        Map<String, Value> logged = new HashMap<>(constants);
+        logged.remove("Node");
+        logged.replaceAll((name, value) -> value instanceof Value.SetValue set
+                ? Value.set(set.elements().stream()
+                        .map(each -> Value.of(each.toString()))
+                        .toList())
+                : value);
+        return logged;
     }
 
     private List<String> problem(List<Entry<S, E, M>> steps, Validation result) {

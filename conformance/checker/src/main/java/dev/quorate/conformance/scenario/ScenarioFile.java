@@ -94,6 +94,14 @@ public record ScenarioFile(String name, List<Line> lines) {
         return ScenarioPlayer.play(this, code, full.get(1), checked);
     }
 
+    /** The lines that set constants. They follow the protocol and the nodes. */
+    List<Line> constants() {
+        return fullLines().stream()
+                .skip(2)
+                .takeWhile(line -> words(line).get(0).equals(ScenarioConstants.KEYWORD))
+                .toList();
+    }
+
     private List<Line> fullLines() {
         List<Line> full = lines.stream().filter(line -> !words(line).isEmpty()).toList();
         if (full.isEmpty()) {

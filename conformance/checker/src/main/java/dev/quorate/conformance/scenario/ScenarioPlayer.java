@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -36,6 +37,9 @@ import java.util.stream.Stream;
  * @param <M> the messages
  */
 final class ScenarioPlayer<S, E, M> {
+    /** Before a link, this word selects only the oldest of the messages. */
+    static final String ONE = "one";
+
     private static final String ALL = "*";
     private static final String LINK = "->";
     private static final int MOST_MESSAGES = 10_000;
@@ -87,12 +91,21 @@ final class ScenarioPlayer<S, E, M> {
         if (names.isEmpty() || distinct.size() < names.size() || names.contains("None") || names.contains(ALL)) {
             throw file.wrong(nodes, "expected different names after \"nodes\", such as n1 n2 n3");
         }
-        Map<String, Value> constants =
-                Map.of("Node", Value.set(names.stream().map(Value::model).toList()));
+        Map<String, Value> constants = new TreeMap<>(
+                Map.of("Node", Value.set(names.stream().map(Value::model).toList())));
+        Line last = nodes;
+        for (Line next : file.constants()) {
+            try {
+                ScenarioConstants.read(file.words(next), binding, constants);
+            } catch (BadInputException e) {
+                throw file.wrong(next, e.getMessage());
+            }
+            last = next;
+        }
         try {
-            return new ScenarioPlayer<>(file, binding.world(constants).checkingOnly(checked), nodes).play(constants);
+            return new ScenarioPlayer<>(file, binding.world(constants).checkingOnly(checked), last).play(constants);
         } catch (BadInputException e) {
-            throw e.getMessage().startsWith(file.name() + ":") ? e : file.wrong(nodes, e.getMessage());
+            throw e.getMessage().startsWith(file.name() + ":") ? e : file.wrong(last, e.getMessage());
         }
     }
 
@@ -125,7 +138,8 @@ final class ScenarioPlayer<S, E, M> {
                     (number, remark) -> outputs.get(numbers.indexOf(number)).add(Transcript.remark(remark)));
         }
         compare(outputs);
-        return new Playback(file.with(outputs), problems, violated, trace, new PlayedLog<>(binding, initial, log));
+        return new Playback(
+                file.with(outputs), problems, violated, trace, new PlayedLog<>(binding, constants, initial, log));
     }
 
     /** Compares what happened with what is recorded, unless nothing is. */
@@ -165,6 +179,7 @@ final class ScenarioPlayer<S, E, M> {
                 Value server = Value.model(node(rest.get(0)).name());
                 story.add(line.number(), Value.record(Map.of("type", Value.of("GiveUp"), "server", server)));
             }
+            case ScenarioConstants.KEYWORD -> throw new BadInputException("constants come directly after the nodes");
             case "expect" -> expect(rest);
             default -> act(words);
         }
@@ -271,6 +286,9 @@ final class ScenarioPlayer<S, E, M> {
 
     /** The messages that the words select: those on some links, all of them or only some. */
     private List<AddressedMessage<NodeId, M>> letters(List<String> words) {
+        if (words.size() > 1 && words.get(0).equals(ONE)) {
+            return letters(words.subList(1, words.size())).subList(0, 1);
+        }
         int links = (int) words.stream()
                 .takeWhile(word -> word.contains(LINK) || word.equals(ALL))
                 .count();

@@ -293,6 +293,22 @@ public final class SpecEvaluator {
         return successors;
     }
 
+    /** The names of the model's invariants and properties of steps that a step violates. */
+    public List<String> violated(GraphState from, GraphState to) {
+        List<String> names = new ArrayList<>();
+        for (int i = 0; i < tool.getInvariants().length; i++) {
+            if (!tool.isValid(tool.getInvariants()[i], (TLCState) to.state())) {
+                names.add(tool.getInvNames()[i]);
+            }
+        }
+        for (int i = 0; i < tool.getImpliedActions().length; i++) {
+            if (!tool.isValid(tool.getImpliedActions()[i], (TLCState) from.state(), (TLCState) to.state())) {
+                names.add(tool.getImpliedActNames()[i]);
+            }
+        }
+        return names;
+    }
+
     /** Whether the model's action constraints allow a step. */
     public boolean allows(GraphState from, GraphState to) {
         return tool.isInActions((TLCState) from.state(), (TLCState) to.state());

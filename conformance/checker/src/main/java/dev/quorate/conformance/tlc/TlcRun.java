@@ -1,9 +1,12 @@
 package dev.quorate.conformance.tlc;
 
 import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Folders;
 import dev.quorate.conformance.model.Library;
 import dev.quorate.conformance.model.Model;
+import dev.quorate.conformance.value.Value;
+import dev.quorate.conformance.value.ValueParser;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,6 +46,9 @@ public final class TlcRun {
     private Consumer<String> progress = line -> {};
     private Consumer<String> printed = line -> {};
     private boolean isShort;
+
+    /** TLC's options for random choices. */
+    private List<String> random = List.of("-seed", "0");
 
     /**
      * Prepares a run.
@@ -109,6 +117,38 @@ public final class TlcRun {
         }
     }
 
+    /**
+     * Runs TLC in its simulation mode, which samples behaviours. So a result without a violation verifies nothing.
+     *
+     * @param depth the number of states in each behaviour
+     * @param each receives the states of each behaviour that TLC has completed
+     */
+    public TlcResult simulate(long seed, int behaviours, int depth, Consumer<List<Map<String, Value>>> each) {
+        try (Workspace workspace = new Workspace()) {
+            Path folder = Files.createDirectory(workspace.folder.resolve("behaviours"));
+            random = List.of(
+                    "-simulate",
+                    "file=" + folder.resolve("Behaviour") + ",num=" + behaviours,
+                    "-depth",
+                    Integer.toString(depth),
+                    "-seed",
+                    Long.toString(seed));
+            TlcResult result = run(workspace, "-");
+            for (Path file : Catalog.list(folder)) {
+                // Each file is a module with a definition for each state.
+                each.accept(Arrays.stream(Files.readString(file)
+                                .replaceFirst("(?m)^====+", "")
+                                .split("STATE_\\d+ ==", -1))
+                        .skip(1)
+                        .map(state -> ValueParser.parseState(state.strip()))
+                        .toList());
+            }
+            return result;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot run TLC: " + e.getMessage(), e);
+        }
+    }
+
     private TlcResult run(Workspace workspace, String job) throws IOException {
         long start = System.nanoTime();
         ModuleTexts modules = new ModuleTexts(model.module(), library);
@@ -155,7 +195,8 @@ public final class TlcRun {
         command.addAll(List.of("-config", completed.toAbsolutePath().toString()));
         // Without these, TLC chooses a random polynomial and random states, and the counterexample to a liveness
         // property varies.
-        command.addAll(List.of("-fp", "0", "-seed", "0"));
+        command.addAll(List.of("-fp", "0"));
+        command.addAll(random);
         // Check liveness only once, on the complete graph. With intermediate checks, the result would depend on timing.
         command.addAll(List.of("-lncheck", "final"));
         command.add(model.module().getFileName().toString().replaceFirst("\\.tla$", ""));

@@ -5,14 +5,13 @@ import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.ModelFile;
 import dev.quorate.conformance.tlc.SpecEvaluator;
 import dev.quorate.conformance.tlc.SpecText;
+import dev.quorate.conformance.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Opens the trace spec of a protocol, which allows for each line of a log the action that the line names.
@@ -71,14 +70,12 @@ final class TraceSpec {
     /**
      * Opens the trace spec. TLC evaluates its constants at once, so {@code TraceOperators} must have the log.
      *
+     * @param constants other values than those in the configuration, unless the trace spec is written by hand
      * @param library the folders of the specs
      * @throws BadInputException if there is no trace spec, or TLC cannot evaluate it
      */
-    static SpecEvaluator open(Binding<?, ?, ?> binding, List<Path> library) {
-        String spec = Arrays.stream(binding.spec().split("-", -1))
-                .filter(word -> !word.isEmpty())
-                .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
-                .collect(Collectors.joining());
+    static SpecEvaluator open(Binding<?, ?, ?> binding, Map<String, Value> constants, List<Path> library) {
+        String spec = binding.module();
         String name = "Trace" + spec;
         Path file = library.stream()
                 .map(folder -> folder.resolve(name + ".cfg"))
@@ -87,7 +84,7 @@ final class TraceSpec {
                 .orElseThrow(() -> new BadInputException("cannot find %s.cfg, which a log of \"%s\" needs; looked in %s"
                         .formatted(name, binding.spec(), library)));
         Path module = file.resolveSibling(name + ".tla");
-        String configuration = ModelFile.readText(file);
+        String configuration = ModelFile.withValues(ModelFile.readText(file), constants);
         try {
             if (BY_HAND.matcher(configuration).find()) {
                 return SpecEvaluator.read(module, file, library);

@@ -53,7 +53,8 @@ final class TracedLog implements SpecLog {
         survey = LogSurvey.of(files, job.progress().listener());
         log = new LoggedSteps(files, survey);
         TraceOperators.show(log);
-        SpecEvaluator spec = TraceSpec.open(Binding.of(survey.header().spec()).orElseThrow(), job.library());
+        SpecEvaluator spec =
+                TraceSpec.open(Binding.of(survey.header().spec()).orElseThrow(), job.constants(), job.library());
         evaluator = spec;
         initial = spec.initialStates().stream()
                 .map(state -> evaluator.settled(state, state))

@@ -5,6 +5,7 @@ import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.tlc.TlcLoader;
 import dev.quorate.conformance.tlc.TlcOptions;
 import dev.quorate.conformance.value.Status;
+import dev.quorate.conformance.value.Value;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +47,8 @@ public record Validation(
     }
 
     /** The arguments of {@link #of}, for a copy of TLC. */
-    public record Job(List<Path> files, List<Path> library, ValidationProgress progress) {}
+    public record Job(
+            List<Path> files, Map<String, Value> constants, List<Path> library, ValidationProgress progress) {}
 
     /**
      * Validates a log.
@@ -58,6 +60,17 @@ public record Validation(
      */
     public static Validation of(
             String spec, List<Path> files, List<Path> library, TlcOptions options, Consumer<String> progress) {
+        return of(spec, Map.of(), files, library, options, progress);
+    }
+
+    /** The same with other values for some constants of the trace spec. */
+    public static Validation of(
+            String spec,
+            Map<String, Value> constants,
+            List<Path> files,
+            List<Path> library,
+            TlcOptions options,
+            Consumer<String> progress) {
         try (LogReader first = LogReader.open(files.get(0), false)) {
             if (!first.header().spec().equals(spec)) {
                 throw new BadInputException("%s:1: spec: expected \"%s\", found \"%s\""
@@ -65,7 +78,7 @@ public record Validation(
             }
         }
         ValidationProgress run = new ValidationProgress(files, progress);
-        return TlcLoader.run(TracedLog.Check.class, new Job(files, library, run), options, run::result);
+        return TlcLoader.run(TracedLog.Check.class, new Job(files, constants, library, run), options, run::result);
     }
 
     /** The result of a check that has not come to an end. */

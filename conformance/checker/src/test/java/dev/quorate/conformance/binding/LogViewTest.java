@@ -9,6 +9,7 @@ import dev.quorate.conformance.binding.LogView.Ghost;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.PersistentList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,8 @@ class LogViewTest {
             0,
             PersistentList.from(
                     HUNDRED.stream().map(entry -> new Committed<>(entry, 1)).toList()),
-            List.of());
+            List.of(),
+            Map.of());
 
     private static ClusterStep<Log, String, Ghost<Integer>> step(Log before, Log after) {
         return new ClusterStep<>(List.of(new NodeId("n1")), List.of(after), 0, before, "a step", COMMITTED, COMMITTED);

@@ -35,6 +35,7 @@ public final class BugChecks {
             case MODEL_CHECK -> protocols.modelCheck(bug);
             case REPLAY -> protocols.replay(bug);
             case CONFORM -> protocols.conform(bug);
+            case WALK -> protocols.walk(bug);
             case SIMULATE -> protocols.simulate(bug);
             case VALIDATE -> protocols.validate(bug);
             case HISTORIES -> protocols.histories(bug);

@@ -1,5 +1,8 @@
 package dev.quorate.suite.bugs;
 
+import dev.quorate.conformance.trace.Traces;
+import dev.quorate.conformance.transition.Search;
+import dev.quorate.conformance.transition.Paths;
 import dev.quorate.conformance.engine.StepEngine;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Catalog;
@@ -56,7 +59,7 @@ public final class BugStory {
         code();
         line("");
         Layer layer = Stream.of(
-                        Layer.CONFORM, Layer.REPLAY, Layer.SIMULATE, Layer.HISTORIES, Layer.REPLICAS, Layer.RACES)
+                        Layer.CONFORM, Layer.REPLAY, Layer.SIMULATE, Layer.WALK, Layer.HISTORIES, Layer.REPLICAS, Layer.RACES)
                 .filter(each -> findings.of(bug, each).isPresent())
                 .findFirst()
                 .orElse(Layer.REPLICAS);
@@ -143,8 +146,8 @@ public final class BugStory {
                 .findFirst()
                 .orElseThrow();
         StepChecker checker = bug.checker(model);
-        Divergence found =
-                checker.check(StepEngine.steps(model, catalog.library(), checker.kind())).divergences().stream()
+        Search search = new ProtocolLayers(catalog, new Traces(home.resolve("traces"))).search(model, checker);
+        Divergence found = checker.check(search.steps().orElseThrow()).divergences().stream()
                         .findFirst()
                         .orElseThrow(() -> new IllegalStateException("conform no longer finds " + bug.name()));
         line("Found by conform %s: %s.", model.id(), found.kind().words());
@@ -157,7 +160,7 @@ public final class BugStory {
             return;
         }
         found.differences().stream().limit(2).forEach(difference -> line("  differs   %s", difference));
-        List<String> steps = steps(model, catalog, found);
+        List<String> steps = steps(model, search.paths(), found);
         int room = HEIGHT - lines.size() - 2;
         int skipped = steps.size() > room ? steps.size() - room + 1 : 0;
         line("The shortest way there, in %d steps:", steps.size());
@@ -168,9 +171,9 @@ public final class BugStory {
     }
 
     /** The events on the shortest path to a divergence, one line each, without lost messages or changes of state. */
-    public static List<String> steps(Model model, Catalog catalog, Divergence found) {
+    public static List<String> steps(Model model, Paths paths, Divergence found) {
         List<Map<String, Value>> path =
-                StepEngine.paths(model, catalog.library()).to(found.place());
+                paths.to(found.place());
         return Narrative.of(model.id(), Trace.of(model, "", path)).stream()
                 .filter(line -> line.matches(" *[1-9]\\d*  .*") && !line.contains("  the network: Lose"))
                 .map(line -> line.replaceFirst(" *\\d+  ", "").replaceFirst("(receives [^:]*):.*", "$1"))

@@ -1,11 +1,11 @@
 package dev.quorate.suite.bugs;
 
+import dev.quorate.conformance.transition.Search;
 import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.binding.ClientService;
 import dev.quorate.conformance.binding.World;
 import dev.quorate.conformance.check.Checks;
 import dev.quorate.conformance.check.Simulated;
-import dev.quorate.conformance.engine.StepEngine;
 import dev.quorate.conformance.log.LogWriter;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Catalog;
@@ -30,6 +30,7 @@ import dev.quorate.conformance.validation.Validation;
 import dev.quorate.conformance.value.Status;
 import dev.quorate.conformance.value.Value;
 import dev.quorate.conformance.value.ValueParser;
+import dev.quorate.conformance.walk.Walks;
 import dev.quorate.history.Consistency;
 import dev.quorate.history.Verdict;
 import java.io.IOException;
@@ -40,6 +41,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
@@ -51,9 +53,12 @@ public final class ProtocolLayers {
     private static final long STEPS = 200_000;
     private static final int RUN_STEPS = 5000;
     private static final int LOGGED_STEPS = 2000;
+    private static final int WALKS = 3000;
+    private static final String WALK = "walk ";
 
     private final Catalog catalog;
     private final Traces traces;
+    private final Checks checks;
     private final Map<String, SpecSteps> steps = new ConcurrentHashMap<>();
 
     private final Map<List<?>, Boolean> passed = new ConcurrentHashMap<>();
@@ -61,12 +66,16 @@ public final class ProtocolLayers {
     ProtocolLayers(Catalog catalog, Traces traces) {
         this.catalog = catalog;
         this.traces = traces;
+        // A search saves no traces, so it needs no folder for them.
+        checks = new Checks(catalog.library(), traces, TlcOptions.DEFAULT.withWorkers(1), Path.of(""));
     }
 
     /** Whether a layer runs the code that has the bug. */
     boolean applies(KnownBug bug, Layer layer) {
         return switch (layer) {
             case MODEL_CHECK, CONFORM -> true;
+            case WALK ->
+                Binding.of(bug.family().spec()).flatMap(Binding::walkRules).isPresent();
             case HISTORIES ->
                 BugSimulation.of(bug).stream().anyMatch(simulation -> bug.isOfMachine() || hasClients(bug, simulation));
             default -> !bug.isOfMachine();
@@ -88,8 +97,6 @@ public final class ProtocolLayers {
         if (id.isEmpty()) {
             return Optional.empty();
         }
-        // A search saves no traces, so it needs no folder for them.
-        Checks checks = new Checks(catalog.library(), traces, TlcOptions.DEFAULT.withWorkers(1), Path.of(""));
         return checks.search(model(id), line -> {})
                 .result()
                 .property()
@@ -111,6 +118,8 @@ public final class ProtocolLayers {
             case MODEL_CHECK -> modelCheck(bug);
             case REPLAY -> replay(bug, bug.binding(), traces.root().resolve(known.where() + Traces.SUFFIX));
             case CONFORM -> conform(bug, model(known.where()));
+            case WALK ->
+                walk(bug, Long.parseLong(known.where().replace(WALK, ""))).or(() -> walk(bug));
             case SIMULATE -> simulate(bug, simulation);
             case VALIDATE -> validate(bug, simulation);
             case HISTORIES -> history(bug, simulation);
@@ -165,10 +174,17 @@ public final class ProtocolLayers {
                 .map(found -> new BugFinding(Layer.CONFORM, model.id(), event(found) + ": " + field(found)));
     }
 
+    /** Searches a model for its steps; with TLC, if the engine refuses it. */
+    Search search(Model model, StepChecker code) {
+        return checks.steps(model, code.kind(), line -> {});
+    }
+
     /** The steps of a model. The correct code must take them, or else every bug would seem to be found. */
     private SpecSteps stepsOf(Model model) {
         StepChecker correct = StepChecker.of(model);
-        SpecSteps spec = StepEngine.steps(model, catalog.library(), correct.kind());
+        SpecSteps spec = search(model, correct)
+                .steps()
+                .orElseThrow(() -> new IllegalStateException(model + " is not verified"));
         if (!correct.conforms(spec)) {
             throw new IllegalStateException(model + " does not pass without a planted bug");
         }
@@ -193,6 +209,23 @@ public final class ProtocolLayers {
 
     private static String field(Divergence found) {
         return found.differences().get(0).replaceFirst(":.*", "").replaceFirst("^nodes\\[[^]]*]\\.?", "");
+    }
+
+    /** Takes free walks. They are the same for all bugs: no bug can ask for settings of its own. */
+    Optional<BugFinding> walk(KnownBug bug) {
+        OptionalLong number = new Walks(bug.binding(), 1).firstViolation(WALKS);
+        return number.isPresent() ? walk(bug, number.getAsLong()) : Optional.empty();
+    }
+
+    private Optional<BugFinding> walk(KnownBug bug, long number) {
+        return new Walks(bug.binding(), 1)
+                .get(number)
+                .violated()
+                .map(property -> new BugFinding(Layer.WALK, WALK + number, property))
+                .filter(found -> isCausedBy(
+                        bug,
+                        found,
+                        correct -> new Walks(correct, 1).get(number).violated().isPresent()));
     }
 
     /** Simulates clusters under faults, and checks the protocol's properties after each step. */

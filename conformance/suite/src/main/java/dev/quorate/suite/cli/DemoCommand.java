@@ -63,7 +63,7 @@ final class DemoCommand implements Callable<Integer> {
             console.line("   The bug was not found. That is a bug in Quorate; please report it.");
             return 1;
         }
-        List<String> story = BugStory.steps(model, catalog, found.get());
+        List<String> story = BugStory.steps(model, StepEngine.paths(model, catalog.library()), found.get());
         found.get().failure().lines().forEach(line -> console.line("   %s", line));
 
         console.line("");

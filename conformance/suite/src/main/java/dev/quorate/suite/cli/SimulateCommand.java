@@ -10,6 +10,7 @@ import dev.quorate.conformance.simulation.Profile;
 import dev.quorate.conformance.simulation.Profile.Setting;
 import dev.quorate.conformance.simulation.ReadMode;
 import dev.quorate.conformance.simulation.Simulator.Options;
+import dev.quorate.conformance.walk.Walks;
 import dev.quorate.history.Consistency;
 import dev.quorate.suite.report.ResultOf;
 import dev.quorate.suite.report.Results;
@@ -24,6 +25,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -124,6 +126,14 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider, Distribu
             })
     private boolean replicas;
 
+    @Option(
+            names = "--walk",
+            description = {
+                "Take free walks: any event that the spec allows may come next, without timers.",
+                "Each run draws 2 to 7 nodes, the features, and a weight for each action."
+            })
+    private boolean walk;
+
     @Mixin
     private JsonReport json;
 
@@ -150,6 +160,9 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider, Distribu
             return 0;
         }
         json.check();
+        if (walk) {
+            return walk();
+        }
         spark.check(command);
         if (spark.isGiven()) {
             UnusedOptions.refuse(command, "with --spark", "--run", "--log", "--history");
@@ -162,6 +175,21 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider, Distribu
             UnusedOptions.refuse(command, "with --run", "--steps");
         }
         return simulate(binding(spec));
+    }
+
+    private int walk() {
+        UnusedOptions.allowOnly(
+                command, "with --walk", "--walk", "--nodes", "--seed", "--steps", "--run-steps", "--run", "--json");
+        if (run != null) {
+            UnusedOptions.refuse(command, "with --run", "--steps");
+        }
+        Options options = options();
+        long length = command.commandLine().getParseResult().hasMatchedOption("--run-steps")
+                ? options.runSteps()
+                : Walks.LENGTH;
+        Walks walks = new Walks(
+                binding(spec), options.seed(), nodes == null ? OptionalInt.empty() : OptionalInt.of(nodes), length);
+        return new WalkSearch(walks).run(options.steps(), options.onlyRun(), json);
     }
 
     /** The results of all runs, from number 1 on. */

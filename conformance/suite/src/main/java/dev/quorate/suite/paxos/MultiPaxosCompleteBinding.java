@@ -5,6 +5,7 @@ import dev.quorate.conformance.binding.ClientService;
 import dev.quorate.conformance.binding.Constants;
 import dev.quorate.conformance.binding.LogView;
 import dev.quorate.conformance.binding.Simulation;
+import dev.quorate.conformance.binding.WalkRules;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.paxos.complete.Event;
@@ -57,6 +58,11 @@ public final class MultiPaxosCompleteBinding extends Binding<Node, Event, Messag
     }
 
     @Override
+    public Optional<WalkRules<Node, Event, Message>> walkRules() {
+        return Optional.of(MultiPaxosCompleteWalks.rules());
+    }
+
+    @Override
     public Simulation<Node, Event, ?> simulation(Constants constants) {
         LogView<Node, Command> log = log(constants.headStart());
         MultiPaxosReplicatedLog paxos = new MultiPaxosReplicatedLog(code(constants));
@@ -74,6 +80,10 @@ public final class MultiPaxosCompleteBinding extends Binding<Node, Event, Messag
                 .invariant("CompactedStays", MultiPaxosCompleteProperties::compactedStays)
                 .invariant("Consistency", MultiPaxosCompleteProperties::consistency)
                 .invariant("ReadsLinearizable", m -> log.readsLinearizable(paxos, m.ghostBefore(), m))
+                .checking(
+                        constants.isTrue(Constants.ALL_PROPERTIES)
+                                ? MultiPaxosCauses.properties(constants.number("Window", Integer.MAX_VALUE))
+                                : List.of())
                 .counting(
                         "elections won with gaps to fill",
                         (before, event, after) -> log.wins(before, event, after) && fillsAGap(before, after))

@@ -53,6 +53,7 @@ public record VoteGhost(PSet<Command> asked, PSet<Vote> allVotes) {
     public static <S, E> List<Property<S, E, VoteGhost>> consensus(
             Function<S, Optional<Command>> learned, BiPredicate<Integer, Set<NodeId>> isQuorum) {
         return List.of(new Property<>(
+                List.of("Nontriviality", "Agreement"),
                 false,
                 m -> !m.changesGhost() && learned.apply(m.before()).equals(learned.apply(m.after()))
                         ? Optional.empty()

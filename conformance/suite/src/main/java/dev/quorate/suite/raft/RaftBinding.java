@@ -5,6 +5,7 @@ import dev.quorate.conformance.binding.ClientService;
 import dev.quorate.conformance.binding.Constants;
 import dev.quorate.conformance.binding.LogView;
 import dev.quorate.conformance.binding.Simulation;
+import dev.quorate.conformance.binding.WalkRules;
 import dev.quorate.raft.Entry;
 import dev.quorate.raft.Event;
 import dev.quorate.raft.Message;
@@ -12,6 +13,7 @@ import dev.quorate.raft.Node;
 import dev.quorate.raft.Raft;
 import dev.quorate.raft.Role;
 import java.util.List;
+import java.util.Optional;
 
 /** {@link Raft} and {@code specs/raft/Raft.tla}. */
 public final class RaftBinding extends Binding<Node, Event, Message> {
@@ -20,6 +22,14 @@ public final class RaftBinding extends Binding<Node, Event, Message> {
 
     public RaftBinding() {
         super("raft", Node.class, Event.class, Message.class, constants -> new Raft(constants.nodes("Node")));
+    }
+
+    @Override
+    public Optional<WalkRules<Node, Event, Message>> walkRules() {
+        return Optional.of(new WalkRules<Node, Event, Message>()
+                .always(2, WalkRules.alone(Event.Timeout::new))
+                .always(25, WalkRules.withPeer(Event.SendAppendEntries::new))
+                .sometimes(1, WalkRules.alone(Event.Restart::new)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.quorate.conformance.binding.ClientService;
 import dev.quorate.conformance.binding.Constants;
 import dev.quorate.conformance.binding.LogView;
 import dev.quorate.conformance.binding.Simulation;
+import dev.quorate.conformance.binding.WalkRules;
 import dev.quorate.raft.complete.Configuration;
 import dev.quorate.raft.complete.Entry;
 import dev.quorate.raft.complete.Event;
@@ -14,6 +15,7 @@ import dev.quorate.raft.complete.RaftComplete;
 import dev.quorate.raft.complete.RaftHeadStart;
 import dev.quorate.raft.complete.RaftReplicatedLog;
 import dev.quorate.raft.complete.Role;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -46,12 +48,20 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
     }
 
     @Override
+    public Optional<WalkRules<Node, Event, Message>> walkRules() {
+        return Optional.of(RaftCompleteWalks.rules());
+    }
+
+    @Override
     public Simulation<Node, Event, ?> simulation(Constants constants) {
         Configuration initial = new Configuration(constants.role("InitialVoters"), Set.of());
         return simulated(() -> new RaftCompleteTiming(code(constants), constants.nodes(), window(constants)))
                 .serving(new ClientService.Log<>(
                         s -> s.log().stateAt(s.commitIndex()), Optional.of(RAFT), Optional.empty()))
-                .ghost(LogView.Ghost.initial(constants.headStart()), LOG.next(RAFT))
+                .ghost(
+                        LogView.Ghost.initial(constants.headStart()),
+                        constants.isTrue("Leases") ? RaftLeases.hearing(LOG.next(RAFT)) : LOG.next(RAFT))
+                .checking(constants.isTrue("Leases") ? RaftLeases.properties() : List.of())
                 .step("GrantsBindNobody", RaftCompleteProperties::grantsBindNobody)
                 .step("CandidatesDeposeNobody", RaftCompleteProperties::candidatesDeposeNobody)
                 .step("MatchIndexMonotonic", RaftCompleteProperties::matchIndexMonotonic)
@@ -63,6 +73,10 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
                 .invariant("LeadersAreVoters", m -> RaftCompleteProperties.leadersAreVoters(m.after(), m.node()))
                 .invariant("AnswersFollowRounds", m -> RaftCompleteProperties.answersFollowRounds(m.after()))
                 .invariant("ReadsLinearizable", m -> LOG.readsLinearizable(RAFT, m.ghostBefore(), m))
+                .checking(
+                        constants.isTrue(Constants.ALL_PROPERTIES)
+                                ? RaftCauses.properties(code(constants), window(constants))
+                                : List.of())
                 .counting("elections won", LOG::wins)
                 .counting("leaders deposed", LOG::isDeposed)
                 .counting(

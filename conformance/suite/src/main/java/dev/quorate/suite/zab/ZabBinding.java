@@ -42,7 +42,7 @@ public final class ZabBinding extends Binding<Node, Event, Message> {
                 .ghost(
                         new ZabGhost(List.of(), Set.of()),
                         (ghost, node, before, event, after) -> ghost.after(node, before, after))
-                .checking(List.of(new Property<>(false, ZabProperties::broken)))
+                .checking(List.of(new Property<>(ZabProperties.NAMES, false, ZabProperties::broken)))
                 .counting(
                         "leaders established",
                         (before, event, after) -> leads(event.node(), after) && before.phase() != BROADCAST)

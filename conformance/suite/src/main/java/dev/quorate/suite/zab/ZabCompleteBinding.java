@@ -10,6 +10,7 @@ import dev.quorate.conformance.binding.Constants;
 import dev.quorate.conformance.binding.LogView;
 import dev.quorate.conformance.binding.Simulation;
 import dev.quorate.conformance.binding.Simulation.Property;
+import dev.quorate.conformance.binding.WalkRules;
 import dev.quorate.core.Command;
 import dev.quorate.core.LinearizableReads;
 import dev.quorate.core.NodeId;
@@ -83,6 +84,11 @@ public final class ZabCompleteBinding extends Binding<Node, Event, Message> {
     }
 
     @Override
+    public Optional<WalkRules<Node, Event, Message>> walkRules() {
+        return Optional.of(ZabCompleteWalks.rules());
+    }
+
+    @Override
     public Simulation<Node, Event, ?> simulation(Constants constants) {
         List<NodeId> candidates = constants.nodes().stream()
                 .filter(node -> !observers(constants).contains(node))
@@ -124,7 +130,8 @@ public final class ZabCompleteBinding extends Binding<Node, Event, Message> {
                 .invariant(
                         "ReadsLinearizable",
                         m -> LOG.readsLinearizable(READS, m.ghostBefore().log(), m))
-                .checking(List.of(new Property<>(false, ZabCompleteProperties::broken)))
+                .checking(List.of(new Property<>(ZabCompleteProperties.NAMES, false, ZabCompleteProperties::broken)))
+                .checking(constants.isTrue(Constants.ALL_PROPERTIES) ? ZabCauses.properties() : List.of())
                 .counting(
                         "leaders established",
                         (before, event, after) -> leads(event.node(), after) && before.phase() != BROADCAST)

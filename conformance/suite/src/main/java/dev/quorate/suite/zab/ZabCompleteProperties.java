@@ -23,6 +23,17 @@ import java.util.stream.IntStream;
  * leaders began with them. Only if that fails, the properties are evaluated as the spec has them.
  */
 final class ZabCompleteProperties {
+    /** The properties that {@link #broken} checks. */
+    static final List<String> NAMES = List.of(
+            "OneLeaderPerEpoch",
+            "Integrity",
+            "TotalOrder",
+            "Agreement",
+            "LocalPrimaryOrder",
+            "GlobalPrimaryOrder",
+            "PrimaryIntegrity",
+            "DeliveredSurvives");
+
     private ZabCompleteProperties() {}
 
     /** A new snapshot has the state after the delivered transactions. */

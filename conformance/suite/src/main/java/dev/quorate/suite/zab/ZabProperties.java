@@ -16,6 +16,16 @@ import java.util.Optional;
  * check covers both total order and agreement: every server delivers a prefix of the same sequence.
  */
 final class ZabProperties {
+    /** The properties that {@link #broken} checks. */
+    static final List<String> NAMES = List.of(
+            "TypeOK",
+            "OneLeaderPerEpoch",
+            "TotalOrder",
+            "Integrity",
+            "GlobalPrimaryOrder",
+            "LocalPrimaryOrder",
+            "PrimaryIntegrity");
+
     private ZabProperties() {}
 
     @SuppressWarnings("ReferenceEquality") // What a step does not change stays the same object.

@@ -29,7 +29,7 @@ class PlantedBugsTest {
     private static final BugChecks CHECKS = new BugChecks(Repository.CATALOG, Repository.ROOT);
 
     /** All finds of these layers take a few seconds together. */
-    private static final Set<Layer> CHEAP = EnumSet.of(Layer.REPLAY, Layer.SIMULATE);
+    private static final Set<Layer> CHEAP = EnumSet.of(Layer.REPLAY, Layer.WALK, Layer.SIMULATE);
 
     /** These layers name a property, which must stay the same. The others name a field or a line, which may change. */
     private static final Set<Layer> BY_PROPERTY = EnumSet.of(Layer.MODEL_CHECK, Layer.REPLICAS, Layer.RACES);
@@ -144,6 +144,8 @@ class PlantedBugsTest {
                 "raft-complete/removed-leader",
                 "raft-complete/slow-backtracking",
                 "raft-complete/standing-learner",
+                // A miss: this one does return stale reads. Only a free walk finds them.
+                "raft-complete/abort-restores-lease",
                 // No harm is known: the quorum that commits a change has heard from the leader later than the old one.
                 "raft-complete/lease-outlives-membership");
         assertEquals(

@@ -499,7 +499,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     }
 
     /** A leader learns how far a follower's log matches its own, and that the follower still follows it (§5.3). */
-    private static Step<Node, Message> handleAppendEntriesReply(NodeId n, Node old, AppendEntriesReply m) {
+    private Step<Node, Message> handleAppendEntriesReply(NodeId n, Node old, AppendEntriesReply m) {
         NodeId p = m.from();
         Node s = informed(old, m.term());
         Leading leading = s.leading();
@@ -514,7 +514,12 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
                         leading.withActive(plus(leading.active(), p)).withAcked(except(leading.acked(), p, acked))));
         if (m.success()) {
             long newMatch = Math.max(match, m.matchIndex());
-            long next = Math.max(leading.nextIndex().get(p), newMatch + 1);
+            // Suppose that n2 is removed and added again, and then an old answer arrives. Its nextIndex is only a
+            // guess,
+            // and would count as entries in flight that were never sent: `quorate show raft-added-again`.
+            boolean isGuess = newMatch > s.log().snapshot().lastIndex()
+                    && leading.nextIndex().get(p) > newMatch + 1 + window;
+            long next = isGuess ? newMatch + 1 : Math.max(leading.nextIndex().get(p), newMatch + 1);
             Leading known = heard.leading()
                     .withNextIndex(except(leading.nextIndex(), p, next))
                     .withMatchIndex(except(leading.matchIndex(), p, newMatch));

@@ -1,0 +1,79 @@
+package dev.quorate.conformance.walk;
+
+import dev.quorate.conformance.binding.Binding;
+import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.conformance.model.Expectation;
+import dev.quorate.conformance.model.Model;
+import dev.quorate.conformance.model.ModelFile;
+import dev.quorate.conformance.tlc.TlcLoader;
+import dev.quorate.conformance.tlc.TlcOptions;
+import dev.quorate.conformance.tlc.TlcResult;
+import dev.quorate.conformance.tlc.TlcRun;
+import dev.quorate.conformance.trace.Trace;
+import dev.quorate.conformance.validation.WalkCheck;
+import dev.quorate.conformance.value.Failure;
+import dev.quorate.conformance.value.Status;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A spec without bounds, such as {@code WalkRaftComplete.tla}. It connects free walks and TLC in both directions. Unlike
+ * the trace spec for a log, it keeps the ghost variables and all guards, so TLC can check the spec's own properties.
+ *
+ * @param library the folders of the specs
+ */
+public record WalkSpec(Model model, List<Path> library) {
+    /** The one for a protocol, if it has one. */
+    public static Optional<WalkSpec> of(Binding<?, ?, ?> binding, List<Path> library) {
+        String name = "Walk" + binding.module();
+        return library.stream()
+                .map(folder -> folder.resolve(name + ".cfg"))
+                .filter(Files::exists)
+                .findFirst()
+                .map(file -> ModelFile.readPlain(
+                        file, binding.spec(), file.resolveSibling(name + ".tla"), Expectation.VERIFIED))
+                .map(model -> new WalkSpec(model, library));
+    }
+
+    /**
+     * What TLC says about a walk.
+     *
+     * @param violated the spec's properties that a step violates. If there are any, the spec allows all steps up to it
+     * @param problem why the walk is not a safe behaviour of the spec, or why there is no verdict
+     */
+    public record Answer(Status status, List<String> violated, Optional<Failure> problem) {}
+
+    /** The arguments of {@link #follow}, for a copy of TLC. */
+    public record Job(String module, String configuration, List<Path> library, Trace trace) {}
+
+    /**
+     * Lets TLC take the steps of a walk, compare each state, and check each property.
+     *
+     * @throws BadInputException if TLC cannot read the spec
+     */
+    public Answer follow(Walk<?, ?, ?> walk) {
+        Trace trace = walk.trace();
+        String text = ModelFile.withValues(model.text(), trace.header().constants());
+        return TlcLoader.run(
+                WalkCheck.class,
+                new Job(model.name(), text, library, trace),
+                TlcOptions.DEFAULT,
+                why -> new Answer(Status.UNDECIDED, List.of(), Optional.of(Failure.error(why))));
+    }
+
+    /**
+     * Runs TLC's own simulation mode, which checks each property in each state.
+     *
+     * @param depth the number of states in each behaviour
+     * @param each receives the behaviours that TLC has completed
+     * @return a violation, if TLC stops early because of one. Samples verify nothing, so otherwise it is undecided
+     */
+    public TlcResult simulate(long seed, int behaviours, int depth, Consumer<Trace> each) {
+        return new TlcRun(model, library, TlcOptions.DEFAULT.withWorkers(1))
+                .simulate(
+                        seed, behaviours, depth, states -> each.accept(Trace.of(model, "A random behaviour", states)));
+    }
+}
