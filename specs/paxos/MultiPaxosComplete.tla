@@ -383,9 +383,9 @@ Suspect(n) ==
         /\ Step(n, [Follower(s) EXCEPT !.role = "PreCandidate", !.promises = {n}],
                 {PreVote(n, p, s.ballot, s.commitIndex + 1) : p \in Peers(n)})
 
-\* Leader n began this round of reads an election timeout ago, and has committed nothing since. It
-\* steps down unless a quorum has answered. Safe because n never leads in this ballot again. See
-\* OneProposalPerBallot.
+\* Leader n began this round of reads an election timeout ago, and no quorum has accepted anything
+\* since. It steps down unless a quorum has answered. Safe because n never leads in this ballot
+\* again. See OneProposalPerBallot.
 CheckQuorum(n, round) ==
     LET s == nodes[n]
     IN  /\ round \in 1..s.reading.round

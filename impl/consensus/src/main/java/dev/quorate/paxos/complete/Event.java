@@ -14,7 +14,7 @@ public sealed interface Event {
     /** The node has not heard from a leader for an election timeout. */
     record Suspect(NodeId node) implements Event {}
 
-    /** The leader began this round of reads an election timeout ago, and has committed nothing since. */
+    /** The leader began this round of reads an election timeout ago, and no quorum has accepted anything since. */
     record CheckQuorum(NodeId node, long round) implements Event {
         public CheckQuorum {
             if (round < 1) {

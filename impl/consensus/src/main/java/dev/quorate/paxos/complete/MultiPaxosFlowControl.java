@@ -33,6 +33,10 @@ final class MultiPaxosFlowControl {
         Mode mode = Mode.PROBING;
         long asked;
         long askedAt;
+
+        /** The request after which no more slots fitted in flight. Only another one makes room. */
+        long fullAt;
+
         long next = Long.MAX_VALUE;
     }
 
@@ -75,6 +79,7 @@ final class MultiPaxosFlowControl {
         Follower f = followers.get(request.from());
         if (f != null && request.ballot() == leader.ballot()) {
             f.mode = f.asked >= f.next ? Mode.SENDING_AHEAD : Mode.PROBING;
+            f.fullAt = 0;
             f.next = Math.min(f.asked + window, leader.commitIndex() + 1);
         }
     }
@@ -86,10 +91,13 @@ final class MultiPaxosFlowControl {
      */
     void sendAhead(NodeId n, Node leader, long proposed, List<Event> events) {
         followers.forEach((p, f) -> {
-            if (f.mode != Mode.SENDING_AHEAD || f.asked <= leader.snapshot().lastIndex()) {
+            if (f.mode != Mode.SENDING_AHEAD
+                    || f.asked == f.fullAt
+                    || f.asked <= leader.snapshot().lastIndex()) {
                 return;
             }
             long last = lastInFlight(leader, f.asked);
+            f.fullAt = f.asked;
             for (int sent = 0; f.next <= last; sent++) {
                 // A follower accepts only one window of slots before it learns that they are chosen.
                 if (sent % window == 0) {

@@ -5,6 +5,8 @@ import static dev.quorate.paxos.complete.Role.FOLLOWER;
 import static dev.quorate.paxos.complete.Role.LEADER;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.core.Quorum;
+import dev.quorate.core.Sets;
 import dev.quorate.core.Timing;
 import dev.quorate.paxos.complete.Message.Accept;
 import dev.quorate.paxos.complete.Message.CatchUp;
@@ -12,6 +14,7 @@ import dev.quorate.paxos.complete.Message.Commit;
 import dev.quorate.paxos.complete.Message.InstallSnapshot;
 import dev.quorate.paxos.complete.Message.Prepare;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -31,7 +34,11 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     private static final int PROPOSAL = 3;
     private static final int HEARTBEAT = 4;
 
+    /** The speed of the slowest link that the timers allow for, in bytes per microsecond, which is MB/s. */
+    private static final int SLOWEST_LINK = 4;
+
     private final Set<NodeId> nodes;
+    private final int window;
     private final MultiPaxosFlowControl flow;
     private final long electionTimeout;
     private final long heartbeatInterval;
@@ -42,8 +49,14 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     /** The value of {@code proposed} at the last heartbeat. */
     private long proposedBefore;
 
-    /** The round of reads that the next check of the quorum is about; 0 if a commit has made the check needless. */
+    /** The round of reads that the next check of the quorum is about; 0 before the first one. */
     private long roundToCheck;
+
+    /** The peers that have accepted a proposal since that round began. Its question may wait behind long commands. */
+    private final Set<NodeId> accepting = new HashSet<>();
+
+    /** For how many microseconds no peer has accepted a proposal, and none was repeated. Counted at each heartbeat. */
+    private long silence;
 
     /** The timers of a server, with the same times as Raft's. */
     public MultiPaxosTiming(MultiPaxosComplete paxos) {
@@ -57,9 +70,10 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
      */
     public MultiPaxosTiming(MultiPaxosComplete paxos, long electionTimeout) {
         nodes = paxos.nodes;
+        window = paxos.window;
         this.electionTimeout = electionTimeout;
         heartbeatInterval = electionTimeout / 5;
-        flow = new MultiPaxosFlowControl(paxos.window, 2 * heartbeatInterval);
+        flow = new MultiPaxosFlowControl(window, electionTimeout);
     }
 
     @Override
@@ -100,8 +114,11 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
         } else if (after.lastSlot() > proposed || event instanceof Event.ReadIndex) {
             timers.start(PROPOSAL, 0, 0);
         }
-        if (after.commitIndex() > before.commitIndex()) {
-            roundToCheck = 0;
+        if (event instanceof Event.Receive receive
+                && receive.message() instanceof Message.Accepted accepted
+                && accepted.ballot() == after.ballot()) {
+            accepting.add(accepted.from());
+            silence = 0;
         }
     }
 
@@ -116,8 +133,23 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
         } else if (before.role() == LEADER
                 || (before.role() != CANDIDATE && after.role() == CANDIDATE)
                 || hasHope(event, after)) {
-            timers.start(ELECTION, electionTimeout, 2 * electionTimeout);
+            // Suppose that a promise reports megabytes. Without this time, each candidate gives up before it arrives.
+            long promise = after.ballot() > before.ballot() ? timeToSend(after, after.lastSlot() - window + 1) : 0;
+            timers.start(
+                    ELECTION, Math.max(electionTimeout, promise), Math.max(electionTimeout, promise) + electionTimeout);
         }
+    }
+
+    /** How many microseconds the slowest link needs for the commands from a slot on. */
+    private static long timeToSend(Node s, long first) {
+        long bytes = 0;
+        for (long slot = Math.max(first, s.snapshot().lastIndex() + 1); slot <= s.lastSlot(); slot++) {
+            bytes += s.proposalAt(slot)
+                    .command()
+                    .map(command -> command.name().length())
+                    .orElse(0);
+        }
+        return bytes / SLOWEST_LINK;
     }
 
     /**
@@ -183,7 +215,12 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
             case HEARTBEAT -> {
                 flow.sendAhead(node, state, proposed, events);
                 sendCommits(node, events);
-                propose(node, state, state.commitIndex() + 1, proposedBefore, events);
+                silence += heartbeatInterval;
+                // Long commands may still be on their way. Their copies would only keep the next ones waiting.
+                if (silence >= Math.min(electionTimeout, timeToSend(state, state.commitIndex() + 1))) {
+                    propose(node, state, state.commitIndex() + 1, proposedBefore, events);
+                    silence = 0;
+                }
                 proposedBefore = proposed;
             }
             default -> throw new IllegalArgumentException("unknown timer " + timer);
@@ -193,9 +230,10 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
 
     /** Checks the answers to the round that began with the last check. If there were enough, begins another one. */
     private void checkQuorum(NodeId node, Node state, List<Event> events) {
-        if (roundToCheck > 0) {
+        if (roundToCheck > 0 && !Quorum.isMajority(Sets.plus(accepting, node), nodes)) {
             events.add(new Event.CheckQuorum(node, roundToCheck));
         }
+        accepting.clear();
         events.add(new Event.ReadIndex(node));
         roundToCheck = state.reading().round() + 1;
     }
