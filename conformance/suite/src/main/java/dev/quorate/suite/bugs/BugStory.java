@@ -1,16 +1,15 @@
 package dev.quorate.suite.bugs;
 
-import dev.quorate.conformance.trace.Traces;
-import dev.quorate.conformance.transition.Search;
-import dev.quorate.conformance.transition.Paths;
-import dev.quorate.conformance.engine.StepEngine;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.page.Sources;
 import dev.quorate.conformance.trace.Narrative;
 import dev.quorate.conformance.trace.Trace;
+import dev.quorate.conformance.trace.Traces;
 import dev.quorate.conformance.transition.Divergence;
+import dev.quorate.conformance.transition.Paths;
+import dev.quorate.conformance.transition.Search;
 import dev.quorate.conformance.transition.StepChecker;
 import dev.quorate.conformance.value.Value;
 import java.lang.reflect.Method;
@@ -59,7 +58,13 @@ public final class BugStory {
         code();
         line("");
         Layer layer = Stream.of(
-                        Layer.CONFORM, Layer.REPLAY, Layer.SIMULATE, Layer.WALK, Layer.HISTORIES, Layer.REPLICAS, Layer.RACES)
+                        Layer.CONFORM,
+                        Layer.REPLAY,
+                        Layer.SIMULATE,
+                        Layer.WALK,
+                        Layer.HISTORIES,
+                        Layer.REPLICAS,
+                        Layer.RACES)
                 .filter(each -> findings.of(bug, each).isPresent())
                 .findFirst()
                 .orElse(Layer.REPLICAS);
@@ -148,8 +153,8 @@ public final class BugStory {
         StepChecker checker = bug.checker(model);
         Search search = new ProtocolLayers(catalog, new Traces(home.resolve("traces"))).search(model, checker);
         Divergence found = checker.check(search.steps().orElseThrow()).divergences().stream()
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalStateException("conform no longer finds " + bug.name()));
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("conform no longer finds " + bug.name()));
         line("Found by conform %s: %s.", model.id(), found.kind().words());
         if (bug.isOfMachine()) {
             // The state before the step tells more than the way there, whose events hold whole states.
@@ -172,8 +177,7 @@ public final class BugStory {
 
     /** The events on the shortest path to a divergence, one line each, without lost messages or changes of state. */
     public static List<String> steps(Model model, Paths paths, Divergence found) {
-        List<Map<String, Value>> path =
-                paths.to(found.place());
+        List<Map<String, Value>> path = paths.to(found.place());
         return Narrative.of(model.id(), Trace.of(model, "", path)).stream()
                 .filter(line -> line.matches(" *[1-9]\\d*  .*") && !line.contains("  the network: Lose"))
                 .map(line -> line.replaceFirst(" *\\d+  ", "").replaceFirst("(receives [^:]*):.*", "$1"))

@@ -1,6 +1,5 @@
 package dev.quorate.suite.bugs;
 
-import dev.quorate.conformance.transition.Search;
 import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.binding.ClientService;
 import dev.quorate.conformance.binding.World;
@@ -24,6 +23,7 @@ import dev.quorate.conformance.trace.Trace;
 import dev.quorate.conformance.trace.Traces;
 import dev.quorate.conformance.transition.ConformanceReport;
 import dev.quorate.conformance.transition.Divergence;
+import dev.quorate.conformance.transition.Search;
 import dev.quorate.conformance.transition.SpecSteps;
 import dev.quorate.conformance.transition.StepChecker;
 import dev.quorate.conformance.validation.Validation;
@@ -182,9 +182,8 @@ public final class ProtocolLayers {
     /** The steps of a model. The correct code must take them, or else every bug would seem to be found. */
     private SpecSteps stepsOf(Model model) {
         StepChecker correct = StepChecker.of(model);
-        SpecSteps spec = search(model, correct)
-                .steps()
-                .orElseThrow(() -> new IllegalStateException(model + " is not verified"));
+        SpecSteps spec =
+                search(model, correct).steps().orElseThrow(() -> new IllegalStateException(model + " is not verified"));
         if (!correct.conforms(spec)) {
             throw new IllegalStateException(model + " does not pass without a planted bug");
         }
