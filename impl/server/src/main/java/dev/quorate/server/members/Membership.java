@@ -304,7 +304,7 @@ public final class Membership implements Service, Transport.Handler {
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
         }
-        if (joined && replica.isEmpty() && roster.members().get(self).isSuccessor()) {
+        if (joined && replica.isEmpty() && !roster.members().get(self).isFounder()) {
             // The replica begins after this turn. Only then is it known in which term.
             return now;
         }
