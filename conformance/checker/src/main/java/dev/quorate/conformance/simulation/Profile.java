@@ -62,7 +62,8 @@ public final class Profile {
         SICK(
                 0,
                 1,
-                "with --replicas: 1 if a minority gets sick after the other faults, and stays so while clients write");
+                "with --replicas: 1 if a minority gets sick after the other faults, and stays so while clients write"),
+        RESIZE(0, 1, "with --replicas: 1 if some servers of Raft found the cluster, which then grows and shrinks");
 
         final double min;
         final double max;

@@ -27,6 +27,12 @@ final class SimulatedCluster {
     /** The servers that clients connect to. */
     List<SimulatedServer> advertised = servers;
 
+    /** How many of the first servers found the cluster. */
+    final int founders;
+
+    /** Whether an operator still adds and removes servers. */
+    boolean isResizing;
+
     /** When a clock has jumped last. */
     long jumpedAt = Long.MIN_VALUE;
 
@@ -35,9 +41,13 @@ final class SimulatedCluster {
         servesZooKeeper = environment.chance(Setting.ZOOKEEPER, random);
         canTransfer = protocol.canTransfer();
         network = new SimulatedNetwork(protocol.nodes(), environment, random.split());
+        isResizing = environment.settings.get(Setting.RESIZE) > 0 && protocol.canGrow();
+        founders = isResizing
+                ? random.nextInt(1, protocol.nodes().size())
+                : protocol.nodes().size();
         for (int i = 0; i < protocol.nodes().size(); i++) {
-            servers.add(
-                    new SimulatedServer(i, protocol, servesZooKeeper, environment, network, agreement, random.split()));
+            servers.add(new SimulatedServer(
+                    i, founders, protocol, servesZooKeeper, environment, network, agreement, random.split()));
         }
     }
 
@@ -60,15 +70,18 @@ final class SimulatedCluster {
     }
 
     boolean hasBegun() {
-        return servers.stream().allMatch(SimulatedServer::hasBegun);
+        return !isResizing && servers.stream().allMatch(SimulatedServer::hasBegun);
     }
 
     int majority() {
         return servers.size() / 2 + 1;
     }
 
-    /** While Raft replaces a server, a majority of the others is enough. */
+    /** While Raft replaces a server, a majority of the others is enough. A cluster that grows may have one voter. */
     int smallestQuorum() {
+        if (isResizing) {
+            return 1;
+        }
         return servers.size() > 2 ? (servers.size() - 1) / 2 + 1 : majority();
     }
 

@@ -160,11 +160,11 @@ final class SimulatedNetwork {
         private final boolean[] isPeer = new boolean[nodes.size()];
         private final List<Runnable> unsent = new ArrayList<>();
 
-        private Endpoint(int self, SimulatedProcess process, Transport.Handler handler) {
+        private Endpoint(int self, int listed, SimulatedProcess process, Transport.Handler handler) {
             this.self = self;
             this.process = process;
             this.handler = handler;
-            Arrays.fill(isPeer, true);
+            Arrays.fill(isPeer, 0, listed, true);
             isPeer[self] = false;
         }
 
@@ -223,9 +223,9 @@ final class SimulatedNetwork {
         }
     }
 
-    /** Opens the sockets of a process that has just started. */
-    Endpoint open(int node, SimulatedProcess process, Transport.Handler handler) {
-        Endpoint endpoint = new Endpoint(node, process, handler);
+    /** Opens the sockets of a process that has just started. At first, it only knows the first {@code listed} servers. */
+    Endpoint open(int node, int listed, SimulatedProcess process, Transport.Handler handler) {
+        Endpoint endpoint = new Endpoint(node, listed, process, handler);
         endpoints[node] = endpoint;
         process.soon(endpoint::dial);
         return endpoint;

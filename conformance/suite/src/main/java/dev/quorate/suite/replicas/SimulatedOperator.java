@@ -5,9 +5,11 @@ import dev.quorate.server.admin.MemberChanges;
 import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 
-/** Replaces a server that has lost its disk. It runs the code of {@code quorate admin replace}, in virtual time. */
+/** Founds a cluster, and changes its servers. It runs the code of {@code quorate admin}, in virtual time. */
 final class SimulatedOperator implements MemberChanges.Cluster {
     private static final long RETRY_MILLIS = 100;
 
@@ -18,6 +20,44 @@ final class SimulatedOperator implements MemberChanges.Cluster {
     SimulatedOperator(SimulatedCluster cluster, long deadline) {
         this.cluster = cluster;
         this.deadline = deadline;
+    }
+
+    /** Founds the cluster, and adds the other servers. Then removes some, and adds them again with empty disks. */
+    void resize(Faults faults, SplittableRandom random) {
+        List<SimulatedServer> all = cluster.servers;
+        faults.tell("clusters founded", "the founders are " + Faults.names(all.subList(0, cluster.founders)));
+        found(all.get(random.nextInt(cluster.founders)));
+        all.subList(cluster.founders, all.size()).forEach(server -> add(server, faults));
+        List<SimulatedServer> leaving = random.ints(all.size() - 1L, 0, all.size())
+                .distinct()
+                .mapToObj(all::get)
+                .toList();
+        for (SimulatedServer server : leaving) {
+            faults.tell("servers removed", server.id + " is removed");
+            new MemberChanges(this, doing -> {}, Duration.ofDays(1)).remove(server.id);
+        }
+        for (SimulatedServer server : leaving) {
+            server.listAll();
+            server.loseDisk();
+            add(server, faults);
+        }
+        cluster.isResizing = false;
+    }
+
+    private void found(SimulatedServer founder) {
+        String code = "";
+        while (cluster.leader().isEmpty()) {
+            Request request = new Request.Found(code);
+            if (founder.life().flatMap(life -> life.ask(request)).orElse(null) instanceof Response.OtherCode other) {
+                code = other.code();
+            }
+            pause(RETRY_MILLIS);
+        }
+    }
+
+    private void add(SimulatedServer server, Faults faults) {
+        faults.tell("servers added", server.id + " is added");
+        replace(server);
     }
 
     /** Lets time pass until the server fully takes part again. Like a person, it repeats the command until then. */
@@ -66,8 +106,7 @@ final class SimulatedOperator implements MemberChanges.Cluster {
     @Override
     public void pause(long millis) {
         if (cluster.environment.now() > deadline) {
-            throw cluster.stuck(
-                    "Liveness", "one minute after the last fault, a server with an empty disk is not replaced");
+            throw cluster.stuck("Liveness", "one minute after the last fault, a change of the servers has not ended");
         }
         cluster.environment.await(() -> false, millis * 1000);
     }

@@ -59,9 +59,14 @@ final class SimulatedServer {
     private boolean isOff;
 
     private boolean hasBegun;
+    private final boolean foundsByItself;
+
+    /** How many of the first servers are in its start command. */
+    private int listed;
 
     SimulatedServer(
             int number,
+            int founders,
             TracedProtocol protocol,
             boolean servesZooKeeper,
             Environment environment,
@@ -69,6 +74,8 @@ final class SimulatedServer {
             Agreement agreement,
             SplittableRandom random) {
         this.number = number;
+        foundsByItself = founders == protocol.nodes().size();
+        listed = Math.max(founders, number + 1);
         this.protocol = protocol;
         this.servesZooKeeper = servesZooKeeper;
         this.environment = environment;
@@ -110,9 +117,9 @@ final class SimulatedServer {
                             millis,
                             records -> {},
                             () -> new Response.Load(0, 0, 0)));
-            sockets = network.open(number, process, parts.handler());
+            sockets = network.open(number, listed, process, parts.handler());
             parts.sendBy(sockets);
-            if (!hasBegun) {
+            if (foundsByItself && !hasBegun) {
                 parts.found();
             }
             FrontEndHost host = new FrontEndHost(frontEnd, own, millis);
@@ -197,9 +204,16 @@ final class SimulatedServer {
         }
     }
 
+    /** Writes all servers into its start command. */
+    void listAll() {
+        listed = protocol.nodes().size();
+    }
+
     private ServerConfig config() {
         Map<NodeId, InetSocketAddress> members = new TreeMap<>();
-        protocol.nodes().forEach(node -> members.put(node, Transport.Config.local(7101 + members.size())));
+        protocol.nodes()
+                .subList(0, listed)
+                .forEach(node -> members.put(node, Transport.Config.local(7101 + members.size())));
         InetSocketAddress own = members.get(id);
         ServerConfig config = ServerConfig.of(id, members, FOLDER, protocol.name(), own)
                 .withReplica(limits())

@@ -63,6 +63,8 @@ final class Swarm {
             case HEAD_START -> oneOf(0, 0, 0x1p31 - 4, 0x1p32 - 4);
             // Such runs take much longer, so they must be asked for.
             case SICK -> 0;
+            // Only on request, because the recorded finds of planted bugs name runs of the swarm.
+            case RESIZE -> 0;
             // Only the simulation of the cores has these.
             case DUPLICATION, SKEW, SESSIONS, SNAPSHOTS -> Profile.CALM.get(setting);
         };

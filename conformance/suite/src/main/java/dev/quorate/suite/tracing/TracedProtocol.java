@@ -3,6 +3,7 @@ package dev.quorate.suite.tracing;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.Tracing;
 import dev.quorate.server.protocols.SupportedProtocols;
+import dev.quorate.server.replica.Configuration.Role;
 import dev.quorate.server.replica.ProtocolAdapter;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +29,15 @@ public record TracedProtocol(String name, List<NodeId> nodes, Optional<Path> fol
     /** Whether a leader can hand over to another server. */
     public boolean canTransfer() {
         return adapter().features().transfer(nodes.get(0), nodes.get(1)).isPresent();
+    }
+
+    /** Whether a cluster can begin with fewer servers. The header of a log names all of them as founders. */
+    public boolean canGrow() {
+        return folder.isEmpty()
+                && adapter()
+                        .features()
+                        .configure(nodes.get(0), nodes.get(1), Role.VOTER)
+                        .isPresent();
     }
 
     private ProtocolAdapter<?, ?, ?> adapter() {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -109,6 +110,17 @@ class ClusterSimulationTest {
         String newDisk = protocol.equals("raft") ? "ChangeMembership" : "Replace";
         for (String event : List.of("Restart", newDisk, "Compact", "ReadIndex")) {
             assertTrue(events.getOrDefault(event, 0L) > 0, () -> event + " in " + events);
+        }
+    }
+
+    /** If a new disk kept the name of the old one, about one run in seven would lose committed entries. */
+    @Tag("long")
+    @Tag("sized")
+    @Test
+    void clustersOfRaftAreFoundedAndGrowAndShrink() {
+        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 100 : 15); seed++) {
+            Result result = run("raft", seed % 5 == 0 ? 5 : 3, seed, Profile.SWARM.with(Setting.RESIZE, 1));
+            assertTrue(result.statistics().of("servers removed") > 0, "seed " + seed);
         }
     }
 }
