@@ -902,7 +902,7 @@ zab-complete/rules-epoch-first:
     Keep <- EpochFirst
   violates: KeepsRules
   size: medium
-  distinct: 9319
+  distinct: 9360
 
 zab-complete/rules-second-leader:
   about: >-
