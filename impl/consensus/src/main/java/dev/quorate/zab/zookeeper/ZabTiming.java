@@ -3,13 +3,21 @@ package dev.quorate.zab.zookeeper;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Timing;
 import dev.quorate.zab.complete.Phase;
+import dev.quorate.zab.election.Message.Notification;
+import dev.quorate.zab.election.State;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The timers of a ZooKeeper server. Followers give up their leader after the same time as in Raft, and leaders check
  * their quorum as often. During synchronization, both wait longer, but at most five seconds: heartbeats are held up
  * while a large batch is sent and written. Synchronization as a whole has no limit.
+ *
+ * <p>A server that has failed to follow an elected leader ignores votes for it for a while. Suppose that n3 has the best
+ * history, hears only n1, and is heard only by n2. Both adopt its vote, neither can connect to it, and the next election
+ * ends the same way. To the spec, the ignored votes are lost messages. Each server needs its own object.
  */
 public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private static final int START = 0;
@@ -18,6 +26,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private static final int TIMEOUT = 3;
     private static final int QUORUM = 4;
     private static final int ALIVE = 5;
+    private static final int FORGIVE = 6;
 
     private static final long NOTIFY_MIN = 100_000;
     private static final long NOTIFY_MAX = 200_000;
@@ -27,13 +36,20 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private static final long SYNCHRONIZATION_MAX = 5_000_000;
     private static final long ALIVE_INTERVAL = 100_000;
 
+    /** Enough for an election in which another server fails, too. */
+    private static final long SHUN_TIME = 2 * TIMEOUT_MAX;
+
+    /** The elected leaders that this server could not follow. */
+    private final Set<NodeId> shunned = new HashSet<>();
+
     @Override
     public int timers() {
-        return 6;
+        return 7;
     }
 
     @Override
     public void started(Timers timers) {
+        shunned.clear();
         timers.start(START, 0, 0);
     }
 
@@ -62,11 +78,15 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
         }
     }
 
-    private static void looks(ServerState before, ServerEvent event, ServerState after, Timers timers) {
+    private void looks(ServerState before, ServerEvent event, ServerState after, Timers timers) {
         if (!before.looks()) {
             timers.stop(TIMEOUT);
             timers.stop(QUORUM);
             timers.stop(ALIVE);
+            if (before.zab().phase() != Phase.BROADCAST && !before.leads(event.node())) {
+                shunned.add(before.zab().leader().orElseThrow());
+                timers.start(FORGIVE, SHUN_TIME, SHUN_TIME);
+            }
         }
         if (!after.election().isLooking()) {
             return;
@@ -106,9 +126,21 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
         return connection.isPresent() && connection.equals(receive.message().travelsOn());
     }
 
+    /** A server that is not looking any more is always heard, so it is possible to join a leader that others follow. */
+    @Override
+    public boolean takes(ServerEvent receipt, long now) {
+        return !(receipt instanceof ServerEvent.ReceiveMessage receive
+                && receive.message() instanceof ServerMessage.ElectionMessage election
+                && election.message() instanceof Notification m
+                && m.state() == State.LOOKING
+                && shunned.contains(m.vote().leader()));
+    }
+
     @Override
     public void ended(int timer, Timers timers) {
-        if (timer == ALIVE) {
+        if (timer == FORGIVE) {
+            shunned.clear();
+        } else if (timer == ALIVE) {
             timers.start(ALIVE, ALIVE_INTERVAL, ALIVE_INTERVAL);
         }
     }
@@ -122,6 +154,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
             case TIMEOUT -> List.of(new ServerEvent.GiveUp(node));
             case QUORUM -> List.of(new ServerEvent.CheckQuorum(node));
             case ALIVE -> alive(node, state);
+            case FORGIVE -> List.of();
             default -> throw new IllegalArgumentException("no timer " + timer);
         };
     }
