@@ -653,6 +653,7 @@
             <!--
               Maven skips the modules that depend on a failed one, even with fail-at-end. So in "mvn verify", a module
               leaves its failed tests to the last modules that depend on it, and those fail in its place.
+              A JVM that Surefire ends at a timeout leaves no report. So set a timeout only by surefire.timeout.
             -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
@@ -668,7 +669,10 @@
                   <source><![CDATA[
                     goals = String.join(" ", session.getGoals());
                     dependents = session.getProjectDependencyGraph().getDownstreamProjects(project, false);
-                    if (goals.matches("(clean )?verify") && !dependents.isEmpty()) {
+                    hasTimeout = session.getSystemProperties().containsKey("surefire.timeout")
+                        || session.getUserProperties().containsKey("surefire.timeout")
+                        || project.getProperties().containsKey("surefire.timeout");
+                    if (goals.matches("(clean )?verify") && !hasTimeout && !dependents.isEmpty()) {
                       project.getProperties().setProperty("maven.test.failure.ignore", "true");
                     }
                   ]]></source>
