@@ -16,7 +16,7 @@ public final class Constants {
 
     /**
      * The name of a constant that no spec has. If it is true, a simulation also checks the properties that fail at the
-     * cause of a fault. A search wants those; a lesson wants to go on until the harm shows.
+     * cause of a fault. They make a search faster. The course leaves them out, so that its readers see the harm.
      */
     public static final String ALL_PROPERTIES = "AllProperties";
 
@@ -58,7 +58,11 @@ public final class Constants {
      * role.
      */
     public Set<NodeId> role(String name) {
-        return nodes(values.containsKey(name) ? name : "Node");
+        Set<NodeId> role = nodes(has(name) ? name : "Node");
+        if (has("Node") && !nodes().containsAll(role)) {
+            throw new BadInputException(name + ": expected some of the nodes " + nodes() + ", found " + role);
+        }
+        return role;
     }
 
     /**

@@ -85,7 +85,7 @@ public record Simulation<S, E, G>(
          * A property that is checked in every step, even in one that changes no node. A property of the spec's network
          * is checked in this way, for each message when it arrives.
          */
-        public static <S, E, G> Property<S, E, G> always(String name, Predicate<ClusterStep<S, E, G>> holds) {
+        public static <S, E, G> Property<S, E, G> inEveryStep(String name, Predicate<ClusterStep<S, E, G>> holds) {
             return new Property<>(List.of(name), true, invariant(name, holds).broken);
         }
 

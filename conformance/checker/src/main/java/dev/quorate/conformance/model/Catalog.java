@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /**
  * All specs and models in a folder. A spec is {@code FOLDER/MODULE.tla}; its models are
  * {@code FOLDER/models/MODEL.cfg}, and the entries of {@code FOLDER/models/faults.yaml}. Modules that only models need may be in
- * that folder, too. The configurations {@code TraceSPEC.cfg} and {@code WalkSPEC.cfg} are not models.
+ * that folder, too. The configurations of trace specs and of walks, such as {@code TraceRaft.cfg} and
+ * {@code WalkRaftComplete.cfg}, are not models.
  *
  * @param root the folder that contains the folders of the specs
  * @param models all models, sorted by spec, size and name
@@ -86,7 +87,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         String name = file.getFileName().toString();
         return name.endsWith(".cfg")
                 && !isSecondName(file)
-                && (!name.matches("Trace.*|Walk[A-Z].*")
+                && (!name.matches("Trace.*|Walk.*Complete.cfg")
                         || ModelFile.readText(file).contains("@expect"));
     }
 

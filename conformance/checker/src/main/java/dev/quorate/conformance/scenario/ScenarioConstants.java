@@ -48,7 +48,11 @@ final class ScenarioConstants {
 
     private static Value read(String text, Value example) {
         if (example instanceof Value.Int) {
-            return Value.of((long) Notation.read(text, long.class));
+            long number = (long) Notation.read(text, long.class);
+            if (number < 1) {
+                throw new BadInputException("expected a number above 0, found " + number);
+            }
+            return Value.of(number);
         } else if (example instanceof Value.Bool && text.matches("true|false")) {
             return Value.of(text.equals("true"));
         } else if (example instanceof Value.SetValue && text.matches("\\{[\\w ]*}")) {

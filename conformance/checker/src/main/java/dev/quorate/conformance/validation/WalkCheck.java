@@ -55,11 +55,12 @@ public final class WalkCheck implements Function<WalkSpec.Job, Answer> {
                 }
                 now = after;
             } catch (RuntimeException e) {
-                return failed(
+                return new Answer(
+                        Status.UNDECIDED,
                         List.of(),
-                        Failure.error("TLC cannot evaluate the spec")
+                        Optional.of(Failure.error("TLC cannot evaluate the spec")
                                 .event(event)
-                                .quote(String.valueOf(e.getMessage())));
+                                .quote(String.valueOf(e.getMessage()))));
             }
         }
         return new Answer(Status.OK, List.of(), Optional.empty());

@@ -40,7 +40,7 @@ final class FreeScheduler<S, E, M> {
     /** A walk ends after this many draws in a row without a step. */
     private static final int MOST_IDLE_DRAWS = 10_000;
 
-    /** A kind of step is rare if less than one in this many steps is of it. */
+    /** A kind of step is rare if it occurs less than once in this many steps. */
     private static final int RARE = 100;
 
     /** Which message usually arrives next. */
@@ -61,7 +61,7 @@ final class FreeScheduler<S, E, M> {
     private final int spread;
 
     /** The probability that the links of a node change right after a rare step, while its work is half done. */
-    private final double aim;
+    private final double holdAfterRareStep;
 
     /** Single messages that are held back, compared by identity. */
     private final Set<M> late = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -92,7 +92,7 @@ final class FreeScheduler<S, E, M> {
         walk = new Walk<>(binding, constants);
         leader = nodes.get(0);
         victim = leader;
-        aim = any(List.of(0.0, 0.1, 0.4));
+        holdAfterRareStep = any(List.of(0.0, 0.1, 0.4));
         spread = any(List.of(2, 4, 16));
 
         // More nodes need more messages for the same progress.
@@ -135,7 +135,7 @@ final class FreeScheduler<S, E, M> {
             if (idle == 0
                     && walk.choices().get(before) instanceof AtNode<E, M> step
                     && isRare(step)
-                    && random.nextDouble() < aim) {
+                    && random.nextDouble() < holdAfterRareStep) {
                 holdLinks(step.node());
             }
         }

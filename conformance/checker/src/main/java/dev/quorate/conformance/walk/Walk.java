@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 
 /** A path through the states of a {@link Cluster}. It ends at the first violation. */
 public final class Walk<S, E, M> {
-    /** The name of the violation if the code throws an exception. */
+    /** The name of the violation if the code throws an exception, or a property cannot be evaluated in its state. */
     public static final String NO_EXCEPTION = "NoException";
 
     private static final int STEPS_FOR_TLC = 600;
@@ -163,10 +163,11 @@ public final class Walk<S, E, M> {
     /** The first steps, for TLC. Some of Zab's properties take it time in the fourth power of the number of commands. */
     public Walk<S, E, M> beginning() {
         Walk<S, E, M> first = new Walk<>(binding(), constants);
-        choices.stream()
-                .limit(STEPS_FOR_TLC)
-                .takeWhile(any -> first.commands().size() < COMMANDS_FOR_TLC)
-                .forEachOrdered(first::take);
+        for (int i = 0;
+                i < Math.min(choices.size(), STEPS_FOR_TLC) && first.commands().size() < COMMANDS_FOR_TLC;
+                i++) {
+            first.take(choices.get(i));
+        }
         return first;
     }
 

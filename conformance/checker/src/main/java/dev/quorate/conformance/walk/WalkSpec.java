@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * @param library the folders of the specs
  */
 public record WalkSpec(Model model, List<Path> library) {
-    /** The one for a protocol, if it has one. */
+    /** The walk spec of a protocol, if there is one. */
     public static Optional<WalkSpec> of(Binding<?, ?, ?> binding, List<Path> library) {
         String name = "Walk" + binding.module();
         return library.stream()

@@ -69,8 +69,15 @@ final class WalkSearch {
         results.add(result);
         json.write("simulate", results);
         console.line(
-                "simulate: %,d steps in %,d runs, %.1f s; TLC confirmed the beginning of %,d: %s",
-                steps, runs, result.seconds(), confirmed, status.word());
+                "simulate: %,d steps in %,d runs, %.1f s; %s: %s",
+                steps,
+                runs,
+                result.seconds(),
+                spec.isPresent()
+                        ? "TLC confirmed the beginning of %,d".formatted(confirmed)
+                        : "only in Java, because there is no Walk%s.cfg"
+                                .formatted(walks.binding().module()),
+                status.word());
         return status.exitStatus();
     }
 
@@ -82,7 +89,8 @@ final class WalkSearch {
         }
         statistics.addAll(walk.statistics().all());
         steps += walk.choices().size();
-        boolean isSample = runs++ % SAMPLE == 0;
+        runs++;
+        boolean isSample = runs > confirmed * SAMPLE && !walk.choices().isEmpty();
         if (walk.violated().isPresent()) {
             console.progress("shrinking a walk that violates " + walk.violated().get());
             problems.add(walks.explain(number, spec, Inputs.ownOutput()).toString());

@@ -17,8 +17,8 @@ final class MultiPaxosCauses {
 
     static <G> List<Property<Node, Event, G>> properties(int window) {
         return List.of(
-                Property.always("RoundsHaveBegun", MultiPaxosCauses::roundsHaveBegun),
-                Property.always("PromisesAreTrue", MultiPaxosCauses::promisesAreTrue),
+                Property.inEveryStep("RoundsHaveBegun", MultiPaxosCauses::roundsHaveBegun),
+                Property.inEveryStep("PromisesAreTrue", MultiPaxosCauses::promisesAreTrue),
                 Property.invariant("TypeOK", m -> nodeOk(m.after(), window)),
                 Property.invariant(
                         "CommitsAreAccepted", m -> m.nodes().stream().allMatch(s -> commitsAreAccepted(s, m))));
@@ -44,7 +44,12 @@ final class MultiPaxosCauses {
 
     private static boolean roundsHaveBegun(ClusterStep<Node, Event, ?> m) {
         Reading reading = m.after().reading();
-        return reading.acked().values().stream().allMatch(round -> round <= reading.round());
+        boolean isEarly = m.event() instanceof Event.Receive receive
+                && receive.message() instanceof Message.CommitReply reply
+                && m.after().role() == Role.LEADER
+                && reply.ballot() == m.after().ballot()
+                && reply.round() > reading.round();
+        return !isEarly && reading.acked().values().stream().allMatch(round -> round <= reading.round());
     }
 
     private static boolean promisesAreTrue(ClusterStep<Node, Event, ?> m) {

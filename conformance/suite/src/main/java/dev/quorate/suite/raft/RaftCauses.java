@@ -26,7 +26,7 @@ final class RaftCauses {
         return List.of(
                 Property.invariant("TypeOK", m -> nodeOk(m.node(), m.after())),
                 Property.step("RoundsStayInTerm", (before, event, after) -> roundsStayInTerm(code, before, event)),
-                Property.always("VotesAreRemembered", RaftCauses::votesAreRemembered),
+                Property.inEveryStep("VotesAreRemembered", RaftCauses::votesAreRemembered),
                 Property.invariant("MatchedAgrees", m -> m.nodes().stream().allMatch(s -> matchedAgrees(s, m))),
                 Property.invariant("OneChangeAtATime", RaftCauses::oneChangeAtATime),
                 Property.invariant("VotersHaveCaughtUp", m -> votersHaveCaughtUp(m, window)));

@@ -22,7 +22,7 @@ final class RaftLeases {
 
     static List<Property<Node, Event, Ghost<Entry>>> properties() {
         return List.of(
-                Property.always(
+                Property.inEveryStep(
                         CLOCKS_AGREE,
                         m -> !(m.event() instanceof Event.Timeout || m.event() instanceof Event.Restart)
                                 || !supportsLease(m)),

@@ -156,6 +156,8 @@ class WalksTest {
             value = {
                 "constant Windows 2 | my:3: expected constant NAME VALUE",
                 "constant Window many | my:3: expected a number",
+                "constant Window 0 | my:3: expected a number above 0",
+                "constant InitialVoters {n9} | my:3: InitialVoters: expected some of the nodes",
                 "constant Leases 1 | my:3: expected true or false",
                 "constant InitialVoters n1 | my:3: expected a set",
                 "constant Window 1;constant Window 2 | my:4: Window has a value already",

@@ -1,7 +1,6 @@
 package dev.quorate.suite.bugs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.conformance.binding.Binding;
@@ -42,14 +41,20 @@ class WrongDesignsTest {
     @MethodSource("designs")
     void aWalkFindsItAndTlcConfirmsIt(KnownBug bug) throws IOException {
         BugFinding found = new BugChecks(Repository.CATALOG, Repository.ROOT)
-                .confirm(bug, Findings.recorded().of(bug, Layer.WALK).orElseThrow())
-                .orElseThrow();
+                .confirm(
+                        bug,
+                        Findings.recorded()
+                                .of(bug, Layer.WALK)
+                                .orElseThrow(() -> new AssertionError("run `quorate bugs " + bug + " --record WALK`")))
+                .orElseThrow(() -> new AssertionError("no walk finds it any more"));
         Binding<?, ?, ?> code = bug.binding();
         Walk<?, ?, ?> walk = new Walks(code, 1)
                 .get(Long.parseLong(found.where().replace("walk ", "")))
                 .shrunk();
         WalkSpec.Answer answer = changed(code, bug.about().inSpec()).follow(walk);
-        assertFalse(answer.violated().isEmpty(), () -> answer + "\n" + walk.scenario());
+        assertTrue(
+                answer.violated().contains(found.what().replace("LeaseReadsLinearizable", "LeasesHold")),
+                () -> answer + "\n" + walk.scenario());
         assertEquals(
                 List.of(found.what()),
                 ScenarioFile.of("walk", walk.scenario())

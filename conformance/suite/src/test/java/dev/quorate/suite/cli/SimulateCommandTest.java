@@ -172,4 +172,19 @@ class SimulateCommandTest {
     private static Run run(String... arguments) {
         return Run.of(arguments);
     }
+
+    @Test
+    void aWalkSaysWhetherTlcHasConfirmedIt() {
+        assertEnds(
+                0,
+                run("simulate", "raft-complete", "--walk", "--seed", "1", "--run", "2", "--run-steps", "50"),
+                "TLC confirmed the beginning of 1: ok");
+        assertEnds(0, run("simulate", "raft", "--walk", "--seed", "1", "--steps", "1"), "only in Java");
+    }
+
+    @Test
+    void aWalkRefusesWhatItCannotDo() {
+        assertEnds(2, run("simulate", "abd", "--walk"), "abd has no free walks");
+        assertEnds(2, run("simulate", "raft", "--walk", "--profile", "calm"), "--profile has no effect with --walk");
+    }
 }

@@ -514,9 +514,8 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
                         leading.withActive(plus(leading.active(), p)).withAcked(except(leading.acked(), p, acked))));
         if (m.success()) {
             long newMatch = Math.max(match, m.matchIndex());
-            // Suppose that n2 is removed and added again, and then an old answer arrives. Its nextIndex is only a
-            // guess,
-            // and would count as entries in flight that were never sent: `quorate show raft-added-again`.
+            // Suppose that n2 is removed and added again, and then an old answer arrives. Its nextIndex is a guess,
+            // and would count entries as in flight that were never sent. See `quorate show raft-added-again`.
             boolean isGuess = newMatch > s.log().snapshot().lastIndex()
                     && leading.nextIndex().get(p) > newMatch + 1 + window;
             long next = isGuess ? newMatch + 1 : Math.max(leading.nextIndex().get(p), newMatch + 1);
