@@ -13,9 +13,11 @@ import dev.quorate.zookeeper.Watches.Event;
 import dev.quorate.zookeeper.Watches.Fired;
 import dev.quorate.zookeeper.Watches.Resumed;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.pcollections.PSet;
 import org.slf4j.Logger;
@@ -32,6 +34,10 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     private final FrontEndHost host;
     private final FrontEndThread thread;
     private final Map<Long, SessionClient> clients = new HashMap<>();
+
+    /** The clients that wait for their session. After an interruption, that answer never comes. */
+    private final Set<SessionClient> connecting = new LinkedHashSet<>();
+
     private Optional<State> state = Optional.empty();
     private boolean admitting;
 
@@ -70,9 +76,10 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     @Override
     public void interrupted(String why) {
         thread.afterTurn(() -> {
-            LOG.info("closed the connections of {} clients: {}", clients.size(), why);
+            LOG.info("closed the connections of {} clients: {}", clients.size() + connecting.size(), why);
             state = Optional.empty();
             List.copyOf(clients.values()).forEach(SessionClient::disconnect);
+            List.copyOf(connecting).forEach(SessionClient::disconnect);
         });
     }
 
@@ -148,6 +155,14 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     void touch(long session) {
         service.touch(session);
+    }
+
+    void addConnecting(SessionClient client) {
+        connecting.add(client);
+    }
+
+    void removeConnecting(SessionClient client) {
+        connecting.remove(client);
     }
 
     void add(long session, SessionClient client) {

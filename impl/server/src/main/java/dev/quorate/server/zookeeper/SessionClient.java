@@ -88,6 +88,7 @@ final class SessionClient {
         identities = connection.identities();
         int timeout = Math.max(port.config.minTimeout(), Math.min(port.config.maxTimeout(), request.getTimeOut()));
         connection.pause();
+        frontEnd.addConnecting(this);
         frontEnd.submit(
                 request.getSessionId() == 0
                         ? new Transaction.OpenSession(newPassword(), timeout)
@@ -106,6 +107,7 @@ final class SessionClient {
     }
 
     private void connected(Answer answer) {
+        frontEnd.removeConnecting(this);
         if (!connection.isOpen()) {
             return;
         }
@@ -270,6 +272,7 @@ final class SessionClient {
 
     /** The connection has ended. Nothing more will arrive. */
     void closed() {
+        frontEnd.removeConnecting(this);
         session.ifPresent(open -> frontEnd.remove(open.session(), this));
     }
 }

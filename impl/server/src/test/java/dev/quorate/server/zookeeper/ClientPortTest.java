@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -79,6 +80,17 @@ class ClientPortTest {
 
     private static CreateRequest create(String path, int flags) {
         return new CreateRequest(path, new byte[0], OPEN, flags);
+    }
+
+    @Test
+    void aClientThatWaitsForItsSessionIsSentAwayWhenTheLeaderIsLost() throws IOException {
+        try (RawClient client = new RawClient(port.address())) {
+            CompletableFuture<Void> lost = service.loseNext();
+            client.packet(new ConnectRequest(0, 0, 1000, 0, new byte[16], false));
+            lost.join();
+            String connections = ask("cons");
+            assertFalse(connections.contains(":" + client.localPort() + "[1]"), connections);
+        }
     }
 
     @Test

@@ -8,15 +8,19 @@ import dev.quorate.zookeeper.StateMachine;
 import dev.quorate.zookeeper.StateMachine.Applied;
 import dev.quorate.zookeeper.Transaction;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** A cluster of one server, in memory. */
 final class LocalService implements ReplicatedService<Transaction, Outcome, State>, AutoCloseable {
     private volatile boolean isFull;
+    private final AtomicBoolean losesNext = new AtomicBoolean();
+    private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private static final long CHECK_MILLIS = 50;
 
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1);
@@ -58,7 +62,18 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
 
     @Override
     public void submit(Transaction transaction, Consumer<Outcome> answered) {
-        thread.execute(() -> apply(transaction, answered));
+        if (losesNext.getAndSet(false)) {
+            interrupt();
+            thread.execute(() -> lost.complete(null));
+        } else {
+            thread.execute(() -> apply(transaction, answered));
+        }
+    }
+
+    /** Lets the leader seem to fail while the next transaction is on its way. Completes when it has. */
+    CompletableFuture<Void> loseNext() {
+        losesNext.set(true);
+        return lost;
     }
 
     @Override

@@ -45,6 +45,10 @@ final class RawClient implements Closeable {
         return read(new ConnectResponse());
     }
 
+    int localPort() {
+        return socket.getLocalPort();
+    }
+
     /** Sends a request. */
     void send(int number, OpCode code, Record... body) throws IOException {
         Record[] records = new Record[body.length + 1];
