@@ -192,6 +192,7 @@ public final class MultiPaxosCompleteBugs {
             value = "A snapshot also replaces the slots after it.",
             method = "installed",
             model = "multi-paxos-complete/whole-log",
+            simulate = "3 chaos loss=0.3 clients=20 think=5 crash-every=300 lost-disks=0",
             seen = "etcd-io/etcd#1837 a snapshot removes entries that match the leader's")
     public static Node droppedTail(Original<Node> installed, Node s, Snapshot snapshot) {
         return installed.call(s, snapshot).withLog(List.of());
