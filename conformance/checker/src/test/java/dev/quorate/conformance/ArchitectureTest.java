@@ -32,7 +32,8 @@ class ArchitectureTest {
             "validation",
             "mapping",
             "scenario",
-            "check");
+            "check",
+            "walk");
 
     @ArchTest
     static void packagesDependOnlyOnEarlierOnes(JavaClasses seen) {

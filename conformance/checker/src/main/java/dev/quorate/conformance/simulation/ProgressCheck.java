@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  *   <li>{@code LeaderStays}: from then on, the majority begins no new term.
  *   <li>{@code SessionsEnd}: the lease or session of a dead client ends.
  *   <li>{@code CatchUp}: a node that recovers catches up under load, in a time that depends only on the bytes that it has
- *       missed. The cluster then does without any other minority.
+ *       missed. The cluster then keeps working if another minority fails.
  * </ul>
  */
 public final class ProgressCheck {
@@ -43,7 +43,7 @@ public final class ProgressCheck {
     /** How many writes the clients send in an election timeout. Each run draws one. */
     private static final int[] LOADS = {5, 50, 300};
 
-    /** A simulated cluster. Nodes are known by their indices. Each fault returns what ends it. */
+    /** A simulated cluster. Nodes are known by their indices. Each fault returns an action that ends it. */
     public interface Subject {
         int size();
 
@@ -237,10 +237,10 @@ public final class ProgressCheck {
 
     /** A node has caught up when it has applied all that any node had applied one election timeout earlier. */
     private void demandCatchUp(List<Integer> healthy) {
-        long missed = foremost(healthy) - hindmost(healthy);
+        long missed = maxApplied(healthy) - minApplied(healthy);
         long allowed = TIMEOUTS * timeout + missed * cluster.bytesPerWrite() / CATCH_UP_BYTES * timeout;
         long start = environment.now();
-        while (!reaches(healthy, foremost(healthy))) {
+        while (!reaches(healthy, maxApplied(healthy))) {
             if (environment.now() - start >= allowed) {
                 throw cluster.stuck(
                         "CatchUp",
@@ -252,18 +252,18 @@ public final class ProgressCheck {
     }
 
     private boolean reaches(List<Integer> nodes, long index) {
-        return environment.await(() -> hindmost(nodes) >= index, timeout);
+        return environment.await(() -> minApplied(nodes) >= index, timeout);
     }
 
     private long term(List<Integer> nodes) {
         return nodes.stream().mapToLong(cluster::term).max().orElseThrow();
     }
 
-    private long foremost(List<Integer> nodes) {
+    private long maxApplied(List<Integer> nodes) {
         return nodes.stream().mapToLong(cluster::applied).max().orElseThrow();
     }
 
-    private long hindmost(List<Integer> nodes) {
+    private long minApplied(List<Integer> nodes) {
         return nodes.stream().mapToLong(cluster::applied).min().orElseThrow();
     }
 }

@@ -45,6 +45,7 @@ public final class TlcLoader extends URLClassLoader {
             "dev.quorate.conformance.tlc.TlcNames",
             "dev.quorate.conformance.tlc.TlcValues",
             "dev.quorate.conformance.tlc.Trace",
+            "dev.quorate.conformance.walk.WalkCheck",
             "dev.quorate.prover.tlc.");
 
     /** Exceptions from {@link #OWN}: the types that a copy exchanges with the rest of the program. */

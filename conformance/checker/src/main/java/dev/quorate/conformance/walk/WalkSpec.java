@@ -10,7 +10,6 @@ import dev.quorate.conformance.tlc.TlcOptions;
 import dev.quorate.conformance.tlc.TlcResult;
 import dev.quorate.conformance.tlc.TlcRun;
 import dev.quorate.conformance.trace.Trace;
-import dev.quorate.conformance.validation.WalkCheck;
 import dev.quorate.conformance.value.Failure;
 import dev.quorate.conformance.value.Status;
 import java.nio.file.Files;

@@ -1,15 +1,16 @@
-package dev.quorate.conformance.validation;
+package dev.quorate.conformance.walk;
 
 import dev.quorate.conformance.tlc.GraphState;
 import dev.quorate.conformance.tlc.SpecEvaluator;
 import dev.quorate.conformance.tlc.TlcMaker;
 import dev.quorate.conformance.tlc.TlcValues;
 import dev.quorate.conformance.trace.Trace;
+import dev.quorate.conformance.validation.GeneratedModule;
+import dev.quorate.conformance.validation.Validation;
 import dev.quorate.conformance.value.Differences;
 import dev.quorate.conformance.value.Failure;
 import dev.quorate.conformance.value.Status;
 import dev.quorate.conformance.value.Value;
-import dev.quorate.conformance.walk.WalkSpec;
 import dev.quorate.conformance.walk.WalkSpec.Answer;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The work of {@link WalkSpec#follow}, in a copy of TLC. */
-public final class WalkCheck implements Function<WalkSpec.Job, Answer> {
+final class WalkCheck implements Function<WalkSpec.Job, Answer> {
     @Override
     public Answer apply(WalkSpec.Job job) {
         SpecEvaluator spec =
