@@ -154,9 +154,12 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
         if (now.isEmpty()) {
             return refused(replica.status().protocol() + " cannot change its members");
         }
-        NodeId node = lostNode(now.get(), member)
-                .filter(lost -> role == Role.REMOVED)
-                .orElse(membership.roster().node(member));
+        Optional<NodeId> lost = lostNode(now.get(), member);
+        if (lost.isPresent() && role != Role.REMOVED) {
+            // A late request. The operator's command will see the lost node, and remove it first.
+            return new Response.Begun();
+        }
+        NodeId node = lost.orElse(membership.roster().node(member));
         Set<NodeId> voters = new TreeSet<>(now.get().voters());
         voters.remove(node);
         if (role == Role.VOTER) {

@@ -100,7 +100,11 @@ record Founding(NodeId self, Roster own) {
                         admitted.isNewNode() ? Member.NEW_NODE : term)));
     }
 
-    /** The knowledge of all servers together. A new server knows best which folder it has. */
+    /**
+     * The knowledge of all servers together. If a member and a new server disagree about the folder of that server, neither
+     * folder is accepted until an operator replaces it. Suppose that the empty folder were believed. It would get the
+     * name of a founder, without that founder's votes and log.
+     */
     private static Roster merge(Roster first, Map<NodeId, Notice> heard) {
         Roster roster = first;
         for (Notice notice : heard.values()) {
@@ -110,8 +114,11 @@ record Founding(NodeId self, Roster own) {
             if (!notice.hasJoined()) {
                 Member theirs = notice.sender();
                 Member known = roster.members().get(notice.from());
+                long folder = !known.hasJoined() || known.folder() == theirs.folder()
+                        ? theirs.folder()
+                        : known.disputedFolder();
                 roster = roster.with(
-                        notice.from(), new Member(known.generation(), theirs.folder(), theirs.address(), known.term()));
+                        notice.from(), new Member(known.generation(), folder, theirs.address(), known.term()));
             }
         }
         return roster;

@@ -1,5 +1,6 @@
 package dev.quorate.server.members;
 
+import com.google.common.hash.Hashing;
 import dev.quorate.server.wire.Utf8;
 
 /**
@@ -11,7 +12,7 @@ import dev.quorate.server.wire.Utf8;
  * @param folder the identity of its data folder; 0 if the member was removed
  * @param address where other servers and clients reach it
  * @param term the term, ballot or epoch in which the cluster has accepted the folder in place of another one; 0 for
- *     founders, and {@link #NEW_NODE} if the folder takes the place of no other
+ *     founders, and {@link #NEW_NODE} for all later folders of Raft
  */
 public record Member(int generation, long folder, @Utf8 String address, long term) {
     /** The generation of the data folders with which a cluster begins. */
@@ -36,6 +37,11 @@ public record Member(int generation, long folder, @Utf8 String address, long ter
     /** Whether this data folder continues the node of a lost one, as with Multi-Paxos and Zab. */
     public boolean isSuccessor() {
         return !isFounder() && !isNewNode();
+    }
+
+    /** A number that no folder has, and that no stranger can guess. A removed member stays removed. */
+    long disputedFolder() {
+        return isRemoved() ? folder : Hashing.sha256().hashLong(folder).asLong();
     }
 
     boolean isNewNode() {

@@ -384,6 +384,9 @@ public final class Membership implements Service, Transport.Handler {
             join(join.roster());
         } else if (decision instanceof Founding.Decision.Wait wait) {
             complain(wait.why());
+        } else if (!callers.isEmpty()) {
+            complain("server " + Roster.names(callers) + " of a running cluster has called this one, so it founds no"
+                    + " other; start it with all servers in --cluster");
         } else if (refusals.isEmpty()) {
             foundIfOrdered(((Founding.Decision.Found) decision).roster());
         }
@@ -420,6 +423,7 @@ public final class Membership implements Service, Transport.Handler {
     private void callBack(NodeId caller, String address) {
         if (!joined) {
             network.connect(caller, address);
+            decide();
         }
     }
 

@@ -35,7 +35,7 @@
  * disks that are lost at any time.
  *
  * <p>If a disk is emptied while the cluster is just beginning, some servers may have saved the old folder, and others
- * the new one. Then the server stays silent until somebody replaces it, although it might have nothing to lose.
+ * neither one. Then the server stays silent until somebody replaces it, although it might have nothing to lose.
  *
  * <p><b>How a server is replaced.</b> {@code quorate admin replace} tells one server to accept the new folder. This
  * raises the <em>generation</em> of the member. Servers tell each other what they know, and the higher generation

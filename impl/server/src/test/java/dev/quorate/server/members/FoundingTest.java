@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +83,14 @@ class FoundingTest {
                     id, folder, Optional.of(roster().with(other.id, before.next(other.folder, "", 0))), heard);
         }
 
+        /** Whether this server accepts no folder of another one, and will believe a member that names the right one. */
+        boolean awaitsNewsOf(Server other) {
+            Member known = roster().members().get(other.id);
+            return (known.folder() < 0 || known.folder() > other.folder)
+                    && known.generation()
+                            < other.roster().members().get(other.id).generation();
+        }
+
         boolean hasReplaced() {
             return saved.isPresent() && !roster().members().get(id).isFounder();
         }
@@ -115,11 +124,15 @@ class FoundingTest {
         }
 
         List<World> next() {
+            return next(Server::decide);
+        }
+
+        List<World> next(UnaryOperator<Server> decide) {
             List<World> next = new ArrayList<>();
             for (Server one : servers) {
                 for (Server other : servers) {
                     if (!one.id.equals(other.id) && one.saved.isEmpty() && one.accepts(other) && other.accepts(one)) {
-                        next.add(with(one.hear(other).decide()));
+                        next.add(with(decide.apply(one.hear(other))));
                     }
                 }
                 if (one.saved.isEmpty()) {
@@ -158,8 +171,7 @@ class FoundingTest {
                     .filter(Server::hasReplaced)
                     .anyMatch(one -> servers.stream()
                             .filter(other -> other.saved.isPresent())
-                            .anyMatch(other ->
-                                    other.roster().members().get(one.id).folder() != one.folder));
+                            .anyMatch(other -> !other.accepts(one) && !other.awaitsNewsOf(one)));
         }
 
         /** The data folders of each two servers that take part and accept each other. */
@@ -194,7 +206,25 @@ class FoundingTest {
         assertTrue(
                 seen.stream().anyMatch(world -> world.servers.stream().allMatch(one -> one.saved.isPresent())),
                 "a cluster can begin");
-        assertEquals(40_928, seen.size(), "distinct states");
+        assertEquals(52_322, seen.size(), "distinct states");
+    }
+
+    @Test
+    void withoutAnOperatorNoMemberAcceptsAnEmptiedFolder() {
+        World start = start(1, Set.of());
+        Server first = start.servers
+                .get(0)
+                .hear(start.servers.get(1))
+                .hear(start.servers.get(2))
+                .decide();
+        explore(
+                start.with(first),
+                world ->
+                        world.next(one -> one.heard.values().stream().anyMatch(Notice::hasJoined) ? one.decide() : one),
+                world -> world.servers.stream()
+                        .filter(one -> one.folder > IDS.size())
+                        .allMatch(emptied -> world.servers.stream()
+                                .noneMatch(one -> one.saved.isPresent() && one.accepts(emptied))));
     }
 
     @Test
@@ -206,7 +236,7 @@ class FoundingTest {
                         .anyMatch(world -> world.servers.stream().allMatch(one -> one.saved.isPresent())
                                 && world.servers.stream().anyMatch(Server::hasReplaced)),
                 "a disk can be replaced");
-        assertEquals(7_012, seen.size(), "distinct states");
+        assertEquals(8_221, seen.size(), "distinct states");
     }
 
     @Test
