@@ -22,7 +22,8 @@ import java.util.Set;
  * The timers of Multi-Paxos, and when a leader sends. A leader proposes new commands after it has received all
  * that arrived together. Before that, it says how far the log is chosen, because a follower accepts only a limited
  * number of slots after that. With each heartbeat, it repeats the proposals that are older than the last heartbeat and
- * not chosen yet. It remembers how far it has proposed, so each node needs its own object.
+ * not chosen yet, unless they are so long that they may still be on their way. It remembers how far it has proposed, so
+ * each node needs its own object.
  */
 public final class MultiPaxosTiming implements Timing<Node, Event> {
     private static final int ELECTION = 0;
@@ -55,7 +56,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     /** The peers that have accepted a proposal since that round began. Its question may wait behind long commands. */
     private final Set<NodeId> accepting = new HashSet<>();
 
-    /** For how many microseconds no peer has accepted a proposal, and none was repeated. Counted at each heartbeat. */
+    /** For how many microseconds nothing up to the first open slot was accepted or repeated, counted in heartbeats. */
     private long silence;
 
     /** The timers of a server, with the same times as Raft's. */
@@ -118,7 +119,8 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
                 && receive.message() instanceof Message.Accepted accepted
                 && accepted.ballot() == after.ballot()) {
             accepting.add(accepted.from());
-            silence = 0;
+            // An answer for a later slot suggests that the first open one was lost.
+            silence = accepted.slot() <= before.commitIndex() + 1 ? 0 : silence;
         }
     }
 
@@ -134,10 +136,20 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
                 || (before.role() != CANDIDATE && after.role() == CANDIDATE)
                 || hasHope(event, after)) {
             // Suppose that a promise reports megabytes. Without this time, each candidate gives up before it arrives.
-            long promise = after.ballot() > before.ballot() ? timeToSend(after, after.lastSlot() - window + 1) : 0;
+            long promise = after.ballot() > before.ballot() ? timeToSend(after, firstReported(event, after)) : 0;
             timers.start(
                     ELECTION, Math.max(electionTimeout, promise), Math.max(electionTimeout, promise) + electionTimeout);
         }
+    }
+
+    /** The first slot in the promises for a new ballot, as far as a node can tell. */
+    private long firstReported(Event event, Node s) {
+        if (event instanceof Event.Receive receive
+                && receive.message() instanceof Prepare prepare
+                && s.lastSlot() < prepare.firstOpenSlot() + window) {
+            return prepare.firstOpenSlot();
+        }
+        return (s.role() == CANDIDATE ? s.commitIndex() : s.lastSlot()) + 1;
     }
 
     /** How many microseconds the slowest link needs for the commands from a slot on. */
