@@ -33,6 +33,9 @@ Take(e) ==
 
 Leading == {n \in Node : nodes[n].leader = n}
 
+\* TLC needs much time for the properties of long histories.
+WithRoom == {n \in Leading : Length(nodes[n].history) < 16}
+
 \* The servers that have no connection with a leader or a follower.
 Stranded == Node \ UNION {{c[1], c[2]} : c \in {c \in DOMAIN network : c[2] \in Leading}}
 
@@ -46,7 +49,7 @@ Options ==
        <<15, [type : {"Timeout"}, node : Stranded]>>,
        <<4, [type : {"Timeout", "Restart"}, node : Node]>>,
        <<6, [type : {"ReadIndex"}, node : Leading]>>,
-       <<15, [type : {"ClientRequest"}, node : Leading, command : Command]>>,
+       <<15, [type : {"ClientRequest"}, node : WithRoom, command : Command]>>,
        <<6, [type : {"Compact"}, node : Node, index : DOMAIN committed]>>,
        <<1, [type : {"Replace"}, node : Spare, epoch : {nodes[p].acceptedEpoch : p \in Node}]>>,
        <<3, [type : {"Disconnect"}, between : {{c[1], c[2]} : c \in DOMAIN network}]>>,

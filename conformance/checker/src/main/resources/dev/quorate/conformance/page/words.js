@@ -99,6 +99,7 @@ function ofNode(trace, i) {
     }
     return {
         Timeout: `${name} times out`,
+        Suspect: `${name} times out`,
         Restart: `${name} restarts`,
         Replace: `${name} restarts with an empty disk`,
         Stop: `${name} stops for good`,

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.conformance.binding.Binding;
+import dev.quorate.conformance.binding.Cluster;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.ModelFile;
@@ -59,6 +60,28 @@ class WalksTest {
                     new Walks(binding(spec), 1).get(number).statistics().all().keySet());
         }
         assertEquals(Set.of(), missing);
+    }
+
+    /** Walks that only restart and time out would find nothing, and still pass. */
+    @ParameterizedTest
+    @CsvSource({
+        "raft, elections won",
+        "raft-complete, elections won",
+        "multi-paxos-complete, elections won",
+        "zab-complete, leaders established"
+    })
+    void manyWalksCommitAndChangeTheirLeader(String spec, String elections) {
+        long busy = LongStream.rangeClosed(1, 20)
+                .mapToObj(new Walks(binding(spec), 1)::get)
+                .filter(walk -> walk.statistics().of(elections) > 1 && hasApplied(walk.cluster()))
+                .count();
+        assertTrue(busy >= 8, busy + " of 20");
+    }
+
+    private static <S> boolean hasApplied(Cluster<S, ?, ?, ?> cluster) {
+        return cluster.states().stream()
+                .anyMatch(
+                        s -> !cluster.world().simulation().service().applied(s).isEmpty());
     }
 
     /** A property is a definition of the spec that some model checks. */

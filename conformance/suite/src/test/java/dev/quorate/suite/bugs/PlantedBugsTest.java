@@ -176,7 +176,7 @@ class PlantedBugsTest {
         List<KnownBug> shipped =
                 BUGS.stream().filter(bug -> bug.about().seen().length > 0).toList();
         for (String sentence : List.of(
-                "Other systems have shipped %d of them:".formatted(shipped.size()),
+                "Other systems have had %d of them:".formatted(shipped.size()),
                 "The comparison of each step finds %d of the %d, simulation %d, and the check of its logs %d."
                         .formatted(
                                 count(shipped, Layer.CONFORM),
