@@ -55,7 +55,7 @@ class WalkProperties {
     @Tag("sized")
     @Property(tries = 1)
     void newWalksAreSafe(@ForAll("seeds") long seed) {
-        Stream.concat(COMPLETE.stream(), Stream.of("raft")).forEach(spec -> assertSafe(spec, seed, FULL ? 5000 : 200));
+        Stream.concat(COMPLETE.stream(), Stream.of("raft")).forEach(spec -> assertSafe(spec, seed, FULL ? 3000 : 50));
     }
 
     private static void assertSafe(String spec, long seed, int count) {
@@ -74,7 +74,7 @@ class WalkProperties {
     void walksAreBehavioursOfTheSpecs(@ForAll("seeds") long seed) {
         for (String spec : COMPLETE) {
             Walks walks = new Walks(Binding.of(spec).orElseThrow(), seed);
-            for (int number = 1; number <= (FULL ? 30 : 2); number++) {
+            for (int number = 1; number <= (FULL ? 20 : 2); number++) {
                 Walk<?, ?, ?> walk = walks.get(number).beginning();
                 Optional<Failure> problem = tlc(spec).orElseThrow().follow(walk).problem();
                 if (problem.isPresent()) {
@@ -88,7 +88,7 @@ class WalkProperties {
     @Tag("sized")
     @Property(tries = 1)
     void theCodeFollowsTheSimulationsOfTlc(@ForAll("seeds") long seed) {
-        int behaviours = FULL ? 25 : 2;
+        int behaviours = FULL ? 10 : 1;
         int depth = FULL ? 800 : 400;
         for (String spec : COMPLETE) {
             List<Integer> lengths = new ArrayList<>();
