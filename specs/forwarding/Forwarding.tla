@@ -23,6 +23,9 @@
 (*    deposed leader can be committed at any later time.                   *)
 (*  - A sign of life is confirmed like a read. So a client of etcd knows   *)
 (*    that its lease continues.                                            *)
+(*  - The log records for how long sessions have been silent, as etcd's    *)
+(*    lease checkpoints do (etcd-io/etcd#9924). Here, one entry does that  *)
+(*    for all sessions.                                                    *)
 (*                                                                         *)
 (* The network is the set of messages that were sent. Each may arrive at   *)
 (* any later time, any number of times, or never. So a question also       *)
@@ -111,6 +114,7 @@ NoReads ==
 NoDuties ==
     [held     |-> {},       \* the questions that have arrived, and are not heard yet
      heard    |-> {},       \* the signs of life since the last Look
+     renewing |-> {},       \* the sessions whose renewal was proposed since the last Look
      timers   |-> <<>>]     \* for each session: [stamp, since when it is silent, whether it is ending]
 
 InitialNode ==
@@ -178,18 +182,27 @@ TimerOf(s, v, x) ==
 \* Whether the leader has decided to end session x, and the decision may still take effect. Replaceable.
 IsEnding(s, v, x) == TimerOf(s, v, x) # None /\ TimerOf(s, v, x).ending
 
-\* A sign of life waits while a decision against it can take effect: a predecessor's, or the leader's own.
-CanHear(s, v, q) == \A x \in q.signs : IsKeeper(s, v) /\ ~IsEnding(s, v, x)
+\* Whether the next keeper would count the time before a sign of life of x as silence. Replaceable.
+NeedsRenewal(v, x) == x \in Silent(v)
+
+\* A sign of life waits while a decision against it can take effect: a predecessor's, the leader's own,
+\* or a successor's.
+CanHear(s, v, q) == \A x \in q.signs : IsKeeper(s, v) /\ ~IsEnding(s, v, x) /\ ~NeedsRenewal(v, x)
 
 \* Whether the keeper that has heard a question is still the keeper. Replaceable.
 IsStillHeard(c, v) == c.question.signs = {} \/ c.keeper = v.keeper.number
 
-\* The timer of session x now. It starts again after a sign of life, and after a pause of the leader.
+\* Where a timer starts without a sign of life. Replaceable.
+Inherited(v, x) == Silence(v, x)
+
+\* The timer of session x now. It starts again after a sign of life. After a takeover or a pause of the
+\* leader, it goes on from the silence that the log has recorded.
 Timed(s, v, x, paused) ==
     LET timer == TimerOf(s, v, x)
     IN  IF IsEnding(s, v, x) THEN timer
         ELSE IF timer = None \/ x \in s.duties.heard \/ paused
-             THEN [stamp |-> v.sessions[x].stamp, since |-> now, ending |-> FALSE]
+             THEN [stamp |-> v.sessions[x].stamp, ending |-> FALSE,
+                   since |-> IF x \in s.duties.heard THEN now ELSE now - Inherited(v, x)]
              ELSE [timer EXCEPT !.ending = now - timer.since > v.sessions[x].timeout]
 
 \* The duties when the node learns of a leader. Timers are valid for one term.
@@ -290,15 +303,19 @@ Restart(n, life) ==
 \* The actions of a leader.
 
 \* The leader takes the signs of life in the questions, and asks the log whether it still leads.
-\* Safe because no decision against these sessions can take effect, and their timers start again.
-\* See NoDecisionAgainstAPromise.
+\* Sessions that the log has as silent are renewed first. Safe because no decision against the others
+\* can take effect, and their timers start again. See NoDecisionAgainstAPromise.
 Hear(n) ==
     LET s == nodes[n]
         v == Seen(n)
         ready == {q \in s.duties.held : s.leader = n /\ CanHear(s, v, q)}
-        t == [s EXCEPT !.duties.held = @ \ ready, !.duties.heard = @ \cup UNION {q.signs : q \in ready}]
+        renew == {x \in UNION {q.signs : q \in s.duties.held} \ s.duties.renewing :
+                     s.leader = n /\ IsKeeper(s, v) /\ NeedsRenewal(v, x)}
+        t == [s EXCEPT !.duties.held = @ \ ready, !.duties.heard = @ \cup UNION {q.signs : q \in ready},
+                       !.duties.renewing = @ \cup renew]
         Left(x) == Timed(t, v, x, FALSE).since + v.sessions[x].timeout - now
-    IN  Step(n, t, {Confirm(q, v.keeper.number, [x \in q.wanted \cap DOMAIN v.sessions |-> Left(x)]) : q \in ready})
+    IN  Step(n, t, {Confirm(q, v.keeper.number, [x \in q.wanted \cap DOMAIN v.sessions |-> Left(x)]) : q \in ready}
+                      \cup {Decide(Renew(v.keeper.number, x)) : x \in renew})
 
 \* The log has confirmed the read c, so the leader answers. Safe because the node has applied all
 \* that was committed before, and any later keeper starts its timers after the signs of life. See
@@ -309,19 +326,29 @@ Confirmed(n, c) ==
                           THEN {Confirmation(n, q.from, q.life, q.number, applied[n], c.remaining)} ELSE {})
 
 \* The leader takes over, or as the keeper ends the silent sessions and tidies up. Safe because a
-\* timer starts after the takeover and after the last sign of life. See SessionsLast and
+\* timer counts no time before the last confirmed sign of life. See SessionsLast and
 \* OnlyTheKeeperDecides.
 Look(n, paused, chores) ==
     LET s == nodes[n]
+        t == [s EXCEPT !.duties.heard = {}, !.duties.renewing = {}]
         v == Seen(n)
         timers == [x \in DOMAIN v.sessions |-> Timed(s, v, x, paused)]
         silent == {x \in DOMAIN timers : timers[x].ending /\ ~IsEnding(s, v, x)}
     IN  IF s.leader # n THEN Step(n, s, {})
         ELSE IF ~IsKeeper(s, v)
-        THEN Step(n, [s EXCEPT !.duties.heard = {}, !.duties.timers = <<>>], {Decide(TakeOver(v.keeper.number + 1, s.term))})
-        ELSE Step(n, [s EXCEPT !.duties.heard = {}, !.duties.timers = timers],
+        THEN Step(n, [t EXCEPT !.duties.timers = <<>>], {Decide(TakeOver(v.keeper.number + 1, s.term))})
+        ELSE Step(n, [t EXCEPT !.duties.timers = timers],
                   {Decide(Expire(v.keeper.number, x, timers[x].stamp)) : x \in silent}
                       \cup {Decide(Chore(v.keeper.number, c)) : c \in Range(chores)})
+
+\* The keeper tells the log how far the timers of the silent sessions have come. Safe because each of
+\* them began after the takeover, at no more than the clock showed then. See SilenceIsNotOverstated.
+RecordSilence(n) ==
+    LET s == nodes[n]
+        v == Seen(n)
+        clocks == {v.silences.since[x] + now - TimerOf(s, v, x).since : x \in {y \in Silent(v) : TimerOf(s, v, y) # None}}
+        furthest == {c \in clocks : c > v.silences.clock /\ \A d \in clocks : d <= c}
+    IN  Step(n, s, IF s.leader = n /\ IsKeeper(s, v) THEN {Decide(Checkpoint(v.keeper.number, c)) : c \in furthest} ELSE {})
 
 -----------------------------------------------------------------------------
 \* Message handlers.
@@ -377,7 +404,7 @@ Next ==
                 \/ \E signs \in SUBSET Session, wanted \in SUBSET Session : Ask(n, signs, wanted)
                 \/ \E l \in {leader, None} : Learn(n, l, term)
                 \/ \E paused \in BOOLEAN, chores \in {<<>>} \cup {<<c>> : c \in Chores} : Look(n, paused, chores)
-                \/ Resend(n) \/ Advance(n) \/ Hear(n)
+                \/ Resend(n) \/ Advance(n) \/ Hear(n) \/ RecordSilence(n)
                 \/ n # leader /\ Restart(n, nodes[n].life + 1)
           \/ \E m \in network :
                 \/ IsToNode(m) /\ Receive(m)
@@ -422,6 +449,15 @@ SessionsLast ==
     \A i \in Effects("Expire") : \A p \in Promises :
         p.session = log[i].entry.session /\ p.index < i => log[i].at > p.until
 
+\* A change of the keeper gives no recorded time back to a session without any sign of life.
+SilenceAddsUp ==
+    \A n \in Node : \A x \in DOMAIN nodes[n].duties.timers \cap Silent(Seen(n)) :
+        /\ IsKeeper(nodes[n], Seen(n))
+        /\ \A m \in network : m.type = "Question" => x \notin m.signs
+        => \A i \in Effects("TakeOver") :
+              i <= applied[n] /\ HasStamp(ViewAt(i), x, nodes[n].duties.timers[x].stamp) =>
+                  now - nodes[n].duties.timers[x].since >= Silence(ViewAt(i - 1), x)
+
 \* A server that has checked its contact has no sign of life that is unconfirmed for longer than
 \* ContactTimeout. So a client that pings is sent away before its session can expire.
 ContactIsNotOverstated == \A n \in Node : \A q \in Range(nodes[n].reads.asked) : nodes[n].reads.contact <= q.at
@@ -431,7 +467,7 @@ ContactIsNotOverstated == \A n \in Node : \A q \in Range(nodes[n].reads.asked) :
 
 \* A decision takes effect only if no other leader has taken over since its own.
 OnlyTheKeeperDecides ==
-    \A i \in Effects("TakeOver") \cup Effects("Expire") \cup Effects("Chore") :
+    \A i \in Effects("TakeOver") \cup Effects("Expire") \cup Effects("Checkpoint") \cup Effects("Renew") \cup Effects("Chore") :
         log[i].entry.keeper = Cardinality({j \in Effects("TakeOver") : j <= i})
 
 \* No decision that could take effect now breaks a promise.
@@ -439,6 +475,9 @@ NoDecisionAgainstAPromise ==
     \A m \in network :
         m.type = "Decide" /\ m.decision.type = "Expire" /\ IsValid(m.decision, Last) =>
             \A p \in Promises : p.session = m.decision.session => now > p.until
+
+\* The silence in the log began after the session was opened, and after each confirmed sign of life.
+SilenceIsNotOverstated == \A p \in Promises : now - Silence(Last, p.session) + Timeout >= p.until
 
 \* A node takes only answers that were given after its question.
 AnswersAreCurrent ==

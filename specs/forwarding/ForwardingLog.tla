@@ -12,6 +12,10 @@
 (* sessions (etcd calls them leases), commands that take effect once and   *)
 (* in order, and the keeper. The keeper is the last leader that has taken  *)
 (* over. Only its decisions take effect.                                   *)
+(*                                                                         *)
+(* The state also has a clock, which keepers advance by at most the time   *)
+(* that has passed. It measures for how long a session has been silent     *)
+(* since a takeover, however many keepers there were meanwhile.            *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets
 
@@ -46,6 +50,12 @@ TakeOver(keeper, t) == [type |-> "TakeOver", keeper |-> keeper, term |-> t]
 \* The keeper with this number ends a silent session.
 Expire(keeper, session, stamp) == [type |-> "Expire", keeper |-> keeper, session |-> session, stamp |-> stamp]
 
+\* The keeper with this number advances the clock of the state.
+Checkpoint(keeper, clock) == [type |-> "Checkpoint", keeper |-> keeper, clock |-> clock]
+
+\* The keeper with this number has received its first sign of life of a session.
+Renew(keeper, session) == [type |-> "Renew", keeper |-> keeper, session |-> session]
+
 \* The keeper with this number tidies up: it deletes an unused znode, or compacts etcd's history.
 Chore(keeper, command) == [type |-> "Chore", keeper |-> keeper, command |-> command]
 
@@ -53,12 +63,20 @@ Chore(keeper, command) == [type |-> "Chore", keeper |-> keeper, command |-> comm
 \* The state machine.
 
 \* sessions[x].stamp changes each time that x is opened or moved. done: the commands that took effect.
-InitialState == [keeper |-> [number |-> 0, term |-> 0], sessions |-> <<>>, done |-> {}]
+\* silences.since[x]: what the clock showed at the first takeover after x was last opened or renewed.
+InitialState ==
+    [keeper |-> [number |-> 0, term |-> 0], sessions |-> <<>>, silences |-> [clock |-> 0, since |-> <<>>], done |-> {}]
 
 StateAt(i) == IF i = 0 THEN InitialState ELSE log[i].state
 
 \* What a node that has applied i entries knows of the state.
-ViewAt(i) == [applied |-> i, keeper |-> StateAt(i).keeper, sessions |-> StateAt(i).sessions]
+ViewAt(i) == [applied |-> i, keeper |-> StateAt(i).keeper, sessions |-> StateAt(i).sessions, silences |-> StateAt(i).silences]
+
+\* The sessions that were neither opened nor renewed since the last takeover.
+Silent(v) == DOMAIN v.silences.since
+
+\* Session x has been silent for at least this long.
+Silence(v, x) == IF x \in Silent(v) THEN v.silences.clock - v.silences.since[x] ELSE 0
 
 \* Whether a takeover is valid. Each number is given once, so a former keeper never returns. Replaceable.
 IsNextKeeper(d, v) == d.keeper = v.keeper.number + 1
@@ -71,9 +89,11 @@ HasStamp(v, x, stamp) == x \in DOMAIN v.sessions /\ v.sessions[x].stamp = stamp
 
 \* Whether decision d takes effect.
 IsValid(d, v) ==
-    CASE d.type = "TakeOver" -> IsNextKeeper(d, v)
-      [] d.type = "Expire"   -> IsOfKeeper(d, v) /\ HasStamp(v, d.session, d.stamp)
-      [] d.type = "Chore"    -> IsOfKeeper(d, v)
+    CASE d.type = "TakeOver"   -> IsNextKeeper(d, v)
+      [] d.type = "Expire"     -> IsOfKeeper(d, v) /\ HasStamp(v, d.session, d.stamp)
+      [] d.type = "Checkpoint" -> IsOfKeeper(d, v) /\ d.clock > v.silences.clock
+      [] d.type = "Renew"      -> IsOfKeeper(d, v) /\ d.session \in Silent(v)
+      [] d.type = "Chore"      -> IsOfKeeper(d, v)
 
 \* Whether a command takes effect: not twice, and not before the one that it follows. Replaceable.
 IsDue(c, state) == c \notin state.done /\ \A pair \in Follows : pair[1] = c => pair[2] \in state.done
@@ -81,12 +101,16 @@ IsDue(c, state) == c \notin state.done /\ \A pair \in Follows : pair[1] = c => p
 \* The state after entry e has taken effect at index i.
 After(state, e, i) ==
     LET ids == DOMAIN state.sessions
-    IN  CASE e.type = "Request"  -> [state EXCEPT !.done = @ \cup {e.command}]
-          [] e.type = "Open"     -> [state EXCEPT !.sessions = [x \in ids \cup {e.session} |->
-                                        IF x = e.session THEN [stamp |-> i, timeout |-> Timeout] ELSE @[x]]]
-          [] e.type \in {"Close", "Expire"} -> [state EXCEPT !.sessions = [x \in ids \ {e.session} |-> @[x]]]
-          [] e.type = "TakeOver" -> [state EXCEPT !.keeper = [number |-> e.keeper, term |-> e.term]]
-          [] e.type = "Chore"    -> state
+        renewed == [state EXCEPT !.silences.since = [x \in Silent(state) \ {e.session} |-> @[x]]]
+    IN  CASE e.type = "Request"    -> [state EXCEPT !.done = @ \cup {e.command}]
+          [] e.type = "Open"       -> [renewed EXCEPT !.sessions = [x \in ids \cup {e.session} |->
+                                          IF x = e.session THEN [stamp |-> i, timeout |-> Timeout] ELSE @[x]]]
+          [] e.type \in {"Close", "Expire"} -> [renewed EXCEPT !.sessions = [x \in ids \ {e.session} |-> @[x]]]
+          [] e.type = "TakeOver"   -> [state EXCEPT !.keeper = [number |-> e.keeper, term |-> e.term],
+                                                    !.silences.since = [x \in ids |-> state.silences.clock - Silence(state, x)]]
+          [] e.type = "Checkpoint" -> [state EXCEPT !.silences.clock = e.clock]
+          [] e.type = "Renew"      -> renewed
+          [] e.type = "Chore"      -> state
 
 -----------------------------------------------------------------------------
 \* The log.

@@ -66,6 +66,7 @@ AtNode(n) ==
     \/ \E paused \in {FALSE, Has("Pause")}, chores \in {<<>>} \cup {<<c>> : c \in Chores} :
           /\ Has("Look") /\ Look(n, paused, chores)
           /\ Is(n, [type |-> "Look", node |-> n, now |-> now, view |-> Seen(n), paused |-> paused, chores |-> chores])
+    \/ Has("Checkpoint") /\ RecordSilence(n) /\ Is(n, [type |-> "RecordSilence", node |-> n, now |-> now, view |-> Seen(n)])
 
 \* Next within the bounds, each step with its name.
 MCNext ==
@@ -88,6 +89,7 @@ MCNext ==
              /\ event' = [type |-> "Decide", decision |-> m.decision, view |-> Last, valid |-> IsValid(m.decision, Last)]
     \/ \E x \in Session :
           \/ Has("Open") /\ Commit(Open(x), TRUE) /\ IsOfLog("Commit")
+          \/ Has("Move") /\ log[Len(log)].entry = TakeOver(2, 2) /\ Commit(Open(x), TRUE) /\ IsOfLog("Commit")
           \/ Has("Close") /\ x \in DOMAIN Last.sessions /\ Commit(Close(x), TRUE) /\ IsOfLog("Commit")
     \/ Has("Write") /\ CommitCommand(None) /\ IsOfLog("Commit")
     \/ \E n \in Candidates : term < MaxTerm /\ Elect(n) /\ IsOfLog("Elect")
@@ -112,6 +114,12 @@ HasId(v, x, stamp) == x \in DOMAIN v.sessions
 
 \* For IsEnding: the leader confirms a sign of life while its own decision is on the way.
 NeverEnding(s, v, x) == FALSE
+
+\* For NeedsRenewal: the leader confirms a sign of life, and the log goes on counting silence.
+NoRenewal(v, x) == FALSE
+
+\* For Inherited: each keeper starts all timers again.
+Nothing(v, x) == 0
 
 \* For Signs: a sign of life is sent once, and a later answer confirms it although it was lost.
 OnlyNewSigns(asked) == asked[Len(asked)].signs

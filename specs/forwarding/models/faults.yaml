@@ -28,8 +28,8 @@ forwarding/deposed-leader:
   with: Options = {"Look", "AskLate"}  IsOfKeeper <- Always  INVARIANT SessionsLast
   violates: SessionsLast
   size: medium
-  distinct: 5607
-  depth: 16
+  distinct: 22677
+  depth: 19
 
 forwarding/expires:
   about: >-
@@ -63,12 +63,12 @@ forwarding/former-life-cause:
 forwarding/heard-by-former-keeper:
   about: >-
     Planted fault: a leader confirms a sign of life, although its predecessor has taken over again since.
-  like: two-leaders
-  with: Options = {"Look", "AskLate"}  MaxMessages = 6  IsStillHeard <- Always  INVARIANT NoDecisionAgainstAPromise
+  like: former-keeper
+  with: IsStillHeard <- Always  INVARIANT NoDecisionAgainstAPromise
   violates: NoDecisionAgainstAPromise
   size: medium
-  distinct: 10326
-  depth: 20
+  distinct: 94069
+  depth: 23
 
 forwarding/heard-too-late:
   about: >-
@@ -98,6 +98,16 @@ forwarding/lost-sign:
   size: medium
   distinct: 1719
   depth: 12
+
+forwarding/no-renewal:
+  about: >-
+    Planted fault: a leader confirms a sign of life, and the log still has the session as silent.
+  like: renewal
+  with: MaxTerm = 2  MaxTime = 1  NeedsRenewal <- NoRenewal  INVARIANT SilenceIsNotOverstated
+  violates: SilenceIsNotOverstated
+  size: medium
+  distinct: 1488
+  depth: 16
 
 forwarding/no-takeover:
   about: >-
@@ -160,6 +170,16 @@ forwarding/takeover-again:
   size: medium
   distinct: 7
   depth: 6
+
+forwarding/timers-start-again:
+  about: >-
+    Planted fault: each keeper starts all timers again, so changes of leader keep a session alive.
+  like: checkpoints
+  with: Inherited <- Nothing  INVARIANT SilenceAddsUp
+  violates: SilenceAddsUp
+  size: medium
+  distinct: 143
+  depth: 17
 
 forwarding/twice:
   about: >-

@@ -114,7 +114,8 @@ class ArchitectureTest {
             .should()
             .notDependOnEachOther()
             .ignoreDependency(alwaysTrue(), resideInAPackage(CORE))
-            .ignoreDependency(alwaysTrue(), resideInAPackage("dev.quorate.summary"));
+            .ignoreDependency(alwaysTrue(), resideInAPackage("dev.quorate.summary"))
+            .ignoreDependency(alwaysTrue(), resideInAPackage("dev.quorate.silence"));
 
     /** Protocols of a family share only the code in the family's package. A ZooKeeper server combines two protocols. */
     @ArchTest

@@ -16,6 +16,12 @@ public sealed interface Decision {
     /** Ends a silent session, if it still has this stamp. */
     record Expire(long keeper, long session, long stamp) implements Decision {}
 
+    /** Advances the clock of {@link View.Silences} to this reading. */
+    record Checkpoint(long keeper, long clock) implements Decision {}
+
+    /** Ends the silence of a session. */
+    record Renew(long keeper, long session) implements Decision {}
+
     /** A command that tidies up, such as one that deletes an unused znode. */
     record Chore(long keeper, Command command) implements Decision {}
 }

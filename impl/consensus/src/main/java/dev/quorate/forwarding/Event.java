@@ -53,6 +53,9 @@ public sealed interface Event {
      */
     record Look(NodeId node, long now, View view, boolean paused, List<Command> chores) implements Event {}
 
+    /** The leader tells the log for how long sessions have been silent. */
+    record RecordSilence(NodeId node, long now, View view) implements Event {}
+
     /** The node receives a message from a node. */
     record Receive(NodeId node, Message message) implements Event {}
 }

@@ -5,8 +5,10 @@ import dev.quorate.core.NodeId;
 import dev.quorate.core.PersistentList;
 import dev.quorate.core.Protocol;
 import dev.quorate.core.Step;
+import dev.quorate.forwarding.Decision.Checkpoint;
 import dev.quorate.forwarding.Decision.Chore;
 import dev.quorate.forwarding.Decision.Expire;
+import dev.quorate.forwarding.Decision.Renew;
 import dev.quorate.forwarding.Decision.TakeOver;
 import dev.quorate.forwarding.Message.Abandon;
 import dev.quorate.forwarding.Message.Answer;
@@ -86,6 +88,8 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
             return confirmed(n, s, e.confirm(), e.view());
         } else if (event instanceof Event.Look e) {
             return look(n, s, e.now(), e.view(), e.paused(), e.chores());
+        } else if (event instanceof Event.RecordSilence e) {
+            return recordSilence(n, s, e.now(), e.view());
         }
         return receive(n, s, ((Event.Receive) event).message());
     }
@@ -94,6 +98,10 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
     public static boolean isValid(Decision d, View v) {
         if (d instanceof TakeOver) {
             return isNextKeeper(d, v);
+        } else if (d instanceof Checkpoint c) {
+            return isOfKeeper(d, v) && c.clock() > v.silences().clock();
+        } else if (d instanceof Renew r) {
+            return isOfKeeper(d, v) && v.silences().since().containsKey(r.session());
         }
         return isOfKeeper(d, v) && (!(d instanceof Expire e) || hasStamp(v, e.session(), e.stamp()));
     }
@@ -167,22 +175,41 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         return timer != null && timer.ending() && hasStamp(v, x, timer.stamp());
     }
 
-    /** A sign of life waits while a decision against it can take effect: a predecessor's, or the leader's own. */
+    /**
+     * Suppose that a session of 10 s was silent for 9 s, and a sign of life is confirmed without a word to the log. The next
+     * keeper would end it after 1 s. See the model {@code forwarding/no-renewal}.
+     */
+    private static boolean needsRenewal(View v, long x) {
+        return v.silences().since().containsKey(x);
+    }
+
+    /** A sign of life waits while a decision against it can take effect: a predecessor's, its own, or a successor's. */
     private static boolean canHear(Node s, View v, Question q) {
-        return q.signs().stream().allMatch(x -> isKeeper(s, v) && !isEnding(s, v, x));
+        return q.signs().stream().allMatch(x -> isKeeper(s, v) && !isEnding(s, v, x) && !needsRenewal(v, x));
     }
 
     private static boolean isStillHeard(Confirm c, View v) {
         return c.question().signs().isEmpty() || c.keeper() == v.keeper().number();
     }
 
-    /** The timer of a session now. It starts again after a sign of life, and after a pause of the leader. */
-    private static Timer timed(Node s, long x, Session session, long now, boolean paused) {
+    /**
+     * The silence that the log has recorded. Suppose that each keeper began at zero instead, and that the leader changes
+     * every day. A dead client's lease of two days would never end. See the model {@code forwarding/timers-start-again}.
+     */
+    private static long inherited(View v, long x) {
+        long clock = v.silences().clock();
+        return clock - v.silences().since().getOrDefault(x, clock);
+    }
+
+    /** The timer of a session now. It starts again after a sign of life, a takeover, and a pause of the leader. */
+    private static Timer timed(Node s, View v, long x, Session session, long now, boolean paused) {
         Optional<Timer> timer = timerOf(s, x, session);
         if (timer.isPresent() && timer.get().ending()) {
             return timer.get();
-        } else if (timer.isEmpty() || s.duties().heard().contains(x) || paused) {
+        } else if (s.duties().heard().contains(x)) {
             return new Timer(session.stamp(), now, false);
+        } else if (timer.isEmpty() || paused) {
+            return new Timer(session.stamp(), now - inherited(v, x), false);
         }
         return new Timer(session.stamp(), timer.get().since(), now - timer.get().since() > session.timeout());
     }
@@ -190,7 +217,8 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
     /** Timers are valid for one term. */
     private static Duties dutiesIn(NodeId n, Node s, Optional<NodeId> leader, long term) {
         Duties kept = term == s.term() ? s.duties() : Duties.NONE;
-        return new Duties(mayLead(n, leader) ? s.duties().held() : Set.of(), kept.heard(), kept.timers());
+        return new Duties(
+                mayLead(n, leader) ? s.duties().held() : Set.of(), kept.heard(), kept.renewing(), kept.timers());
     }
 
     private static Node interrupted(Node s) {
@@ -314,20 +342,28 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
             held.remove(q);
             heard = heard.plusAll(q.signs());
         }
-        Node t = s.with(
-                new Duties(Collections.unmodifiableSet(held), heard, s.duties().timers()));
-        Set<Message> reads = new LinkedHashSet<>();
+        List<Long> renew = held.stream()
+                .flatMap(q -> q.signs().stream())
+                .filter(x -> isKeeper(s, v)
+                        && needsRenewal(v, x)
+                        && !s.duties().renewing().contains(x))
+                .toList();
+        Set<Long> renewing = persistent(s.duties().renewing()).plusAll(renew);
+        Node t = s.with(new Duties(
+                Collections.unmodifiableSet(held), heard, renewing, s.duties().timers()));
+        Set<Message> toLog = new LinkedHashSet<>();
+        renew.forEach(x -> toLog.add(new Decide(new Renew(v.keeper().number(), x))));
         for (Question q : ready) {
             Map<Long, Long> remaining = new HashMap<>();
             for (long x : q.wanted()) {
                 Session session = v.sessions().get(x);
                 if (session != null) {
-                    remaining.put(x, timed(t, x, session, now, false).since() - now + session.timeout());
+                    remaining.put(x, timed(t, v, x, session, now, false).since() - now + session.timeout());
                 }
             }
-            reads.add(new Confirm(q, v.keeper().number(), Collections.unmodifiableMap(remaining)));
+            toLog.add(new Confirm(q, v.keeper().number(), Collections.unmodifiableMap(remaining)));
         }
-        return new Step<>(t, reads);
+        return new Step<>(t, toLog);
     }
 
     private static Step<Node, Message> confirmed(NodeId n, Node s, Confirm c, View v) {
@@ -347,7 +383,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         Set<Message> due = new LinkedHashSet<>();
         if (isKeeper(s, v)) {
             v.sessions().forEach((x, session) -> {
-                Timer timer = timed(s, x, session, now, paused);
+                Timer timer = timed(s, v, x, session, now, paused);
                 timers.put(x, timer);
                 if (timer.ending() && !isEnding(s, v, x)) {
                     due.add(new Decide(new Expire(keeper, x, timer.stamp())));
@@ -357,7 +393,25 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         } else {
             due.add(new Decide(new TakeOver(keeper + 1, s.term())));
         }
-        return new Step<>(s.with(new Duties(s.duties().held(), Set.of(), Collections.unmodifiableMap(timers))), due);
+        return new Step<>(
+                s.with(new Duties(s.duties().held(), Set.of(), Set.of(), Collections.unmodifiableMap(timers))), due);
+    }
+
+    /** The keeper tells the log how far the timers of the silent sessions have come. */
+    private static Step<Node, Message> recordSilence(NodeId n, Node s, long now, View v) {
+        if (!s.leader().equals(Optional.of(n)) || !isKeeper(s, v)) {
+            return Step.to(s);
+        }
+        long clock = v.silences().clock();
+        for (Map.Entry<Long, Long> silent : v.silences().since().entrySet()) {
+            Optional<Timer> timer = timerOf(s, silent.getKey(), v.sessions().get(silent.getKey()));
+            if (timer.isPresent()) {
+                clock = Math.max(clock, silent.getValue() + now - timer.get().since());
+            }
+        }
+        return clock > v.silences().clock()
+                ? Step.sending(s, new Decide(new Checkpoint(v.keeper().number(), clock)))
+                : Step.to(s);
     }
 
     // ---------------------------------------------------------------------------------------------------------------
@@ -376,7 +430,10 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         Set<Question> held = new LinkedHashSet<>(d.held());
         held.add(m);
         return Step.to(s.with(new Duties(
-                Collections.unmodifiableSet(held), persistent(d.heard()).plusAll(m.signs()), d.timers())));
+                Collections.unmodifiableSet(held),
+                persistent(d.heard()).plusAll(m.signs()),
+                d.renewing(),
+                d.timers())));
     }
 
     /** An answer also stands for the earlier questions. The contact counts from the question, because it may be old. */

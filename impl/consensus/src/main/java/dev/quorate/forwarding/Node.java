@@ -43,10 +43,11 @@ public record Node(
      *
      * @param held the questions that have arrived, and are not heard yet
      * @param heard the signs of life since the last {@link Event.Look}
+     * @param renewing the sessions whose renewal was proposed since then
      * @param timers for each session
      */
-    public record Duties(Set<Message.Question> held, Set<Long> heard, Map<Long, Timer> timers) {
-        static final Duties NONE = new Duties(Set.of(), Set.of(), Map.of());
+    public record Duties(Set<Message.Question> held, Set<Long> heard, Set<Long> renewing, Map<Long, Timer> timers) {
+        static final Duties NONE = new Duties(Set.of(), Set.of(), Set.of(), Map.of());
     }
 
     /** A question, with the signs of life and the wishes that were new in it. */

@@ -8,7 +8,7 @@ import java.util.Map;
  * @param applied the index of the last entry that it has applied
  * @param sessions ZooKeeper's sessions or etcd's leases, by id. Only {@link Event.Look} reads all of them
  */
-public record View(long applied, Keeper keeper, Map<Long, Session> sessions) {
+public record View(long applied, Keeper keeper, Map<Long, Session> sessions, Silences silences) {
     /**
      * The last leader that has taken over by an entry in the log.
      *
@@ -24,4 +24,12 @@ public record View(long applied, Keeper keeper, Map<Long, Session> sessions) {
      * @param timeout in the unit of the clock
      */
     public record Session(long stamp, long timeout) {}
+
+    /**
+     * The sessions that were neither opened nor renewed since the last takeover.
+     *
+     * @param clock keepers advance it by at most the time that has passed
+     * @param since for each of these sessions, what the clock showed at the first takeover after it was opened or renewed
+     */
+    public record Silences(long clock, Map<Long, Long> since) {}
 }

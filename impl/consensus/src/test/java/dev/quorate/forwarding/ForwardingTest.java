@@ -28,7 +28,11 @@ class ForwardingTest {
 
     @Test
     void aLateSignOfLifeOfOneSessionDoesNotEndAnother() {
-        View view = new View(5, new View.Keeper(1, 1), Map.of(1L, new View.Session(1, 4), 2L, new View.Session(2, 8)));
+        View view = new View(
+                5,
+                new View.Keeper(1, 1),
+                Map.of(1L, new View.Session(1, 4), 2L, new View.Session(2, 8)),
+                new View.Silences(0, Map.of()));
         take(new Event.Learn(LEADER, Optional.of(LEADER), 1));
         // The end of session 1 is decided at time 5, and never committed.
         for (long now = 0; now < 20; now++) {

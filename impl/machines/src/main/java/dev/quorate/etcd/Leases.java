@@ -1,5 +1,6 @@
 package dev.quorate.etcd;
 
+import dev.quorate.silence.SilentSessions;
 import dev.quorate.summary.Hash;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -17,8 +18,9 @@ import org.pcollections.TreePSet;
  * @param stamp the stamp of the last lease. Stamps begin with the first takeover, so old logs lead to the old states
  * @param digest the sum of their hashes
  */
-public record Leases(PSortedMap<Long, Lease> byId, long keeper, long term, long stamp, long digest) {
-    public static final Leases NONE = new Leases(TreePMap.empty(), 0, 0, 0, 0);
+public record Leases(
+        PSortedMap<Long, Lease> byId, long keeper, long term, long stamp, SilentSessions silent, long digest) {
+    public static final Leases NONE = new Leases(TreePMap.empty(), 0, 0, 0, SilentSessions.NONE, 0);
 
     /** Distinguishes the hash of a lease from others in the state. */
     private static final long LEASE = 2;
@@ -34,12 +36,13 @@ public record Leases(PSortedMap<Long, Lease> byId, long keeper, long term, long 
     /** Adds a lease that has its stamp already. */
     public Leases grant(long id, long ttl, long given) {
         Lease lease = new Lease(ttl, given, TreePSet.empty());
-        return new Leases(byId.plus(id, lease), keeper, term, Math.max(stamp, given), digest + digest(id, lease));
+        return new Leases(
+                byId.plus(id, lease), keeper, term, Math.max(stamp, given), silent, digest + digest(id, lease));
     }
 
     /** The leases without one that exists. */
     public Leases end(long id) {
-        return new Leases(byId.minus(id), keeper, term, stamp, digest - digest(id, byId.get(id)));
+        return new Leases(byId.minus(id), keeper, term, stamp, silent.without(id), digest - digest(id, byId.get(id)));
     }
 
     public Leases keep(long newKeeper) {
@@ -47,7 +50,11 @@ public record Leases(PSortedMap<Long, Lease> byId, long keeper, long term, long 
     }
 
     public Leases keep(long newKeeper, long newTerm, long lastStamp) {
-        return new Leases(byId, newKeeper, newTerm, lastStamp, digest);
+        return new Leases(byId, newKeeper, newTerm, lastStamp, silent, digest);
+    }
+
+    public Leases with(SilentSessions changed) {
+        return new Leases(byId, keeper, term, stamp, changed, digest);
     }
 
     private static long digest(long id, Lease lease) {
@@ -66,7 +73,7 @@ public record Leases(PSortedMap<Long, Lease> byId, long keeper, long term, long 
     /** Changes the keys of a lease. 0 means that the key has no lease. */
     private Leases attach(long id, UnaryOperator<PSortedSet<String>> change) {
         return get(id).map(lease -> new Lease(lease.ttl(), lease.stamp(), change.apply(lease.keys())))
-                .map(lease -> new Leases(byId.plus(id, lease), keeper, term, stamp, digest))
+                .map(lease -> new Leases(byId.plus(id, lease), keeper, term, stamp, silent, digest))
                 .orElse(this);
     }
 }

@@ -28,7 +28,7 @@ public record State(Store store, Leases leases, Connections connections) {
                 .add(connections.opened())
                 .end();
         // Adds nothing to a state from before the first takeover.
-        long kept = rest * leases.term() + leases.stamp();
+        long kept = rest * leases.term() + leases.stamp() + leases.silent().digest();
         return store.summary().plus(new StateSummary(0, rest + kept + leases.digest() + connections.digest()));
     }
 

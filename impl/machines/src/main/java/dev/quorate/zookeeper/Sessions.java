@@ -1,5 +1,6 @@
 package dev.quorate.zookeeper;
 
+import dev.quorate.silence.SilentSessions;
 import dev.quorate.summary.Hash;
 import java.util.Optional;
 import org.pcollections.PSortedMap;
@@ -13,8 +14,8 @@ import org.pcollections.TreePMap;
  * @param term the term of that leader
  * @param digest a 64-bit hash of them, without their ephemeral znodes, which are in the tree
  */
-public record Sessions(PSortedMap<Long, Session> byId, long keeper, long term, long digest) {
-    public static final Sessions NONE = new Sessions(TreePMap.empty(), 0, 0, 0);
+public record Sessions(PSortedMap<Long, Session> byId, long keeper, long term, SilentSessions silent, long digest) {
+    public static final Sessions NONE = new Sessions(TreePMap.empty(), 0, 0, SilentSessions.NONE, 0);
 
     private static final long SESSION = 4;
     private static final long KEEPER = 6;
@@ -25,16 +26,30 @@ public record Sessions(PSortedMap<Long, Session> byId, long keeper, long term, l
     }
 
     public Sessions with(long id, Session session) {
-        return new Sessions(byId.plus(id, session), keeper, term, digest - digest(id) + digest(id, session));
+        boolean moves = silent.since().containsKey(id) && byId.get(id).connection() != session.connection();
+        return new Sessions(
+                byId.plus(id, session),
+                keeper,
+                term,
+                moves ? silent.without(id) : silent,
+                digest - digest(id) + digest(id, session));
+    }
+
+    Sessions with(SilentSessions changed) {
+        return new Sessions(byId, keeper, term, changed, digest);
     }
 
     Sessions without(long id) {
-        return new Sessions(byId.minus(id), keeper, term, digest - digest(id));
+        return new Sessions(byId.minus(id), keeper, term, silent.without(id), digest - digest(id));
     }
 
     Sessions keep(long newKeeper, long newTerm) {
         return new Sessions(
-                byId, newKeeper, newTerm, digest - keeperDigest(keeper, term) + keeperDigest(newKeeper, newTerm));
+                byId,
+                newKeeper,
+                newTerm,
+                silent,
+                digest - keeperDigest(keeper, term) + keeperDigest(newKeeper, newTerm));
     }
 
     /** States from before the first takeover keep their digests. */

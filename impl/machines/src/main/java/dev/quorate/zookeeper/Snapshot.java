@@ -1,5 +1,6 @@
 package dev.quorate.zookeeper;
 
+import dev.quorate.silence.SilentSessions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -16,6 +17,12 @@ public sealed interface Snapshot {
 
     /** The leader that times the sessions. It follows the start, if a leader has taken over. */
     record Keeper(long number, long term) implements Snapshot {}
+
+    /** The clock of the {@link SilentSessions}, unless it shows 0. */
+    record Clock(long reading) implements Snapshot {}
+
+    /** One of the {@link SilentSessions}. */
+    record Silence(long session, long since) implements Snapshot {}
 
     /** A session. Its ephemeral znodes are among the znodes. */
     record Client(long id, String password, int timeout, long connection, long written) implements Snapshot {}
@@ -75,6 +82,11 @@ public sealed interface Snapshot {
                 .byId()
                 .forEach((id, session) -> out.accept(new Client(
                         id, session.password(), session.timeout(), session.connection(), session.written())));
+        SilentSessions silent = s.sessions().silent();
+        if (silent.clock() != 0) {
+            out.accept(new Clock(silent.clock()));
+        }
+        silent.since().forEach((session, since) -> out.accept(new Silence(session, since)));
         // Not recursive, because the tree may be deeper than the stack.
         Deque<Place> next = new ArrayDeque<>();
         next.push(new Place(0, "", s.tree().root()));

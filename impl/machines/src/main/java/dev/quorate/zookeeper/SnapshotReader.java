@@ -1,5 +1,6 @@
 package dev.quorate.zookeeper;
 
+import dev.quorate.silence.SilentSessions;
 import dev.quorate.zookeeper.Lifetime.Ephemeral;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ public final class SnapshotReader {
     private final long zxid;
     private final long digest;
     private final List<Snapshot.Keeper> kept = new ArrayList<>(1);
+    private SilentSessions silent = SilentSessions.NONE;
     private final SortedMap<Long, Session> sessions = new TreeMap<>();
 
     /** The paths of the ephemeral znodes of each session, and under 0 those of other temporary znodes. */
@@ -45,6 +47,10 @@ public final class SnapshotReader {
     public void add(Snapshot next) {
         if (next instanceof Snapshot.Keeper keeper) {
             kept.add(keeper);
+        } else if (next instanceof Snapshot.Clock clock) {
+            silent = silent.at(clock.reading());
+        } else if (next instanceof Snapshot.Silence silence) {
+            silent = silent.with(silence.session(), silence.since());
         } else if (next instanceof Snapshot.Client client) {
             sessions.put(
                     client.id(),
@@ -96,7 +102,7 @@ public final class SnapshotReader {
             all = all.with(session.getKey(), session.getValue());
         }
         if (!line.isEmpty()) {
-            State s = new State(zxid, new Tree(line.element().node()), all, paths(0));
+            State s = new State(zxid, new Tree(line.element().node()), all.with(silent), paths(0));
             if (s.digest() == digest) {
                 return s;
             }

@@ -1,5 +1,6 @@
 package dev.quorate.zookeeper;
 
+import dev.quorate.silence.SilentSessions;
 import dev.quorate.summary.Hash;
 import dev.quorate.zookeeper.Lifetime.Ephemeral;
 import dev.quorate.zookeeper.Lifetime.Persistent;
@@ -59,7 +60,10 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
 
     /** A 64-bit hash of the state, the same on every server. It detects accidents, not somebody who looks for collisions. */
     public long digest() {
-        return new Hash(STATE).add(zxid).end() + tree.root().summary().digest() + sessions.digest();
+        return new Hash(STATE).add(zxid).end()
+                + tree.root().summary().digest()
+                + sessions.digest()
+                + sessions.silent().digest();
     }
 
     /**
@@ -96,6 +100,10 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
 
     public State with(long id, Session session) {
         return new State(zxid, tree, sessions.with(id, session), temporary);
+    }
+
+    public State with(SilentSessions silent) {
+        return new State(zxid, tree, sessions.with(silent), temporary);
     }
 
     public State withoutSession(long id) {

@@ -63,7 +63,9 @@ public final class ForwardingBugs {
             method = "canHear",
             model = "forwarding/heard-too-late")
     public static boolean heardTooLate(Node s, View v, Question q) {
-        return q.signs().isEmpty() || Forwarding.isKeeper(s, v);
+        return q.signs().stream()
+                .allMatch(
+                        x -> Forwarding.isKeeper(s, v) && !v.silences().since().containsKey(x));
     }
 
     @Bug(
@@ -89,5 +91,22 @@ public final class ForwardingBugs {
     public static Step<Node, Message> premature(
             Original<Step<Node, Message>> apply, Node s, Command c, boolean premature) {
         return apply.call(s, c, false);
+    }
+
+    @Bug(
+            value = "Each new leader starts all timeouts again, so changes of leader keep a dead client's lease alive.",
+            method = "inherited",
+            model = "forwarding/timers-start-again",
+            seen = "etcd-io/etcd#9888 leases do not expire while the leader keeps changing")
+    public static long timersStartAgain(View v, long x) {
+        return 0;
+    }
+
+    @Bug(
+            value = "A leader confirms a sign of life, and the next one still counts the silence before it.",
+            method = "needsRenewal",
+            model = "forwarding/no-renewal")
+    public static boolean noRenewal(View v, long x) {
+        return false;
     }
 }

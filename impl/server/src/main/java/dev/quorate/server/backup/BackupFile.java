@@ -85,7 +85,7 @@ public final class BackupFile {
                 return keys(first, in);
             } else if (version == 1) {
                 return keys(in.readLong(), in);
-            } else if (version != Backup.VERSION) {
+            } else if (version < 2 || version > Backup.VERSION) {
                 // The number may be damaged. Then gzip's checksum fails.
                 in.transferTo(OutputStream.nullOutputStream());
                 throw new IllegalArgumentException(

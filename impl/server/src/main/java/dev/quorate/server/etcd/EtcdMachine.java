@@ -31,9 +31,11 @@ import dev.quorate.server.service.Executed;
 import dev.quorate.server.storage.RecordReader;
 import dev.quorate.server.storage.RecordWriter;
 import dev.quorate.server.wire.RecordFormats;
+import dev.quorate.silence.SilentSessions;
 import dev.quorate.summary.StateSummary;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** etcd's keys and leases. */
 public final class EtcdMachine implements ClientMachine<Submission, Answer, State> {
@@ -86,7 +88,7 @@ public final class EtcdMachine implements ClientMachine<Submission, Answer, Stat
     @Override
     public State restored(State state, long revision) {
         Store store = Store.of(state.store().keys(), List.of(), revision);
-        return new State(store, state.leases(), State.INITIAL.connections()).keep(0, 0);
+        return new State(store, state.leases().with(SilentSessions.NONE), State.INITIAL.connections()).keep(0, 0);
     }
 
     /** A compaction keeps the last change, with the values that it has deleted. They may be all that the server had. */
@@ -117,12 +119,18 @@ public final class EtcdMachine implements ClientMachine<Submission, Answer, Stat
         return new View(
                 applied,
                 new View.Keeper(leases.keeper(), leases.term()),
-                Maps.transformValues(leases.byId(), lease -> new View.Session(lease.stamp(), lease.ttl() * 1_000_000)));
+                Maps.transformValues(leases.byId(), lease -> new View.Session(lease.stamp(), lease.ttl() * 1_000_000)),
+                new View.Silences(leases.silent().clock(), leases.silent().since()));
     }
 
     @Override
     public State keep(State state, long keeper, long term) {
         return state.keep(keeper, term);
+    }
+
+    @Override
+    public State withSilent(State state, UnaryOperator<SilentSessions> change) {
+        return state.with(state.leases().with(change.apply(state.leases().silent())));
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.quorate.server.storage.RecordWriter;
 import dev.quorate.server.wire.ByteFormat;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Encoder;
+import dev.quorate.silence.SilentSessions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import org.pcollections.TreePMap;
 /**
  * Writes etcd's state as records, and reads it again.
  *
- * <p>After a header come the connections, the leases, the present keys, and the events from the last to the first. An event
+ * <p>After a header come the connections, the leases with their silences, the present keys, and the events from the last to the first. An event
  * contains only the key before it. The key after it is the one before the next event of the same key, or the present one.
  */
 final class EtcdSnapshot {
@@ -38,6 +39,8 @@ final class EtcdSnapshot {
     private static final int LEASE = 1;
     private static final int KEY = 2;
     private static final int EVENT = 3;
+    private static final int CLOCK = 4;
+    private static final int SILENCE = 5;
 
     private final SortedMap<Long, Long> connections = new TreeMap<>();
     private final SortedMap<String, KeyValue> keys = new TreeMap<>();
@@ -75,6 +78,7 @@ final class EtcdSnapshot {
             }
             out.add(next.view());
         }
+        write(state.leases().silent(), next, out);
         for (KeyValue kv : store.keys().values()) {
             KEYS.write(next.clear().number(KEY), kv);
             out.add(next.view());
@@ -82,6 +86,16 @@ final class EtcdSnapshot {
         for (int i = store.events().size() - 1; i >= 0; i--) {
             Event event = store.events().get(i);
             KEYS.write(next.clear().number(EVENT).number(event.revision()), event.before());
+            out.add(next.view());
+        }
+    }
+
+    private static void write(SilentSessions silent, Encoder next, RecordWriter out) throws IOException {
+        if (silent.clock() != 0) {
+            out.add(next.clear().number(CLOCK).number(silent.clock()).view());
+        }
+        for (var silence : silent.since().entrySet()) {
+            next.clear().number(SILENCE).number(silence.getKey()).number(silence.getValue());
             out.add(next.view());
         }
     }
@@ -117,6 +131,8 @@ final class EtcdSnapshot {
         switch (in.natural()) {
             case CONNECTION -> connections.put(in.number(), in.number());
             case LEASE -> leases = leases.grant(in.number(), in.number(), optional(in));
+            case CLOCK -> leases = leases.with(leases.silent().at(in.number()));
+            case SILENCE -> leases = leases.with(leases.silent().with(in.number(), in.number()));
             case KEY -> {
                 KeyValue kv = KEYS.read(in);
                 keys.put(kv.key(), kv);

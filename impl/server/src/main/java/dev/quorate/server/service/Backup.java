@@ -27,8 +27,8 @@ public record Backup<S>(String cluster, ClientMachine<?, ?, S> machine, S state)
     /** "QBKP". */
     public static final int MAGIC = 0x51424b50;
 
-    /** The version of the format. Increase it with each change. */
-    public static final int VERSION = 2;
+    /** The version of the format. Increase it with each change. Version 3 adds the silent sessions. */
+    public static final int VERSION = 3;
 
     public static final int BLOCK = 512;
 

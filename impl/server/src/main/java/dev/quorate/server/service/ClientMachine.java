@@ -5,8 +5,11 @@ import dev.quorate.forwarding.Decision;
 import dev.quorate.forwarding.Forwarding;
 import dev.quorate.forwarding.View;
 import dev.quorate.server.replica.Machine;
+import dev.quorate.silence.SilentSessions;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * The state machine of a client protocol. Its log has the commands of clients, and the decisions of leaders. A decision
@@ -61,6 +64,9 @@ public interface ClientMachine<C, A, S> extends Machine<S, Executed<C, A>> {
     /** The state after a takeover. */
     S keep(S state, long keeper, long term);
 
+    /** The state after a change of its silent sessions. */
+    S withSilent(S state, UnaryOperator<SilentSessions> change);
+
     /** Whether a command has had no effect yet, because an earlier one that it must follow got lost. */
     boolean isPremature(C command, A answer);
 
@@ -78,13 +84,21 @@ public interface ClientMachine<C, A, S> extends Machine<S, Executed<C, A>> {
 
     @Override
     default Applied<S, Executed<C, A>> apply(S state, Command command) {
-        Optional<Decision> decision = CommandFormat.DECISIONS.read(command);
+        Optional<Decision> old = CommandFormat.OLD_DECISIONS.read(command);
+        Optional<Decision> decision = old.isPresent() ? old : CommandFormat.DECISIONS.read(command);
         if (decision.isEmpty()) {
             return execute(state, decode(command));
         } else if (!Forwarding.isValid(decision.get(), view(state, 0))) {
             return execute(state, nothing());
         } else if (decision.get() instanceof Decision.TakeOver next) {
-            return execute(keep(state, next.keeper(), next.term()), nothing());
+            Set<Long> sessions =
+                    old.isPresent() ? Set.of() : view(state, 0).sessions().keySet();
+            S kept = keep(state, next.keeper(), next.term());
+            return execute(withSilent(kept, silent -> silent.withAll(sessions)), nothing());
+        } else if (decision.get() instanceof Decision.Checkpoint checkpoint) {
+            return execute(withSilent(state, silent -> silent.at(checkpoint.clock())), nothing());
+        } else if (decision.get() instanceof Decision.Renew renew) {
+            return execute(withSilent(state, silent -> silent.without(renew.session())), nothing());
         } else if (decision.get() instanceof Decision.Expire expire) {
             return execute(state, expiry(state, expire.session()));
         }

@@ -18,9 +18,18 @@ import java.util.Optional;
 public record CommandFormat<C>(char mark, ByteFormat<C> format) {
     /** The decisions of leaders, for all state machines. */
     public static final CommandFormat<Decision> DECISIONS = new CommandFormat<>(
-            (char) 4,
+            (char) 6,
             new RecordFormats()
-                    .ofKinds(Decision.class, Decision.TakeOver.class, Decision.Expire.class, Decision.Chore.class));
+                    .ofKinds(
+                            Decision.class,
+                            Decision.TakeOver.class,
+                            Decision.Expire.class,
+                            Decision.Chore.class,
+                            Decision.Checkpoint.class,
+                            Decision.Renew.class));
+
+    /** The decisions in logs from before format 6. Their leaders recorded no renewals, so their takeovers begin no silence. */
+    static final CommandFormat<Decision> OLD_DECISIONS = new CommandFormat<>((char) 4, DECISIONS.format);
 
     /** The commands of clients. */
     public CommandFormat(ByteFormat<C> format) {

@@ -90,6 +90,11 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private long askAt = Long.MIN_VALUE;
     private long lookedAt;
 
+    /** When the keeper has changed, or this leader has come back from a pause. */
+    private long timedSince;
+
+    private long checkpointAt;
+
     /** The keeper at the last look; empty if there was no look in this term. */
     private Optional<View.Keeper> lookedFor = Optional.empty();
 
@@ -312,6 +317,10 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
                 || (keeps && chores.isUrgent(machine.state()))) {
             List<C> due = keeps ? chores.due(machine.state(), millis.getAsLong()) : List.of();
             boolean paused = now - lookedAt > AWAY;
+            if (paused || !lookedFor.equals(Optional.of(view.keeper()))) {
+                timedSince = now;
+                checkpointAt = now + LOOK;
+            }
             lookedAt = now;
             lookedFor = Optional.of(view.keeper());
             step(new Event.Look(
@@ -320,6 +329,18 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
                     view,
                     paused,
                     due.stream().map(rules.commands()::write).toList()));
+            checkpoint(view);
+        }
+    }
+
+    /**
+     * Checkpoints become rarer the longer a leader lasts. So it writes fewer than 100 in a year, and its successor still
+     * inherits four fifths of its time.
+     */
+    private void checkpoint(View view) {
+        if (now >= checkpointAt) {
+            checkpointAt = now + (now - timedSince) / 4;
+            step(new Event.RecordSilence(self, now, view));
         }
     }
 

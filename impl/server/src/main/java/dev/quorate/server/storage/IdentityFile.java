@@ -20,9 +20,9 @@ import java.util.regex.Pattern;
 record IdentityFile(FolderIdentity identity, long secret, long format) {
     /**
      * Format 4 adds the decisions of leaders to the log. A release that reads only format 3 would skip them. Format 5 has
-     * members that are named after their data folders.
+     * members that are named after their data folders. Format 6 records for how long sessions have been silent.
      */
-    static final int FORMAT = 5;
+    static final int FORMAT = 6;
 
     private static final int OLDEST_FORMAT = 3;
 

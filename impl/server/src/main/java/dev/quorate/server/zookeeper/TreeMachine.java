@@ -14,6 +14,7 @@ import dev.quorate.server.wire.ByteFormat;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Encoder;
 import dev.quorate.server.wire.RecordFormats;
+import dev.quorate.silence.SilentSessions;
 import dev.quorate.summary.StateSummary;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Operation;
@@ -29,6 +30,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** ZooKeeper's tree with its sessions. */
 public final class TreeMachine implements ClientMachine<Transaction, Outcome, State> {
@@ -58,7 +60,9 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
                     Snapshot.Start.class,
                     Snapshot.Client.class,
                     Snapshot.Znode.class,
-                    Snapshot.Keeper.class);
+                    Snapshot.Keeper.class,
+                    Snapshot.Clock.class,
+                    Snapshot.Silence.class);
 
     public static final CommandFormat<Transaction> COMMANDS = new CommandFormat<>(FORMATS.of(Transaction.class));
 
@@ -123,12 +127,18 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
         return new View(
                 applied,
                 new View.Keeper(all.keeper(), all.term()),
-                Maps.transformValues(all.byId(), one -> new View.Session(one.connection(), one.timeout() * 1000L)));
+                Maps.transformValues(all.byId(), one -> new View.Session(one.connection(), one.timeout() * 1000L)),
+                new View.Silences(all.silent().clock(), all.silent().since()));
     }
 
     @Override
     public State keep(State state, long keeper, long term) {
         return state.keep(keeper, term);
+    }
+
+    @Override
+    public State withSilent(State state, UnaryOperator<SilentSessions> change) {
+        return state.with(change.apply(state.sessions().silent()));
     }
 
     @Override

@@ -156,9 +156,9 @@ class BackupFileTest {
         }
         try (DataOutputStream out = new DataOutputStream(new GZIPOutputStream(Files.newOutputStream(file)))) {
             out.writeInt(Backup.MAGIC);
-            out.writeInt(3);
+            out.writeInt(4);
         }
-        assertRefused("has format 3, but this release reads formats up to 2", Site.run(2, "snapshot", "verify", file));
+        assertRefused("has format 4, but this release reads formats up to 3", Site.run(2, "snapshot", "verify", file));
     }
 
     /** A watch from the backup's own revision would neither get the events of it, nor hear that they are gone. */

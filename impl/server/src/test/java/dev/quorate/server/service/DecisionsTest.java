@@ -15,6 +15,7 @@ import dev.quorate.server.etcd.EtcdMachine;
 import dev.quorate.server.zookeeper.TreeMachine;
 import dev.quorate.zookeeper.Transaction;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,5 +131,40 @@ class DecisionsTest {
         log.apply(log.again);
         log.decide(late);
         log.assertSessions(SESSION);
+    }
+
+    @ParameterizedTest
+    @MethodSource("logs")
+    void silenceAddsUpOverKeepersUntilTheSessionIsRenewed(Log<?> log) throws IOException {
+        log.decide(new TakeOver(2, 11));
+        log.decide(new Decision.Checkpoint(2, 30));
+        log.decide(new TakeOver(3, 12));
+        log.decide(new Decision.Checkpoint(3, 50));
+        log.decide(new Decision.Checkpoint(3, 40));
+        log.decide(new Decision.Checkpoint(2, 60));
+        assertEquals(new View.Silences(50, Map.of(SESSION, 0L)), log.view().silences());
+        log.decide(new Decision.Renew(3, SESSION));
+        assertEquals(Map.of(), log.view().silences().since());
+        log.decide(new TakeOver(4, 13));
+        assertEquals(Map.of(SESSION, 50L), log.view().silences().since());
+        log.apply(log.close);
+        assertEquals(Map.of(), log.view().silences().since());
+    }
+
+    @ParameterizedTest
+    @MethodSource("logs")
+    void theNextSessionWithAnIdInheritsNoSilence(Log<?> log) throws IOException {
+        log.decide(new TakeOver(2, 11));
+        log.apply(log.again);
+        assertEquals(Map.of(), log.view().silences().since());
+    }
+
+    /** Another server may have this entry in a snapshot that an earlier build has written. */
+    @ParameterizedTest
+    @MethodSource("logs")
+    void aTakeoverInAnOldLogBeginsNoSilence(Log<?> log) throws IOException {
+        log.apply(CommandFormat.OLD_DECISIONS.write(new TakeOver(2, 11)));
+        assertEquals(new View.Keeper(2, 11), log.view().keeper());
+        assertEquals(Map.of(), log.view().silences().since());
     }
 }
