@@ -98,8 +98,13 @@ StableTimeout(n) ==
     /\ Timeout(n) /\ event' = [type |-> "Timeout", node |-> n]
     /\ UNCHANGED up
 
-\* A client sends a command when its last one was answered.
+\* A client sends a command when its last one was answered.  Replaceable.
 MayAsk == Settled /\ Established /\ Length(nodes[First].history) <= MaxHistory
+
+\* For MayAsk: a client may write in each round trip of a server that is joining.
+UnderLoad ==
+    /\ Established /\ Length(nodes[First].history) < MaxHistory
+    /\ event.type = "Receive" /\ event.message.type \in {"NewEpoch", "Diff"}
 
 StableClientRequest ==
     /\ MayAsk
@@ -158,6 +163,9 @@ RequestDelivered ==
 AllFollow ==
     <>[](\A n \in up : nodes[n].phase = "Broadcast" /\ nodes[n].history = nodes[First].history)
 
+\* With UnderLoad: the bound on the history never stops the client.  So AllFollow holds without it, too.
+LoadIsNotBounded == Length(nodes[First].history) < MaxHistory
+
 -----------------------------------------------------------------------------
 \* Planted faults.
 
@@ -172,6 +180,9 @@ Careless(s, m) == FALSE
 
 \* For Waiting: a new leader only sends its history to servers that count.
 OnlyCounted(s) == At(s, "Accepted")
+
+\* For Completes: NewLeader waits for a round trip in which no client writes.
+NeverCompletes(s, diff) == FALSE
 
 \* For IsBest: the oracle may name any server.
 AnyServerIsBest(servers, disks) == TRUE

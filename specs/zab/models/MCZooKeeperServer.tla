@@ -75,7 +75,9 @@ Script(name) ==
       [] name = "caller ahead" ->
             Begins \o Does("ReplaceServer", A) \o Does("Start", A) \o Chooses(A, C, 1, C) \o Chooses(C, B, 1, C)
                 \o Accepted(B, C) \o Adopts(B, C) \o Called(C, A, 1)
-      [] name = "refused call" -> Mistaken \o Chooses(B, C, 1, C) \o Called(B, A, 1) \o Notices(A, B, "HangUp")
+      [] name = "refused call" ->
+            Mistaken \o Chooses(B, C, 1, C) \o Called(B, A, 1) \o Notices(A, B, "HangUp")
+                \o Does("ReportConnectivity", A) \o Notices(C, A, "Connectivity")
       [] name = "dropped call" -> Mistaken \o Called(B, A, 1) \o Chooses(B, C, 1, C) \o Notices(A, B, "HangUp")
 
 Cues == [name \in Played |-> Script(name)]
@@ -92,7 +94,7 @@ Situation(name) ==
 
 -----------------------------------------------------------------------------
 \* A new disk starts in an epoch that no script exceeds.
-Events(n) == OwnEvents(n, {IF links[n].boot = 0 THEN Election!Id(n) ELSE links[n].boot + 10}, {3}, {1})
+Events(n) == OwnEvents(n, {IF links[n].boot = 0 THEN Election!Id(n) ELSE links[n].boot + 10}, {3}, {1}, {{B}})
 
 MCInit == ServerInit /\ ScriptInit /\ event = [type |-> "Init", node |-> A, after |-> Server(A)]
 

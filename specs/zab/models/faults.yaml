@@ -971,6 +971,16 @@ zab-complete/start-again:
   distinct: 291
   depth: 15
 
+zab-complete/starved:
+  about: >-
+    Planted fault: NewLeader waits for a round trip in which no client writes. A server joins only when the load ends.
+  like: liveness-load
+  with: Completes <- NeverCompletes  INVARIANT LoadIsNotBounded
+  violates: LoadIsNotBounded
+  size: medium
+  distinct: 395
+  depth: 22
+
 zab-complete/sync-asks-no-quorum:
   about: >-
     ZooKeeper's sync asks no quorum (ZOOKEEPER-1675). A leader that the others have left still answers it, and the read
@@ -1129,7 +1139,7 @@ zookeeper/lost-leader:
   with: Played = {"refused call"}  Ended <- Stays  INVARIANT LinksFit
   violates: LinksFit
   size: medium
-  distinct: 312
+  distinct: 324
 
 zookeeper/old-connection:
   about: >-
@@ -1139,7 +1149,7 @@ zookeeper/old-connection:
   with: Played = {"two epochs"}  IsOpen <- AnyConnection  INVARIANT AcknowledgedIsHeld
   violates: AcknowledgedIsHeld
   size: medium
-  distinct: 925
+  distinct: 956
 
 zookeeper/repeated:
   about: >-
@@ -1148,7 +1158,7 @@ zookeeper/repeated:
   with: Played = {"two epochs"}  IsNext <- AnyNumber  INVARIANT HandledInPlace
   violates: HandledInPlace
   size: medium
-  distinct: 276
+  distinct: 287
 
 zookeeper/skip-discovery:
   about: >-

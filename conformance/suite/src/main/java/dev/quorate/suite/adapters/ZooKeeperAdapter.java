@@ -49,7 +49,7 @@ final class ZooKeeperAdapter extends CoreAdapter<ServerState, ServerEvent, Serve
                 host,
                 new ZooKeeper(names(host.voters()), settings.maxBatch(), WINDOW, UnaryOperator.identity()),
                 new ZabReplicatedLog(host.random()::nextLong),
-                new ZabTiming(),
+                new ZabTiming(names(host.voters())),
                 settings.tick());
         this.settings = settings;
     }

@@ -2,6 +2,7 @@ package dev.quorate.zab.zookeeper;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
+import java.util.Set;
 
 /**
  * The events at a ZooKeeper server: the actions of {@code specs/zab/ZooKeeper.tla} under the same names, and events
@@ -61,4 +62,7 @@ public sealed interface ServerEvent {
 
     /** The time in which a leader must hear from a quorum is over. */
     record CheckQuorum(NodeId node) implements ServerEvent {}
+
+    /** The server tells all others whose reports have reached it lately. */
+    record ReportConnectivity(NodeId node, Set<NodeId> heard) implements ServerEvent {}
 }

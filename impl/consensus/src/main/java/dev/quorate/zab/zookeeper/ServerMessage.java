@@ -68,4 +68,7 @@ public sealed interface ServerMessage {
             return Set.of(peer);
         }
     }
+
+    /** The servers whose reports have reached the sender lately. Only {@link ZabTiming} uses this. */
+    record Connectivity(NodeId from, Set<NodeId> to, Set<NodeId> heard) implements ServerMessage {}
 }

@@ -1,6 +1,7 @@
 package dev.quorate.zab.zookeeper;
 
 import static dev.quorate.core.Sets.filter;
+import static dev.quorate.core.Sets.minus;
 import static dev.quorate.core.Sets.plus;
 
 import dev.quorate.core.NodeId;
@@ -75,6 +76,8 @@ public final class ServerTransition {
             keepAlive();
         } else if (event instanceof ServerEvent.CheckQuorum) {
             checkQuorum();
+        } else if (event instanceof ServerEvent.ReportConnectivity report) {
+            sent.add(new ServerMessage.Connectivity(n, minus(servers, n), report.heard()));
         } else if (event instanceof ServerEvent.GiveUp) {
             zab(new Event.Timeout(n));
         } else if (event instanceof ServerEvent.SendNotifications) {

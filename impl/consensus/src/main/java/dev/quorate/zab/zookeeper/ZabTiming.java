@@ -5,8 +5,11 @@ import dev.quorate.core.Timing;
 import dev.quorate.zab.complete.Phase;
 import dev.quorate.zab.election.Message.Notification;
 import dev.quorate.zab.election.State;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,9 +18,8 @@ import java.util.Set;
  * their quorum as often. During synchronization, both wait longer, but at most five seconds: heartbeats are held up
  * while a large batch is sent and written. Synchronization as a whole has no limit.
  *
- * <p>A server that has failed to follow an elected leader ignores votes for it for a while. Suppose that n3 has the best
- * history, hears only n1, and is heard only by n2. Both adopt its vote, neither can connect to it, and the next election
- * ends the same way. To the spec, the ignored votes are lost messages. Each server needs its own object.
+ * <p>If an election takes long, the servers report whom they hear, and ignore the votes from outside their {@link
+ * SurvivingClique}. To the spec, these are lost messages. Each server needs its own object.
  */
 public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private static final int START = 0;
@@ -26,7 +28,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private static final int TIMEOUT = 3;
     private static final int QUORUM = 4;
     private static final int ALIVE = 5;
-    private static final int FORGIVE = 6;
+    private static final int REPORT = 6;
 
     private static final long NOTIFY_MIN = 100_000;
     private static final long NOTIFY_MAX = 200_000;
@@ -36,11 +38,23 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private static final long SYNCHRONIZATION_MAX = 5_000_000;
     private static final long ALIVE_INTERVAL = 100_000;
 
-    /** Enough for an election in which another server fails, too. */
-    private static final long SHUN_TIME = 2 * TIMEOUT_MAX;
+    private static final long REPORT_INTERVAL = 200_000;
 
-    /** The elected leaders that this server could not follow. */
-    private final Set<NodeId> shunned = new HashSet<>();
+    /** For how many of these intervals a report counts. */
+    private static final int REPORT_LIFE = 3;
+
+    private final Set<NodeId> servers;
+
+    /** The reports that have arrived in each of the last intervals, the latest last. */
+    private final List<Map<NodeId, Set<NodeId>>> reports = new ArrayList<>();
+
+    /** The servers outside this one's clique. */
+    private final Set<NodeId> ignored = new HashSet<>();
+
+    /** The timers of one of these servers. */
+    public ZabTiming(Set<NodeId> servers) {
+        this.servers = Set.copyOf(servers);
+    }
 
     @Override
     public int timers() {
@@ -49,7 +63,6 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
 
     @Override
     public void started(Timers timers) {
-        shunned.clear();
         timers.start(START, 0, 0);
     }
 
@@ -57,6 +70,9 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     public void stepped(ServerState before, ServerEvent event, ServerState after, Timers timers) {
         if (event instanceof ServerEvent.Stop || event instanceof ServerEvent.ReplaceServer) {
             timers.start(START, 0, 0);
+        }
+        if (event instanceof ServerEvent.Start || reports(before) != reports(after)) {
+            restartReports(after, timers);
         }
         if (after.looks()) {
             looks(before, event, after, timers);
@@ -78,15 +94,27 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
         }
     }
 
-    private void looks(ServerState before, ServerEvent event, ServerState after, Timers timers) {
+    /** A server with a replaced disk counts in no quorum, so it must not complete a clique. */
+    private static boolean reports(ServerState s) {
+        return s.zab().phase() != Phase.BROADCAST && !s.zab().replaced();
+    }
+
+    private void restartReports(ServerState s, Timers timers) {
+        reports.clear();
+        ignored.clear();
+        if (reports(s)) {
+            reports.add(new HashMap<>());
+            timers.start(REPORT, REPORT_INTERVAL, REPORT_INTERVAL);
+        } else {
+            timers.stop(REPORT);
+        }
+    }
+
+    private static void looks(ServerState before, ServerEvent event, ServerState after, Timers timers) {
         if (!before.looks()) {
             timers.stop(TIMEOUT);
             timers.stop(QUORUM);
             timers.stop(ALIVE);
-            if (before.zab().phase() != Phase.BROADCAST && !before.leads(event.node())) {
-                shunned.add(before.zab().leader().orElseThrow());
-                timers.start(FORGIVE, SHUN_TIME, SHUN_TIME);
-            }
         }
         if (!after.election().isLooking()) {
             return;
@@ -129,17 +157,22 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     /** A server that is not looking any more is always heard, so it is possible to join a leader that others follow. */
     @Override
     public boolean takes(ServerEvent receipt, long now) {
-        return !(receipt instanceof ServerEvent.ReceiveMessage receive
-                && receive.message() instanceof ServerMessage.ElectionMessage election
+        if (!(receipt instanceof ServerEvent.ReceiveMessage receive)) {
+            return true;
+        }
+        if (receive.message() instanceof ServerMessage.Connectivity report && !reports.isEmpty()) {
+            reports.get(reports.size() - 1).put(report.from(), report.heard());
+        }
+        return !(receive.message() instanceof ServerMessage.ElectionMessage election
                 && election.message() instanceof Notification m
                 && m.state() == State.LOOKING
-                && shunned.contains(m.vote().leader()));
+                && ignored.contains(m.from()));
     }
 
     @Override
     public void ended(int timer, Timers timers) {
-        if (timer == FORGIVE) {
-            shunned.clear();
+        if (timer == REPORT) {
+            timers.start(REPORT, REPORT_INTERVAL, REPORT_INTERVAL);
         } else if (timer == ALIVE) {
             timers.start(ALIVE, ALIVE_INTERVAL, ALIVE_INTERVAL);
         }
@@ -154,9 +187,22 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
             case TIMEOUT -> List.of(new ServerEvent.GiveUp(node));
             case QUORUM -> List.of(new ServerEvent.CheckQuorum(node));
             case ALIVE -> alive(node, state);
-            case FORGIVE -> List.of();
+            case REPORT -> List.of(report(node));
             default -> throw new IllegalArgumentException("no timer " + timer);
         };
+    }
+
+    /** Chooses the clique, and begins the next interval. */
+    private ServerEvent report(NodeId node) {
+        Map<NodeId, Set<NodeId>> latest = new HashMap<>();
+        reports.forEach(latest::putAll);
+        ignored.addAll(servers);
+        ignored.removeAll(SurvivingClique.of(node, latest, servers).orElse(servers));
+        reports.add(new HashMap<>());
+        if (reports.size() > REPORT_LIFE) {
+            reports.remove(0);
+        }
+        return new ServerEvent.ReportConnectivity(node, Set.copyOf(latest.keySet()));
     }
 
     /**

@@ -102,7 +102,7 @@ public final class SupportedProtocols {
                 Map.of("MaxBatch", maxBatch, "Window", ZAB_WINDOW),
                 new ZooKeeper(nodes, maxBatch, ZAB_WINDOW, condense),
                 new ZabReplicatedLog(chance),
-                new ZabTiming(),
+                new ZabTiming(nodes),
                 ServerHeadStart.INSTANCE,
                 new ZabCodec(),
                 new OperatorFeatures<>() {});

@@ -64,7 +64,8 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
             ServerMessage.ElectionMessage.class,
             ServerMessage.ZabMessage.class,
             ServerMessage.Heartbeat.class,
-            ServerMessage.HangUp.class);
+            ServerMessage.HangUp.class,
+            ServerMessage.Connectivity.class);
 
     private static final ByteFormat<DiskRecord> RECORDS = FORMATS.ofKinds(
             DiskRecord.class,
