@@ -43,7 +43,7 @@ public final class Environment {
     }
 
     /** Changes a setting from now on. */
-    void change(Setting setting, double value) {
+    public void change(Setting setting, double value) {
         profile = profile.with(setting, value);
     }
 

@@ -159,7 +159,7 @@ public final class Profile {
 
     /** A minority is sick, and stays so; see {@link ProgressCheck}. There are no other faults. */
     public static final Profile SICK =
-            CALM.named("sick").with(Setting.SICK, 1).with(Setting.CLIENTS, 1).with(Setting.COMPACT_EVERY, 0);
+            CALM.named("sick").with(Setting.SICK, 1).with(Setting.CLIENTS, 1).open(Setting.COMPACT_EVERY);
 
     private static final Profile[] ALL = {CALM, LOSSY, PARTITIONS, CRASHES, CHAOS, SICK, SWARM};
 
@@ -186,6 +186,14 @@ public final class Profile {
             throw new BadInputException("%s=%s: expected a number from %s to %s (%s)"
                     .formatted(setting.option(), value, setting.min, setting.max, setting.meaning));
         }
+        return changed(setting, value);
+    }
+
+    private Profile open(Setting setting) {
+        return changed(setting, Double.NaN);
+    }
+
+    private Profile changed(Setting setting, double value) {
         Map<Setting, Double> changed = new EnumMap<>(Setting.class);
         changed.putAll(values);
         changed.put(setting, value);

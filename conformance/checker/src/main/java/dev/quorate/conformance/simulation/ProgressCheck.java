@@ -3,6 +3,7 @@ package dev.quorate.conformance.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -17,9 +18,11 @@ import java.util.stream.IntStream;
  * node may be down, deaf, mute, reachable by only some, paused, or unable to write. Clients keep writing. Then:
  *
  * <ul>
- *   <li>{@code Progress}: within {@link #TIMEOUTS} election timeouts, writes succeed, and they keep succeeding.
+ *   <li>{@code Progress}: within {@link #TIMEOUTS} election timeouts, writes succeed at every healthy node, and they
+ *       keep succeeding. Beside a node that only some can reach, one healthy node is enough: that node may
+ *       lead, or complete a quorum that the others cannot see.
  *   <li>{@code LeaderStays}: from then on, the majority begins no new term.
- *   <li>{@code SessionsEnd}: the lease or session of a dead client ends.
+ *   <li>{@code SessionsEnd}: the lease or session of a dead client ends, even if no leader lasts as long as it does.
  *   <li>{@code CatchUp}: a node that recovers catches up under load, in a time that depends only on the bytes that it has
  *       missed. The cluster then keeps working if another minority fails.
  * </ul>
@@ -40,8 +43,10 @@ public final class ProgressCheck {
     /** Each run begins with one of these delays. */
     private static final double[] DELAYS = {0.001, 0.02, MAX_DELAY};
 
-    /** How many writes the clients send in an election timeout. Each run draws one. */
+    /** How many writes the clients send in an election timeout, but at least two at each node. Each run draws one. */
     private static final int[] LOADS = {5, 50, 300};
+
+    private static final String BROKEN_LINKS = "has broken links";
 
     /** A simulated cluster. Nodes are known by their indices. Each fault returns an action that ends it. */
     public interface Subject {
@@ -61,14 +66,17 @@ public final class ProgressCheck {
         /** A client of this node sends a write, unless too many of its writes are unanswered. */
         void write(int node);
 
-        /** How many of these writes have succeeded. */
-        long writes();
+        /** How many of these writes have succeeded at a node. */
+        long writes(int node);
 
         /** The size of a write in the log, at most. */
         int bytesPerWrite();
 
-        /** Lets a client die. Returns whether its lease or session has ended. */
-        BooleanSupplier killClient();
+        /**
+         * Lets a client die that has a lease or session of at most four election timeouts. The result says whether that
+         * has ended. It is empty if the nodes keep no sessions.
+         */
+        Optional<BooleanSupplier> killClient();
 
         /** Loses all messages in one direction. */
         Runnable cut(int from, int to);
@@ -93,6 +101,7 @@ public final class ProgressCheck {
     private final long timeout;
     private final List<Integer> all;
     private boolean isWriting = true;
+    private boolean hasBrokenLinks;
 
     /** The longest time that the cluster has needed to recover. */
     private long slowest;
@@ -119,14 +128,17 @@ public final class ProgressCheck {
 
     private void run() {
         delayLinks(DELAYS[random.nextInt(DELAYS.length)]);
-        startLoad(LOADS[random.nextInt(LOADS.length)]);
+        startLoad(Math.max(2 * all.size(), LOADS[random.nextInt(LOADS.length)]));
         demandWrites(all, 1);
 
+        Optional<BooleanSupplier> hasEnded = cluster.killClient();
         List<Integer> sick = minority(all);
-        List<Runnable> cures = sick.stream().map(this::sicken).toList();
-        BooleanSupplier hasEnded = cluster.killClient();
+        // The links of several nodes can break in many ways, and few of them do harm. So they get more runs.
+        boolean onlyLinks = sick.size() > 1 && random.nextInt(3) == 0;
+        List<Runnable> cures =
+                sick.stream().map(node -> sicken(node, onlyLinks)).toList();
         demandWrites(without(sick), TIMEOUTS);
-        if (!hasEnded.getAsBoolean()) {
+        if (hasEnded.isPresent() && !hasEnded.get().getAsBoolean()) {
             throw cluster.stuck("SessionsEnd", "a dead client still has its lease or session");
         }
 
@@ -134,6 +146,7 @@ public final class ProgressCheck {
         delayLinks(MAX_DELAY);
         cluster.tell("recoveries", "all are healthy again");
         cures.forEach(Runnable::run);
+        hasBrokenLinks = false;
         // In half of the runs, the cluster needs the recovered nodes at once.
         List<Integer> down = random.nextBoolean() ? minority(without(sick)) : List.of();
         down.forEach(node -> cluster.tell("crashes at a recovery", cluster.name(node) + " is down"));
@@ -141,7 +154,26 @@ public final class ProgressCheck {
         demandCatchUp(without(down));
         demandWrites(without(down), MAX_GAP);
         restarts.forEach(Runnable::run);
+        if (random.nextInt(4) == 0) {
+            demandCatchUp(all);
+            cluster.killClient().ifPresent(this::changeLeadersUntil);
+        }
         isWriting = false;
+    }
+
+    /** Restarts each leader after it has worked for one election timeout. */
+    private void changeLeadersUntil(BooleanSupplier hasEnded) {
+        for (int leaders = 0; !hasEnded.getAsBoolean(); leaders++) {
+            if (leaders == TIMEOUTS) {
+                throw cluster.stuck(
+                        "SessionsEnd", "a dead client's lease or session has outlived %d leaders".formatted(leaders));
+            }
+            cluster.leader().ifPresent(leader -> {
+                cluster.tell("leaders restarted", cluster.name(leader) + " leads, and restarts");
+                cluster.switchOff(leader).run();
+            });
+            demandWrites(all, 1);
+        }
     }
 
     private void delayLinks(double timeouts) {
@@ -181,13 +213,16 @@ public final class ProgressCheck {
         return all.stream().filter(node -> !nodes.contains(node)).toList();
     }
 
-    private Runnable sicken(int node) {
+    private Runnable sicken(int node, boolean onlyLinks) {
         Map<String, IntFunction<Runnable>> faults = new TreeMap<>(cluster.ownFaults());
         faults.put("is down", cluster::switchOff);
         faults.put("is deaf", sick -> cut(sick, () -> true, () -> false));
         faults.put("is mute", sick -> cut(sick, () -> false, () -> true));
-        faults.put("has broken links", sick -> cut(sick, random::nextBoolean, random::nextBoolean));
-        String fault = List.copyOf(faults.keySet()).get(random.nextInt(faults.size()));
+        faults.put(BROKEN_LINKS, sick -> {
+            hasBrokenLinks = true;
+            return cut(sick, random::nextBoolean, random::nextBoolean);
+        });
+        String fault = onlyLinks ? BROKEN_LINKS : List.copyOf(faults.keySet()).get(random.nextInt(faults.size()));
         cluster.tell("a node " + fault, cluster.name(node) + " " + fault);
         return faults.get(fault).apply(node);
     }
@@ -219,20 +254,30 @@ public final class ProgressCheck {
         long term = term(healthy);
         boolean works = false;
         while (!works || environment.now() - since < timeouts * timeout) {
-            long writes = cluster.writes();
-            boolean succeeds = environment.await(() -> cluster.writes() > writes, MAX_GAP * timeout);
+            boolean succeeds = awaitWrites(healthy);
             boolean stays = term(healthy) == term;
             since = works && succeeds && stays ? since : environment.now();
             if (since - start > TIMEOUTS * timeout) {
                 String when = "after %d election timeouts, ".formatted(TIMEOUTS);
                 throw succeeds && !stays
                         ? cluster.stuck("LeaderStays", when + "a healthy majority still changes its leader")
-                        : cluster.stuck("Progress", when + "a healthy majority acknowledges no writes");
+                        : cluster.stuck("Progress", when + "a node of a healthy majority acknowledges no writes");
             }
             works = succeeds;
             term = term(healthy);
         }
         slowest = Math.max(slowest, since - start);
+    }
+
+    private boolean awaitWrites(List<Integer> healthy) {
+        long[] before = all.stream().mapToLong(cluster::writes).toArray();
+        int needed = hasBrokenLinks ? 1 : healthy.size();
+        return environment.await(
+                () -> healthy.stream()
+                                .filter(node -> cluster.writes(node) > before[node])
+                                .count()
+                        >= needed,
+                MAX_GAP * timeout);
     }
 
     /** A node has caught up when it has applied all that any node had applied one election timeout earlier. */

@@ -24,6 +24,7 @@ import dev.quorate.bugs.protocols.ZabCompleteBugs;
 import dev.quorate.bugs.protocols.ZooKeeperBugs;
 import dev.quorate.bugs.server.ConnectionBugs;
 import dev.quorate.bugs.server.DiskBugs;
+import dev.quorate.bugs.server.ProgressBugs;
 import dev.quorate.bugs.server.RaftCodecBugs;
 import dev.quorate.bugs.server.ReplicaBugs;
 import java.util.Arrays;
@@ -58,7 +59,8 @@ public final class BugCatalog {
             ReplicaBugs.class,
             RaftCodecBugs.class,
             DiskBugs.class,
-            ConnectionBugs.class);
+            ConnectionBugs.class,
+            ProgressBugs.class);
 
     private BugCatalog() {}
 

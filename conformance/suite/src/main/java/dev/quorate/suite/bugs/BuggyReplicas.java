@@ -1,6 +1,7 @@
 package dev.quorate.suite.bugs;
 
 import dev.quorate.conformance.simulation.Profile;
+import dev.quorate.conformance.simulation.Profile.Setting;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.replica.Mailbox;
 import dev.quorate.suite.replicas.ClusterSimulation;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Runs clusters of whole servers with a bug. Their disks fail and lose what was not forced. Bugs that need several
@@ -99,7 +101,8 @@ public final class BuggyReplicas {
     /**
      * Runs clusters until one violates a property. Called in the copy of the code that has the bug.
      *
-     * @param simulation the protocol, and the settings that the bug needs, such as {@code raft zookeeper=0}
+     * @param simulation the protocol, and the number of servers, profile or settings that the bug needs, such as
+     *     {@code raft zookeeper=0}
      * @param first the run to begin with; the earlier ones come last
      * @return the number of the run, the violated property and the explanation; empty if every run passes
      */
@@ -120,11 +123,19 @@ public final class BuggyReplicas {
 
     private static ClusterSimulation.Options options(String simulation, int seed) {
         List<String> words = List.of(simulation.split(" ", -1));
-        Profile profile = Profile.SWARM;
-        for (String setting : words.subList(1, words.size())) {
-            profile = profile.with(setting);
+        // The slow kinds of runs are only for the bugs that ask for them.
+        Profile profile = Profile.SWARM.with(Setting.SICK, 0).with(Setting.RESIZE, 0);
+        int size = 3;
+        for (String word : words.subList(1, words.size())) {
+            if (Character.isDigit(word.charAt(0))) {
+                size = Integer.parseInt(word);
+            } else {
+                profile = word.contains("=") ? profile.with(word) : Profile.of(word);
+            }
         }
-        List<NodeId> nodes = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
+        List<NodeId> nodes = IntStream.rangeClosed(1, size)
+                .mapToObj(i -> new NodeId("n" + i))
+                .toList();
         return new ClusterSimulation.Options(new TracedProtocol(words.get(0), nodes, Optional.empty()), seed, profile);
     }
 }

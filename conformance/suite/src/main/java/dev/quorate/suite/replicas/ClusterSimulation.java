@@ -202,7 +202,8 @@ public final class ClusterSimulation {
         List<SimulatedClient> writers = cluster.servers.stream()
                 .map(server -> addClient(Workload.ALL, any -> server))
                 .toList();
-        SickServers servers = new SickServers(cluster, faults, writers, addClient(Workload.ALL, cluster::anyServer));
+        SickServers servers =
+                new SickServers(cluster, faults, writers, () -> addClient(Workload.ALL, cluster::anyServer));
         progress = ProgressCheck.check(servers, environment, random.split());
     }
 

@@ -32,6 +32,7 @@ public final class FaultyDisk implements Disk {
     private final Set<Path> locks = new HashSet<>();
     private final Map<Long, DiskFault> planned = new TreeMap<>();
     private long capacity = Long.MAX_VALUE;
+    private boolean hasRunOut;
     private long steps;
     private int life;
     private boolean down;
@@ -77,6 +78,12 @@ public final class FaultyDisk implements Disk {
     /** Limits the total size of all files. */
     public synchronized void limitTo(long bytes) {
         capacity = bytes;
+        hasRunOut = false;
+    }
+
+    /** Whether a write has exceeded the present limit. */
+    synchronized boolean hasRunOut() {
+        return hasRunOut;
     }
 
     /** The total size of all files. */
@@ -252,6 +259,7 @@ public final class FaultyDisk implements Disk {
         Optional<DiskFault> fault = nextStep();
         long room = capacity - usedBytes() + Math.max(0, file.size() - at);
         if (fault.isEmpty() && bytes.length > room) {
+            hasRunOut = true;
             fault = Optional.of(DiskFault.FULL);
         }
         if (fault.isEmpty()) {

@@ -4,17 +4,20 @@ import dev.quorate.conformance.simulation.ProgressCheck;
 import dev.quorate.conformance.simulation.Violation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * Whole servers, as {@link ProgressCheck} sees them.
  *
  * @param writers one client for each server
- * @param mortal the client that dies
+ * @param mortals creates the clients that die
  */
-record SickServers(SimulatedCluster cluster, Faults faults, List<SimulatedClient> writers, SimulatedClient mortal)
+record SickServers(
+        SimulatedCluster cluster, Faults faults, List<SimulatedClient> writers, Supplier<SimulatedClient> mortals)
         implements ProgressCheck.Subject {
     /** Longer than any run, in microseconds. */
     private static final long FOR_EVER = Long.MAX_VALUE / 2;
@@ -54,8 +57,8 @@ record SickServers(SimulatedCluster cluster, Faults faults, List<SimulatedClient
     }
 
     @Override
-    public long writes() {
-        return cluster.environment.statistics.of(SimulatedClient.LOAD);
+    public long writes(int node) {
+        return writers.get(node).loadDone();
     }
 
     @Override
@@ -64,9 +67,13 @@ record SickServers(SimulatedCluster cluster, Faults faults, List<SimulatedClient
     }
 
     @Override
-    public BooleanSupplier killClient() {
+    public Optional<BooleanSupplier> killClient() {
+        SimulatedClient mortal = mortals.get();
+        if (!cluster.environment.await(mortal::hasSession, ProgressCheck.TIMEOUTS * electionTimeout())) {
+            throw stuck("Progress", "a new client of a healthy cluster gets no lease or session");
+        }
         mortal.die();
-        return mortal::isDone;
+        return Optional.of(mortal::isDone);
     }
 
     @Override
@@ -94,9 +101,12 @@ record SickServers(SimulatedCluster cluster, Faults faults, List<SimulatedClient
     private Runnable fillDisk(int node) {
         SimulatedServer server = server(node);
         server.limitDisk(0);
-        for (int i = 0; i < 1000 && !server.hasAlarm(); i++) {
+        for (int i = 0; i < 1000 && !server.isOutOfSpace(); i++) {
             writers.forEach(SimulatedClient::load);
-            cluster.environment.await(server::hasAlarm, electionTimeout() / 50);
+            cluster.environment.await(server::isOutOfSpace, electionTimeout() / 50);
+        }
+        if (server.isOutOfSpace()) {
+            cluster.environment.statistics.count("disks out of space");
         }
         return () -> {
             server.repair();

@@ -27,10 +27,7 @@ final class SimulatedClient {
     /** Opening a session is a write. A client that gave it up too soon would never get to its requests. */
     private static final long CONNECT_TIMEOUT = 2 * SECOND;
 
-    /** The name under which the statistics count the writes of {@link #load} that have succeeded. */
-    static final String LOAD = "writes as load";
-
-    /** How many of these writes may be unanswered. */
+    /** How many writes of {@link #load} may be unanswered. */
     private static final int MAX_LOAD = 64;
 
     private final int number;
@@ -61,6 +58,7 @@ final class SimulatedClient {
     private long waits;
 
     private long writes;
+    private long loadDone;
 
     /** Which requests a client sends. */
     enum Workload {
@@ -126,10 +124,20 @@ final class SimulatedClient {
             session.request(write, reply -> {
                 loadAnswered++;
                 if (reply instanceof ClientSession.Done) {
-                    environment.statistics.count(LOAD);
+                    loadDone++;
+                    environment.statistics.count("writes as load");
                 }
             });
         }
+    }
+
+    /** How many writes of {@link #load} have succeeded. */
+    long loadDone() {
+        return loadDone;
+    }
+
+    boolean hasSession() {
+        return tenures.containsKey(session.id());
     }
 
     /** Stops for ever, without closing its lease or session. */

@@ -249,8 +249,8 @@ final class SimulatedServer {
         return hasBegun;
     }
 
-    boolean hasAlarm() {
-        return life.filter(up -> !up.status().alarms().isEmpty()).isPresent();
+    boolean isOutOfSpace() {
+        return disk.hasRunOut();
     }
 
     boolean leads() {

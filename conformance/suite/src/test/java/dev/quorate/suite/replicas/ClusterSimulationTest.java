@@ -15,9 +15,11 @@ import dev.quorate.suite.replicas.ClusterSimulation.Result;
 import dev.quorate.suite.tracing.TracedProtocol;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,10 +85,13 @@ class ClusterSimulationTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aHealthyMajorityMakesProgressWhileTheOthersStaySick(String protocol) {
+        Set<String> seen = new HashSet<>();
         for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 100 : 12); seed++) {
             Result result = run(protocol, seed % 5 == 0 ? 5 : 3, seed, Profile.SICK);
             assertEquals(1, result.statistics().of("recoveries"), "seed " + seed);
+            seen.addAll(result.statistics().all().keySet());
         }
+        assertTrue(seen.containsAll(List.of("disks out of space", "links cut", "leaders restarted")), seen::toString);
     }
 
     @Tag("long")

@@ -411,10 +411,14 @@ public final class Replica<S, E, M> implements Turns {
         if (!full) {
             LOG.error("{}: undid a turn; commands will fail until the disk has free space: {}", self, why);
         }
-        full = true;
-        fullAt = driver.alarms().now();
+        fallSilent();
         driver.takeBack();
         requests.giveUp();
+    }
+
+    private void fallSilent() {
+        full = true;
+        fullAt = driver.alarms().now();
     }
 
     private void lookForSpace(long now) {
