@@ -70,7 +70,7 @@ record ClusterView(
         return members().stream()
                 .filter(member -> !member.isLearner())
                 .map(member -> new NodeId(member.name()))
-                .filter(id -> membership.connected().contains(id) && membership.hasJoined(id))
+                .filter(id -> membership.connected().contains(id) && membership.takesPart(id))
                 .count();
     }
 

@@ -16,6 +16,7 @@ import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.Reply;
 import dev.quorate.server.replica.Turns;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,15 +36,32 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
     Response found(String code) {
         Optional<String> possible = membership.foundingCode();
         if (membership.hasJoined()) {
-            return membership.roster().code().equals(code)
-                    ? new Response.Begun()
-                    : refused("this cluster is founded already");
+            return membership.roster().code().equals(code) ? founded() : refused("this cluster is founded already");
         } else if (possible.equals(Optional.of(code))) {
             membership.found(code::equals);
             return new Response.Refused(Cause.NOT_NOW, "it has not saved the members yet");
         }
         return possible.<Response>map(Response.OtherCode::new)
                 .orElse(new Response.Refused(Cause.NOT_NOW, membership.trouble()));
+    }
+
+    /** A founder needs an answer from all others to join. So the operator must stop none before all have joined. */
+    private Response founded() {
+        List<NodeId> missing = membership.roster().founders().stream()
+                .filter(id -> !takesPart(id))
+                .toList();
+        for (NodeId id : missing) {
+            if (membership.applicants().containsKey(id)) {
+                return refused("the cluster is founded, but server " + id + " has lost its data meanwhile;"
+                        + " `quorate admin status` says what to do");
+            }
+        }
+        return missing.isEmpty()
+                ? new Response.Begun()
+                : new Response.Refused(
+                        Cause.NOT_NOW,
+                        "the cluster is founded, but server " + Roster.names(missing)
+                                + " does not take part yet; `quorate admin status` says why");
     }
 
     Response members() {
@@ -107,7 +125,7 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
 
     /** Whether a server fully takes part with the data folder that it has now. */
     private boolean takesPart(NodeId id) {
-        return id.equals(membership.self()) ? !replica.isRecovering() : membership.hasJoined(id);
+        return id.equals(membership.self()) ? !replica.isImpaired() : membership.takesPart(id);
     }
 
     /** Begins a step. {@link #members} shows when it is done; until then, it can be repeated. */
@@ -166,12 +184,15 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
             voters.add(node);
         }
         Set<NodeId> here = new TreeSet<>(Set.of(membership.roster().node(membership.self())));
-        connected.get().forEach(id -> here.add(membership.roster().node(id)));
+        connected.get().stream()
+                .filter(this::takesPart)
+                .forEach(id -> here.add(membership.roster().node(id)));
         here.retainAll(voters);
         if (2 * here.size() <= voters.size()) {
             // Nothing could be committed after this change, not even its own end.
             return refused("after this change, only " + here.size() + " of " + voters.size()
-                    + " voters would be connected, which is no majority; start the other servers first");
+                    + " voters would take part, which is no majority; first start the other servers, or free"
+                    + " space on their disks");
         }
         return replica.mailbox().offer(new Input.Configure(node, role)) ? new Response.Begun() : OVERLOADED;
     }

@@ -1,15 +1,19 @@
 package dev.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
+import dev.quorate.server.admin.Response.Cause;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.members.Member;
 import dev.quorate.server.members.Membership;
 import dev.quorate.server.members.Roster;
 import dev.quorate.server.members.ServerConnections;
+import dev.quorate.server.peers.Introduction;
 import dev.quorate.server.replica.Configuration;
 import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Mailbox;
@@ -27,6 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MemberRequestsTest {
     private static final NodeId SELF = new NodeId("1");
+    private static final NodeId TWO = new NodeId("2");
+    private static final NodeId THREE = new NodeId("3");
 
     /**
      * A server that has replaced another one answers this question, too. If it said too early that it is up to date, the
@@ -67,7 +73,38 @@ class MemberRequestsTest {
         assertEquals(new Input.Configure(other, Configuration.Role.REMOVED), inputs.poll());
     }
 
-    private record Replaced(Mailbox<Input> mailbox, boolean isRecovering, Optional<Configuration> configuration)
+    @Test
+    void aConnectedServerThatDoesNotTakePartMakesNoMajority() {
+        Response response = firstOfThree().change(new Request.ChangeMember(THREE, Request.MemberStep.LEAVE));
+        assertRefused(Cause.INVALID, "only 1 of 2 voters", response);
+    }
+
+    @Test
+    void theFoundingIsNotDoneBeforeAllServersHaveJoined() {
+        MemberRequests requests = firstOfThree();
+        String code = requests.membership().roster().code();
+        assertRefused(Cause.NOT_NOW, "server 2, 3 does not take part yet", requests.found(code));
+        requests.membership().introduced(THREE, new Introduction(33, 0, "c:1"));
+        assertRefused(Cause.INVALID, "server 3 has lost its data", requests.found(code));
+    }
+
+    private static void assertRefused(Cause cause, String why, Response response) {
+        Response.Refused refused = assertInstanceOf(Response.Refused.class, response);
+        assertEquals(cause, refused.cause());
+        assertTrue(refused.why().contains(why), refused.why());
+    }
+
+    /** A leader. The two others are connected, but have not said that they take part. */
+    private static MemberRequests firstOfThree() {
+        Roster roster = Roster.founded(Map.of(SELF, "a:1", TWO, "b:1", THREE, "c:1"), id -> Long.parseLong(id.name()));
+        Mailbox<Input> mailbox = new Mailbox<>(1);
+        return new MemberRequests(
+                new Membership(SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, mailbox),
+                new Replaced(mailbox, false, Optional.of(new Configuration(roster.founders(), Set.of(), true))),
+                () -> List.of(TWO, THREE));
+    }
+
+    private record Replaced(Mailbox<Input> mailbox, boolean isImpaired, Optional<Configuration> configuration)
             implements Turns {
         @Override
         public long turn(long now) {

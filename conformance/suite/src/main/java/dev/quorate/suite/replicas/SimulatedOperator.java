@@ -70,7 +70,7 @@ final class SimulatedOperator implements MemberChanges.Cluster {
                 // Until a leader has met the new disk, it takes the server for the old one, and finds nothing to do.
                 isDone = server.life()
                         .filter(life -> life.status().leader().isPresent()
-                                && !life.parts.replica().isRecovering())
+                                && !life.parts.replica().isImpaired())
                         .isPresent();
             } catch (IllegalArgumentException refused) {
                 cluster.environment.statistics.count("replacements refused");

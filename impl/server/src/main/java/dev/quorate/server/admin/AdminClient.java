@@ -76,7 +76,7 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
         ask(new Request.ChangeMember(member, step), Response.Begun.class);
     }
 
-    /** Founds the cluster whose servers show this code. Returns when one of them has saved the members. */
+    /** Founds the cluster whose servers show this code. Returns when all of them have joined it. */
     public void found(String code) {
         ask(new Request.Found(code), Response.Begun.class);
     }

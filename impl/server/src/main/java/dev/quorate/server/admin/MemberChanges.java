@@ -115,7 +115,7 @@ public final class MemberChanges {
                         ? step("accepting its new data folder", id, MemberStep.ADMIT)
                         : step(LEAVING, id, MemberStep.LEAVE);
             } else if (!is(all, id, Condition.CONNECTED)) {
-                return Optional.of(new Step("waiting until it is up to date", () -> {}));
+                return Optional.of(new Step("waiting until it is up to date; see `quorate admin status`", () -> {}));
             } else if (has == Role.REMOVED) {
                 return step("sending it the log", id, MemberStep.LEARN);
             } else if (role == Role.VOTER && !is(all, id, Role.VOTER)) {

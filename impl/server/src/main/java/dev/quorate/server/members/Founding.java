@@ -39,6 +39,13 @@ record Founding(NodeId self, Roster own) {
                 .orElseGet(() -> found(heard));
     }
 
+    /** Whether a member says that the cluster began with this data folder. */
+    boolean isAcceptedAsFounder(Map<NodeId, Notice> heard) {
+        return heard.values().stream()
+                .filter(notice -> notice.hasJoined() && notice.knows(self, folder()))
+                .anyMatch(notice -> notice.roster().members().get(self).isFounder());
+    }
+
     private long folder() {
         return own.members().get(self).folder();
     }
@@ -104,16 +111,19 @@ record Founding(NodeId self, Roster own) {
      * The knowledge of all servers together. If a member and a new server disagree about the folder of that server, neither
      * folder is accepted until an operator replaces it. Suppose that the empty folder were believed. It would get the
      * name of a founder, without that founder's votes and log.
+     *
+     * <p>A new server is believed only about itself. Suppose that server 2 hears that server 1 has founded the cluster, and
+     * server 1 loses its disk. From server 2, it would learn its lost folder, and take it for its own.
      */
     private static Roster merge(Roster first, Map<NodeId, Notice> heard) {
         Roster roster = first;
-        for (Notice notice : heard.values()) {
+        for (Notice notice : Maps.filterValues(heard, Notice::hasJoined).values()) {
             roster = roster.merge(notice.roster());
         }
         for (Notice notice : heard.values()) {
             if (!notice.hasJoined()) {
                 Member theirs = notice.sender();
-                Member known = roster.members().get(notice.from());
+                Member known = roster.member(notice.from()).orElse(theirs);
                 long folder = !known.hasJoined() || known.folder() == theirs.folder()
                         ? theirs.folder()
                         : known.disputedFolder();

@@ -79,8 +79,8 @@ public final class Membership implements Service, Transport.Handler {
      */
     private final Map<NodeId, Long> joinedWith = new ConcurrentHashMap<>();
 
-    /** Whether the others were told that this server does not fully take the place of another one yet. */
-    private boolean toldRecovering;
+    /** Whether the others were told that they cannot count on this server. */
+    private boolean toldImpaired;
 
     private long nextNotice;
 
@@ -155,7 +155,7 @@ public final class Membership implements Service, Transport.Handler {
     }
 
     /** Whether another member fully takes part with the data folder that it has now. Any thread may ask. */
-    public boolean hasJoined(NodeId id) {
+    public boolean takesPart(NodeId id) {
         Optional<Member> member = roster.member(id);
         return member.filter(known -> !known.isRemoved() && known.folder() == joinedWith.getOrDefault(id, 0L))
                 .isPresent();
@@ -330,15 +330,15 @@ public final class Membership implements Service, Transport.Handler {
 
     private void tell(boolean asks) {
         long term = replica.map(one -> one.status().term()).orElse(0L);
-        boolean recovering = replica.filter(Turns::isRecovering).isPresent();
-        if (recovering != toldRecovering) {
-            toldRecovering = recovering;
+        boolean impaired = replica.filter(Turns::isImpaired).isPresent();
+        if (impaired != toldImpaired) {
+            toldImpaired = impaired;
             untold.addAll(connected);
         }
         boolean told = false;
         for (NodeId peer : connected) {
             if (untold.remove(peer) || asks) {
-                network.send(peer, new Notice(self, roster, term, recovering, asks).encode());
+                network.send(peer, new Notice(self, roster, term, impaired, asks).encode());
                 told = true;
             }
         }
@@ -351,8 +351,10 @@ public final class Membership implements Service, Transport.Handler {
         if (notice.asks()) {
             untold.add(notice.from());
         }
-        if (notice.hasJoined() && !notice.recovering()) {
+        if (notice.hasJoined() && !notice.impaired()) {
             joinedWith.put(notice.from(), notice.sender().folder());
+        } else {
+            joinedWith.remove(notice.from());
         }
         if (!joined) {
             heard.put(notice.from(), notice);
@@ -429,7 +431,10 @@ public final class Membership implements Service, Transport.Handler {
 
     /** Says why this server is in trouble: because another one refuses it, or for the given reason. */
     private void complain(String otherwise) {
-        String why = refusals.values().stream().findFirst().orElse(otherwise);
+        String why = refusals.values().stream()
+                .findFirst()
+                .map(refusal -> founding.isAcceptedAsFounder(heard) ? Refusals.disputed(self) : refusal)
+                .orElse(otherwise);
         if (why.equals(trouble)) {
             return;
         } else if (!refusals.isEmpty()) {

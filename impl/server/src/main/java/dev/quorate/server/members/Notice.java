@@ -11,10 +11,10 @@ import dev.quorate.server.wire.Encoder;
  *
  * @param from the sender
  * @param term the sender's current term, ballot or epoch; 0 before it takes part
- * @param recovering whether the sender has replaced another server, and does not fully take its place yet
+ * @param impaired see {@link dev.quorate.server.replica.Turns#isImpaired}
  * @param asks whether the sender wants an answer
  */
-record Notice(NodeId from, Roster roster, long term, boolean recovering, boolean asks) {
+record Notice(NodeId from, Roster roster, long term, boolean impaired, boolean asks) {
     /** Whether the sender takes part in the protocol. */
     boolean hasJoined() {
         return sender().hasJoined();
@@ -33,7 +33,7 @@ record Notice(NodeId from, Roster roster, long term, boolean recovering, boolean
     byte[] encode() {
         Encoder out = Service.Kind.MEMBERS.begin(new Encoder());
         Roster.FORMAT.write(out, roster);
-        return out.number(term).bool(recovering).bool(asks).toBytes();
+        return out.number(term).bool(impaired).bool(asks).toBytes();
     }
 
     /** Decodes what follows the first byte. */

@@ -110,8 +110,8 @@ public final class Participant implements Turns {
     }
 
     @Override
-    public boolean isRecovering() {
-        return replica.filter(Replica::isRecovering).isPresent();
+    public boolean isImpaired() {
+        return replica.filter(Replica::isImpaired).isPresent();
     }
 
     @Override

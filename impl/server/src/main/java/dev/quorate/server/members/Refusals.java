@@ -35,6 +35,13 @@ final class Refusals {
                 + " disk, or run `quorate admin replace " + node + "`. " + DiskException.LOST_MAJORITY;
     }
 
+    /** A leader that accepts the folder would find nothing to replace. All servers refuse a third one. */
+    static String disputed(NodeId node) {
+        return "the others know server " + node + " with different data, because its disk was emptied while the cluster"
+                + " was founded. Stop it, empty its data folder once more, start it, and run `quorate admin replace "
+                + node + "`";
+    }
+
     private static String replaced(NodeId node) {
         return "server " + node + " belongs to another cluster with the same name, or it was replaced and this is its"
                 + " old data folder. If it was replaced, start it with its new folder, or with an empty one and"

@@ -160,7 +160,7 @@ public final class Replica<S, E, M> implements Turns {
 
     private volatile ReplicaStatus status;
     private volatile Optional<Configuration> configuration;
-    private volatile boolean recovering;
+    private volatile boolean impaired;
 
     /**
      * Creates a replica that continues from what is on disk.
@@ -208,9 +208,9 @@ public final class Replica<S, E, M> implements Turns {
         if (checkpointed > 0) {
             loader.loadNow(checkpointed, adapter.log().snapshot(state));
         }
-        status = ReplicaStatus.of(self, adapter.name(), driver.status(), machine, List.of());
+        status = ReplicaStatus.of(self, adapter.name(), driver.status(), full, machine, List.of());
         configuration = adapter.features().configuration(state);
-        recovering = driver.status().recovering();
+        impaired = driver.status().recovering();
         LOG.info("{}: recovered from disk: {}", self, status);
     }
 
@@ -248,8 +248,8 @@ public final class Replica<S, E, M> implements Turns {
     }
 
     @Override
-    public boolean isRecovering() {
-        return recovering;
+    public boolean isImpaired() {
+        return impaired;
     }
 
     /** @throws DiskException if the disk failed; the replica cannot be used any more */
@@ -464,7 +464,7 @@ public final class Replica<S, E, M> implements Turns {
     private void report() {
         requests.answer(!isBehind());
         S state = driver.state();
-        ReplicaStatus now = ReplicaStatus.of(self, adapter.name(), driver.status(), machine, alarms());
+        ReplicaStatus now = ReplicaStatus.of(self, adapter.name(), driver.status(), full, machine, alarms());
         // A server without a majority tries again and again to lead, in higher and higher terms. That is no news.
         if (!now.leader().equals(status.leader()) || (now.leader().isPresent() && now.term() != status.term())) {
             LOG.info(
@@ -477,7 +477,7 @@ public final class Replica<S, E, M> implements Turns {
         }
         status = now;
         configuration = adapter.features().configuration(state);
-        recovering = driver.status().recovering();
+        impaired = full || driver.status().recovering();
     }
 
     private List<String> alarms() {

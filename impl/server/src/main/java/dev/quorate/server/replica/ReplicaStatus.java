@@ -26,11 +26,13 @@ public record ReplicaStatus(
         long snapshotIndex,
         long stateBytes,
         List<@Utf8 String> alarms) {
-    static ReplicaStatus of(NodeId node, String protocol, Status log, AppliedState<?, ?> machine, List<String> alarms) {
+    /** @param isDeaf whether the replica receives no messages, so that it would not hear of another leader */
+    static ReplicaStatus of(
+            NodeId node, String protocol, Status log, boolean isDeaf, AppliedState<?, ?> machine, List<String> alarms) {
         return new ReplicaStatus(
                 NodeNames.server(node),
                 protocol,
-                log.leader().map(NodeNames::server),
+                isDeaf ? Optional.empty() : log.leader().map(NodeNames::server),
                 log.term(),
                 log.lastIndex(),
                 log.commitIndex(),

@@ -24,6 +24,9 @@ public interface Turns {
      */
     Optional<Configuration> configuration();
 
-    /** Whether the replica has replaced another one, and does not fully take its place yet. Any thread may ask. */
-    boolean isRecovering();
+    /**
+     * Whether the others cannot count on the replica: its disk is full, or it has replaced another one and does not fully
+     * take its place yet. Any thread may ask.
+     */
+    boolean isImpaired();
 }

@@ -206,7 +206,7 @@ class FoundingTest {
         assertTrue(
                 seen.stream().anyMatch(world -> world.servers.stream().allMatch(one -> one.saved.isPresent())),
                 "a cluster can begin");
-        assertEquals(52_322, seen.size(), "distinct states");
+        assertEquals(37_540, seen.size(), "distinct states");
     }
 
     @Test
@@ -228,6 +228,15 @@ class FoundingTest {
     }
 
     @Test
+    void noServerTakesItsLostFolderForItsOwn() {
+        explore(
+                start(1, Set.of(0L)),
+                World::next,
+                world -> world.servers.stream()
+                        .allMatch(one -> one.roster().members().get(one.id).folder() == one.folder));
+    }
+
+    @Test
     void aServerThatReplacesAnotherBeginsWhenNobodyListensToTheOldOne() {
         // The write of the other test is left out: whether it survives is up to the protocols, and in their specs.
         Set<World> seen = explore(start(1, Set.of(0L)), World::nextWithReplacements, world -> !world.hasTwoOfOne());
@@ -236,7 +245,7 @@ class FoundingTest {
                         .anyMatch(world -> world.servers.stream().allMatch(one -> one.saved.isPresent())
                                 && world.servers.stream().anyMatch(Server::hasReplaced)),
                 "a disk can be replaced");
-        assertEquals(8_221, seen.size(), "distinct states");
+        assertEquals(6_760, seen.size(), "distinct states");
     }
 
     @Test

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.peers.Introduction;
+import dev.quorate.server.peers.Refusal;
 import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.Service;
 import dev.quorate.server.wire.Decoder;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -49,9 +51,9 @@ class MembershipTest {
     void aServerTakesPartAlthoughItWasAdmittedTwice() {
         hears(TWO, 3);
         hears(THREE, 0);
-        assertFalse(one.hasJoined(THREE));
+        assertFalse(one.takesPart(THREE));
         hears(THREE, 2);
-        assertTrue(one.hasJoined(THREE));
+        assertTrue(one.takesPart(THREE));
     }
 
     @Test
@@ -72,15 +74,37 @@ class MembershipTest {
         assertEquals(Optional.empty(), one.roster().member(four));
     }
 
+    @Test
+    void aServerDoesNotTakePartWhileItIsImpaired() {
+        for (boolean impaired : List.of(false, true, false)) {
+            hear(one, new Notice(TWO, FOUNDED, 1, impaired, false));
+            assertEquals(!impaired, one.takesPart(TWO));
+        }
+    }
+
+    /** If server 1 leads, {@code admin replace} finds nothing to replace. */
+    @Test
+    void aFounderThatOnlySomeMembersAcceptSaysWhatHelps() {
+        Roster own = new Roster(FOUNDED.founders(), Map.of(THREE, new Member(0, 3, "c:1", 0)));
+        Membership three = new Membership(THREE, own, Optional.empty(), silent, roster -> {}, new Mailbox<>(10));
+        three.refused(TWO, new Refusal(Refusal.Reason.FOLDER, Refusals.otherData(THREE)));
+        hear(three, new Notice(ONE, FOUNDED, 1, false, false));
+        assertTrue(three.trouble().contains("empty its data folder once more"), three.trouble());
+    }
+
     /** @param generation the one that the sender gives the new folder */
     private void hears(NodeId from, int generation) {
         hears(from, FOUNDED.with(THREE, new Member(generation, NEW_FOLDER, "c:1", 0)));
     }
 
     private void hears(NodeId from, Roster roster) {
-        Decoder in = new Decoder(ByteBuffer.wrap(new Notice(from, roster, 1, false, false).encode()));
+        hear(one, new Notice(from, roster, 1, false, false));
+    }
+
+    private static void hear(Membership server, Notice notice) {
+        Decoder in = new Decoder(ByteBuffer.wrap(notice.encode()));
         assertEquals(Service.Kind.MEMBERS, Service.Kind.read(in));
-        one.receive(from, in);
-        one.turn(0);
+        server.receive(notice.from(), in);
+        server.turn(0);
     }
 }

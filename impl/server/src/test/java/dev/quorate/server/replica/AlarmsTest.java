@@ -148,6 +148,24 @@ class AlarmsTest {
         }
     }
 
+    /** It hears of no later leader, so it must not send clients to the last one. */
+    @ParameterizedTest
+    @EnumSource
+    void aFollowerWithAFullDiskIsImpairedAndNamesNoLeader(TestAdapters engines) {
+        try (Replicas cluster = cluster(engines, OPTIONS)) {
+            cluster.apply(cluster.put("k1", "v"));
+            cluster.pass(SECOND);
+            Running sick = cluster.all().stream()
+                    .filter(one -> !one.replica.status().leads())
+                    .findFirst()
+                    .orElseThrow();
+            cluster.disks.get(cluster.id(sick)).full = true;
+            cluster.apply(cluster.put("k2", "v"));
+            assertEquals(Optional.empty(), sick.replica.status().leader());
+            assertTrue(sick.replica.isImpaired());
+        }
+    }
+
     @Test
     void theDigestsOfRecentEntriesAreKnown() {
         DigestHistory history = new DigestHistory();
