@@ -3,6 +3,7 @@ package dev.quorate.rig.cli;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.conformance.model.Folders;
 import dev.quorate.core.NodeId;
 import dev.quorate.rig.processes.ChildProcess;
 import dev.quorate.rig.processes.LocalServer;
@@ -11,7 +12,9 @@ import dev.quorate.rig.processes.QuorateProgram;
 import dev.quorate.server.Server;
 import dev.quorate.server.ServerConfig;
 import dev.quorate.server.admin.Addresses;
+import dev.quorate.server.cli.ServerCommands;
 import dev.quorate.suite.cli.Run;
+import dev.quorate.testing.Await;
 import dev.quorate.testing.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -24,6 +27,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +110,42 @@ class ServeCommandTest {
                 .assertEnds(2, "contains a cluster of 1, not of 2");
     }
 
+    /** Other servers may have been added by hand, and still have the data. */
+    @Tag("long")
+    @Test
+    void aLocalClusterIsFoundedOnce() throws IOException {
+        Path data = folder.resolve("data");
+        List<Integer> ports = Ports.free(3);
+        List<String> serve = List.of(
+                "serve",
+                "--local=1",
+                "--data=" + data,
+                "--port=" + ports.get(0),
+                "--etcd=" + ports.get(1),
+                "--http=" + ports.get(2));
+        List<String> command = ChildProcess.java(
+                ChildProcess.SHORT_LIVED, System.getProperty("java.class.path"), ServerCommands.class.getName(), serve);
+        for (String expected : List.of("server 1 is the leader", "now all its data folders are empty")) {
+            try (ChildProcess cluster = new ChildProcess("local", command, folder.resolve("log"))) {
+                cluster.start();
+                Await.until(
+                        expected,
+                        Duration.ofMinutes(2),
+                        () -> cluster.printed().toString().contains(expected));
+                cluster.pid().flatMap(ProcessHandle::of).ifPresent(ProcessHandle::destroy);
+                Await.until("it has stopped its server", () -> !cluster.isRunning());
+            }
+            Folders.delete(data.resolve("1"));
+        }
+    }
+
+    @Test
+    void theLastFolderOfALocalClusterIsNoClusterOfOne() throws IOException {
+        Files.createDirectories(folder.resolve("3"));
+        Run.of("serve", "--local", "2", "--port", String.valueOf(free()), "--data", folder.toString())
+                .assertEnds(2, "contains a cluster of 3, not of 2");
+    }
+
     /** The script {@code quorate} hides a failure of this run. Commands would only start more slowly. */
     @Tag("long")
     @Test
@@ -139,7 +179,7 @@ class ServeCommandTest {
     }
 
     private static int free() throws IOException {
-        return Ports.free(2).get(0);
+        return Ports.free(6).get(0);
     }
 
     @Test

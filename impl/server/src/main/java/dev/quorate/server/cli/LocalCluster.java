@@ -19,9 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -74,8 +76,20 @@ final class LocalCluster {
         return isZooKeeper ? "--zookeeper" : "--etcd";
     }
 
+    private Path folder(int id) {
+        return data.resolve(String.valueOf(id));
+    }
+
     private Path log(int id) {
         return data.resolve(id + ".log");
+    }
+
+    /**
+     * The file that says that a cluster of this size was founded here. Suppose that it was grown by hand, and the folders of
+     * its first servers are emptied. Without this file, the same command would found a second cluster.
+     */
+    private Path mark(int size) {
+        return data.resolve("cluster-of-" + size);
     }
 
     /**
@@ -122,12 +136,15 @@ final class LocalCluster {
     private boolean makeFolder() {
         try {
             Files.createDirectories(data);
-            long found = IntStream.rangeClosed(1, MAX_SERVERS)
-                    .filter(id -> Files.isDirectory(data.resolve(String.valueOf(id))))
-                    .count();
+            int found = highest(this::mark).orElse(highest(this::folder).orElse(0));
             if (found != 0 && found != ids.size()) {
                 throw new UsageException("--data " + data + ": contains a cluster of " + found + ", not of "
                         + ids.size() + "; use another folder, or --local " + found);
+            } else if (Files.exists(mark(found))
+                    && ids.stream().map(this::folder).allMatch(LocalCluster::isEmpty)) {
+                throw new UsageException("--data " + data + ": a cluster was founded here, and now all its data folders"
+                        + " are empty. Bring them back. Or, for a new cluster, stop all servers that you have added,"
+                        + " and use another folder");
             }
             return found > 0;
         } catch (FileAlreadyExistsException e) {
@@ -137,11 +154,23 @@ final class LocalCluster {
         }
     }
 
+    /** The highest number whose file or folder exists. */
+    private static OptionalInt highest(IntFunction<Path> path) {
+        return IntStream.rangeClosed(1, MAX_SERVERS)
+                .filter(number -> Files.exists(path.apply(number)))
+                .max();
+    }
+
+    private static boolean isEmpty(Path folder) {
+        String[] files = folder.toFile().list();
+        return files == null ? Files.notExists(folder) : files.length == 0;
+    }
+
     /** The arguments of {@code quorate} that run a server. */
     private List<String> arguments(int id, List<String> options) {
         List<String> arguments = new ArrayList<>(List.of("serve", "--id", String.valueOf(id)));
         arguments.addAll(List.of("--cluster", addresses(each -> each + "=" + peerAddress(each))));
-        arguments.addAll(List.of("--data", data.resolve(String.valueOf(id)).toString(), "--protocol", protocol));
+        arguments.addAll(List.of("--data", folder(id).toString(), "--protocol", protocol));
         arguments.addAll(options);
         arguments.addAll(List.of("--http", String.valueOf(ports(id).http)));
         arguments.addAll(List.of(clientsOption(), String.valueOf(ports(id).clients)));
@@ -228,9 +257,9 @@ final class LocalCluster {
     }
 
     /** Reports leaders and ended servers. If one ends before the first leader, the others are stopped. */
-    private int watch(AdminClient client, List<String> options) {
+    private int watch(AdminClient client, List<String> options) throws IOException {
         long complain = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        boolean isFounded = false;
+        boolean isFounded = Files.exists(mark(ids.size()));
         boolean hasBegun = false;
         boolean needsLeader = true;
         for (; !running.isEmpty(); client.pause(LOOK_MILLIS)) {
@@ -249,8 +278,11 @@ final class LocalCluster {
                 running.remove(ended.get());
                 needsLeader = true;
             }
-            isFounded = isFounded || hasBegun || client.foundIfNew(Addresses.parse(peerAddress(1)));
             Optional<Integer> leader = needsLeader ? leader(client) : Optional.empty();
+            if (!isFounded && (leader.isPresent() || client.foundIfNew(Addresses.parse(peerAddress(1))))) {
+                Files.writeString(mark(ids.size()), "`quorate serve --local` founds no other cluster here.\n");
+                isFounded = true;
+            }
             if (leader.isPresent()) {
                 leader.ifPresent(hasBegun ? this::announce : this::greet);
                 hasBegun = true;
