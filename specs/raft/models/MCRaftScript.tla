@@ -68,7 +68,7 @@ Plan ==
     /\ network' = network \ done
     /\ LET waiting == {m \in network \ (done \cup late) : m.type \notin Steps[at].slow}
        IN  IF waiting = {} THEN Proceed ELSE Pass(CHOOSE m \in waiting : TRUE)
-    /\ event' = Pause
+    /\ event' = [type |-> "Plan"]   \* not Pause: the engine takes the same constant twice for no event
     /\ UNCHANGED <<nodes, committed, reading>>
 
 \* The event that is due happens.

@@ -43,6 +43,9 @@ final class SpecMutation {
     /** How many mutants each model has noticed. The next mutant is checked first where others were noticed. */
     private final Map<Model, AtomicInteger> noticed = new ConcurrentHashMap<>();
 
+    /** Why the engine refuses a model without a mutant; empty if it does not. */
+    private final Map<Model, String> refusals = new ConcurrentHashMap<>();
+
     /** @param folder where results are kept, to continue from them */
     SpecMutation(String spec, Catalog catalog, Optional<Path> folder, Consumer<String> progress) {
         this.catalog = catalog;
@@ -112,14 +115,10 @@ final class SpecMutation {
                     Files.copy(model.module(), root);
                 }
                 Optional<StepChecker> code = code(model);
-                StepEngine.Answer answer = StepEngine.check(new StepEngine.Task(
-                        at(root, model),
-                        catalog.library(),
-                        code.map(StepChecker::kind),
-                        Optional.empty(),
-                        states(model) + ENOUGH,
-                        OptionalInt.empty(),
-                        line -> {}));
+                StepEngine.Answer answer = search(at(root, model), code);
+                if (answer.result().isEmpty()) {
+                    checkUnchanged(model, code);
+                }
                 if (answer.result().isEmpty() || answer.result().get().verdict() == Verdict.VIOLATED) {
                     noticed.get(model).incrementAndGet();
                     return Optional.empty();
@@ -140,6 +139,26 @@ final class SpecMutation {
             throw new UncheckedIOException("cannot write a temporary module", e);
         } finally {
             delete(folder);
+        }
+    }
+
+    private StepEngine.Answer search(Model model, Optional<StepChecker> code) {
+        return StepEngine.check(new StepEngine.Task(
+                model,
+                catalog.library(),
+                code.map(StepChecker::kind),
+                Optional.empty(),
+                states(model) + ENOUGH,
+                OptionalInt.empty(),
+                line -> {}));
+    }
+
+    /** A model that the engine always refuses would seem to notice every mutant. */
+    private void checkUnchanged(Model model, Optional<StepChecker> code) {
+        String refusal =
+                refusals.computeIfAbsent(model, any -> search(model, code).refusal());
+        if (!refusal.isEmpty()) {
+            throw new BadInputException(model + ": mutants need the engine, which refuses this model: " + refusal);
         }
     }
 

@@ -1,10 +1,13 @@
 package dev.quorate.rig.mutants;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.quorate.conformance.engine.StepEngine;
 import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.conformance.transition.SpecSteps;
 import dev.quorate.rig.cli.Rig;
 import dev.quorate.rig.mutants.Mutation.Survivor;
 import dev.quorate.rig.mutants.Mutation.Target;
@@ -44,6 +47,14 @@ class MutationTest {
     @Test
     void theModelsOfASmallSpecNoticeItsMutants() {
         theModelsOfASpecNoticeItsMutants("dns-cache");
+    }
+
+    /** Mutants need the engine. Other commands fall back to TLC, and are only slower. */
+    @Tag("long")
+    @Test
+    void theEngineRecordsTheStepsOfRaftsScripts() {
+        assertDoesNotThrow(() -> StepEngine.steps(
+                Repository.model("raft-complete/pairs"), Repository.CATALOG.library(), SpecSteps.Kind.PROTOCOL));
     }
 
     /** Nothing is explained here, so this also checks the mutants of the code. */
