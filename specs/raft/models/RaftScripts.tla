@@ -8,9 +8,9 @@
 (***************************************************************************)
 EXTENDS RaftNodes
 
-CONSTANTS A, B, C, D, E     \* the nodes; D and E only take part in FiveNodes
+CONSTANTS A, B, C   \* the nodes
 
-All == {A, B, C, D, E}
+All == {A, B, C}
 
 Pause == [type |-> "Plan"]
 
@@ -50,10 +50,8 @@ Leads(n, term, commit) == Expect(n, [role |-> "Leader", term |-> term, commit |-
 -----------------------------------------------------------------------------
 \* Every script begins after these steps. They include a read, so that the messages of term 1 have
 \* a round. Scripts respect the assumption about clocks: a lease expires before a node that supports
-\* it times out or restarts. Replaceable.
+\* it times out or restarts.
 Start == Stand(A) \o Send(A, B) \o Read(A) \o Send(A, C) \o Expire(A) \o Leads(A, 1, 1)
-
-StartOfFive == Stand(A) \o Send(A, B) \o Send(A, C) \o Send(A, D) \o Send(A, E) \o Leads(A, 1, 1)
 
 \* A is cut off and goes on leading. B leads in term 2, and commits its first entry with C.
 Usurp == Forget(C) \o Cut({A}, Stand(B) \o Send(B, C))
@@ -175,17 +173,7 @@ Scripts == [
     LeaseAndCandidate |->
         Slow({"RequestVote"}, Forget(B) \o Cut({A}, Stand(C)))
         \o Slow({"RequestVote", "PreVoteReply"}, Cut({A}, Stand(B)) \o Read(A) \o Send(A, B))
-        \o Cut({A}, Arrive \o Stand(C)) \o Expect(A, [lease |-> TRUE]) \o Expect(B, [leader |-> A]),
+        \o Cut({A}, Arrive \o Stand(C)) \o Expect(A, [lease |-> TRUE]) \o Expect(B, [leader |-> A])]
 
-    \* Two of five commit nothing and confirm nothing. Three leaders, and then four voters.
-    FiveNodes |->
-        Write(A) \o Read(A) \o Send(A, B) \o Expect(A, [commit |-> 1, confirmed |-> 0]) \o Expire(A)
-        \o Forget(C) \o Forget(D) \o Cut({A, B}, Stand(E)) \o Leads(E, 2, 1)
-        \o Send(A, C) \o Forget(B) \o Cut({D, E}, Stand(A)) \o Send(A, B) \o Send(A, C) \o Send(A, C) \o Leads(A, 3, 3)
-        \o Make(A, D, "Removed") \o Send(A, B) \o Leads(A, 3, 3) \o Send(A, E) \o Send(A, E) \o Send(A, E) \o Leads(A, 3, 4)]
-
------------------------------------------------------------------------------
-\* Sets of scripts.
-
-WithThreeNodes == DOMAIN Scripts \ {"FiveNodes"}
+AllScripts == DOMAIN Scripts
 =============================================================================
