@@ -21,6 +21,8 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.statistics.Statistics;
 
 class ItfProperties {
+    private static final int MAX_STATES = 4;
+
     @Property(tries = 200)
     void printingAndParsingIsLossless(@ForAll("traces") Trace trace) {
         String text = Itf.print(trace);
@@ -66,27 +68,28 @@ class ItfProperties {
         return Arbitraries.of("", "{", "}", "[", "]", "\"", ",", ":", "0", "-", "null", "#", "{\"#set\": 1}");
     }
 
+    /** Without {@code flatAs}: jqwik would build new generators for each try, and its cache of them gets ever slower. */
     @Provide
     Arbitrary<Trace> traces() {
         return Combinators.combine(
                         Arbitraries.of(List.of("x"), List.of("nodes", "network")),
-                        Arbitraries.integers().between(1, 4),
-                        Arbitraries.maps(Values.names(), Values.distinct()).ofMaxSize(2))
-                .flatAs((variables, length, constants) -> Combinators.combine(
-                                Values.distinct().list().ofSize(length * variables.size()),
-                                Values.distinct().list().ofSize(length),
-                                Arbitraries.integers().between(-1, length - 1),
-                                Arbitraries.integers().between(0, length - 1))
-                        .as((values, events, loop, refusedAt) -> new Trace(
-                                new Trace.Header(
-                                        "raft",
-                                        "a-model",
-                                        "a \"quoted\" trace",
-                                        constants,
-                                        refusedAt == 0 ? OptionalInt.empty() : OptionalInt.of(refusedAt)),
-                                variables,
-                                states(variables, values, events),
-                                loop < 0 ? OptionalInt.empty() : OptionalInt.of(loop))));
+                        Arbitraries.maps(Values.names(), Values.distinct()).ofMaxSize(2),
+                        Values.distinct().list().ofSize(2 * MAX_STATES),
+                        Values.distinct().list().ofMinSize(1).ofMaxSize(MAX_STATES),
+                        Arbitraries.integers().between(-1, MAX_STATES - 1),
+                        Arbitraries.integers().between(0, MAX_STATES - 1))
+                .as((variables, constants, values, events, loop, refusedAt) -> new Trace(
+                        new Trace.Header(
+                                "raft",
+                                "a-model",
+                                "a \"quoted\" trace",
+                                constants,
+                                refusedAt == 0 || refusedAt >= events.size()
+                                        ? OptionalInt.empty()
+                                        : OptionalInt.of(refusedAt)),
+                        variables,
+                        states(variables, values, events),
+                        loop < 0 ? OptionalInt.empty() : OptionalInt.of(loop % events.size())));
     }
 
     private static List<Trace.State> states(List<String> variables, List<Value> values, List<Value> events) {

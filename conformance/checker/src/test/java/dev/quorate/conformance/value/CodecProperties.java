@@ -18,6 +18,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tuple;
 import net.jqwik.api.statistics.Statistics;
 
 class CodecProperties {
@@ -63,11 +64,12 @@ class CodecProperties {
                         Arbitraries.maps(Arbitraries.integers().between(0, 3), Arbitraries.of(Access.values()))
                                 .ofMaxSize(3),
                         Arbitraries.maps(Values.names(), Arbitraries.integers()).ofMaxSize(2),
-                        entries().list().ofMaxSize(2).list().ofMaxSize(2))
-                .flatAs((clock, access, votes, next, slots, counts, logs) -> Combinators.combine(
-                                atoms().optional(), messages().set().ofMaxSize(2))
-                        .as((leader, inbox) ->
-                                new State(clock, access, votes, next, slots, counts, logs, leader, inbox)));
+                        entries().list().ofMaxSize(2).list().ofMaxSize(2),
+                        // jqwik combines at most eight.
+                        Combinators.combine(atoms().optional(), messages().set().ofMaxSize(2))
+                                .as(Tuple::of))
+                .as((clock, access, votes, next, slots, counts, logs, rest) ->
+                        new State(clock, access, votes, next, slots, counts, logs, rest.get1(), rest.get2()));
     }
 
     @Provide

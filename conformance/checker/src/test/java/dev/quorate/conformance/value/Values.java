@@ -2,6 +2,8 @@ package dev.quorate.conformance.value;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 
@@ -31,8 +33,16 @@ public final class Values {
         return Arbitraries.strings().withChars(CHARACTERS.toCharArray()).ofMaxLength(5);
     }
 
+    /**
+     * One generator for each depth, with edge cases mixed in. Left to itself, jqwik lists as many edge cases as there are
+     * tries, at every level.
+     */
     private static Arbitrary<Value> values(Arbitrary<String> strings) {
-        return Arbitraries.recursive(() -> leaves(strings), Values::nested, 0, 3);
+        return Arbitraries.oneOf(Stream.iterate(
+                        leaves(strings),
+                        part -> Arbitraries.fromGenerator(nested(part).generator(1000, true)))
+                .limit(4)
+                .collect(Collectors.toList()));
     }
 
     private static Arbitrary<Value> leaves(Arbitrary<String> strings) {
