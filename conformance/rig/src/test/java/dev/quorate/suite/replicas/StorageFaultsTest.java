@@ -48,7 +48,10 @@ class StorageFaultsTest {
             disk.plan(disk.steps() + 4, DiskFault.FAILURE);
             assertThrows(DiskException.class, () -> open(disk));
             disk.boot();
+            // Without any room, the cut cannot be repeated.
+            disk.limitTo(disk.usedBytes());
             Storage storage = open(disk);
+            disk.limitTo(Long.MAX_VALUE);
             assertEquals(0, storage.recovered().tornBytes(), "it is seen as cut off");
             sync(storage, "5");
             disk.crash(DiskFault.POWER_LOSS);

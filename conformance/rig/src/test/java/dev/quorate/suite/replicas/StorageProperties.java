@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -68,6 +69,20 @@ class StorageProperties {
                 at += 1 + random.nextInt(6);
             }
             told(run, actions, plan.toString());
+        }
+    }
+
+    /** The disk is full in the middle of a batch, and the fsync after its removal fails. */
+    @Example
+    void recordsThatARecoveryHasNotFoundDoNotReturn() {
+        List<Action> actions = List.of(new Append(8), new Append(150), new Sync());
+        for (long seed = 0; seed < 100; seed++) {
+            for (long step = 1; step <= 30; step++) {
+                StorageRun run = new StorageRun(seed);
+                run.disk.plan(step, DiskFault.FULL);
+                run.disk.plan(step + 2, DiskFault.FAILURE);
+                told(run, actions, step + " FULL, " + (step + 2) + " FAILURE");
+            }
         }
     }
 

@@ -75,6 +75,8 @@ record FolderOpening(long number, Recovery recovery, Segment segment) {
         try {
             if (tail.tornBytes() > 0) {
                 segment.cut();
+            } else {
+                segment.cutAgain();
             }
             segment.rewrite(tail.batchStart());
             return segment;

@@ -104,6 +104,21 @@ public final class Segment implements Closeable {
     }
 
     /**
+     * Repeats a cut, if the file ends with its last record. Suppose that the fsync after the cut has failed. The file looks
+     * short, but the records that were cut off could return after a power failure. A file must grow before it can be cut.
+     */
+    void cutAgain() throws IOException {
+        if (filled == end) {
+            try {
+                file.write(ZEROS.duplicate().limit(1), end);
+            } catch (NoSpaceException full) {
+                // A server must be able to start on a full disk.
+            }
+            cut();
+        }
+    }
+
+    /**
      * Writes existing data again from a position on, and waits for the disk. After a failed fsync, a file system may
      * still show data that never reached the disk, and treat it as written. Only writing it again makes it durable.
      */
