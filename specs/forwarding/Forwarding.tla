@@ -114,7 +114,7 @@ NoReads ==
 NoDuties ==
     [held     |-> {},       \* the questions that have arrived, and are not heard yet
      heard    |-> {},       \* the signs of life since the last Look
-     renewing |-> {},       \* the sessions whose renewal was proposed since the last Look
+     renewing |-> {},       \* the sessions in the renewal that may be on its way
      timers   |-> <<>>]     \* for each session: [stamp, since when it is silent, whether it is ending]
 
 InitialNode ==
@@ -303,19 +303,20 @@ Restart(n, life) ==
 \* The actions of a leader.
 
 \* The leader takes the signs of life in the questions, and asks the log whether it still leads.
-\* Sessions that the log has as silent are renewed first. Safe because no decision against the others
-\* can take effect, and their timers start again. See NoDecisionAgainstAPromise.
+\* Sessions that the log has as silent are renewed first, by one entry at a time. Safe because no
+\* decision against the others can take effect, and their timers start again. See
+\* NoDecisionAgainstAPromise.
 Hear(n) ==
     LET s == nodes[n]
         v == Seen(n)
         ready == {q \in s.duties.held : s.leader = n /\ CanHear(s, v, q)}
-        renew == {x \in UNION {q.signs : q \in s.duties.held} \ s.duties.renewing :
-                     s.leader = n /\ IsKeeper(s, v) /\ NeedsRenewal(v, x)}
+        mayRenew == s.leader = n /\ IsKeeper(s, v) /\ s.duties.renewing \cap Silent(v) = {}
+        renew == {x \in UNION {q.signs : q \in s.duties.held} : mayRenew /\ NeedsRenewal(v, x)}
         t == [s EXCEPT !.duties.held = @ \ ready, !.duties.heard = @ \cup UNION {q.signs : q \in ready},
-                       !.duties.renewing = @ \cup renew]
+                       !.duties.renewing = IF mayRenew THEN renew ELSE @]
         Left(x) == Timed(t, v, x, FALSE).since + v.sessions[x].timeout - now
     IN  Step(n, t, {Confirm(q, v.keeper.number, [x \in q.wanted \cap DOMAIN v.sessions |-> Left(x)]) : q \in ready}
-                      \cup {Decide(Renew(v.keeper.number, x)) : x \in renew})
+                      \cup (IF renew = {} THEN {} ELSE {Decide(Renew(v.keeper.number, renew))}))
 
 \* The log has confirmed the read c, so the leader answers. Safe because the node has applied all
 \* that was committed before, and any later keeper starts its timers after the signs of life. See
@@ -330,14 +331,13 @@ Confirmed(n, c) ==
 \* OnlyTheKeeperDecides.
 Look(n, paused, chores) ==
     LET s == nodes[n]
-        t == [s EXCEPT !.duties.heard = {}, !.duties.renewing = {}]
         v == Seen(n)
         timers == [x \in DOMAIN v.sessions |-> Timed(s, v, x, paused)]
         silent == {x \in DOMAIN timers : timers[x].ending /\ ~IsEnding(s, v, x)}
     IN  IF s.leader # n THEN Step(n, s, {})
         ELSE IF ~IsKeeper(s, v)
-        THEN Step(n, [t EXCEPT !.duties.timers = <<>>], {Decide(TakeOver(v.keeper.number + 1, s.term))})
-        ELSE Step(n, [t EXCEPT !.duties.timers = timers],
+        THEN Step(n, [s EXCEPT !.duties = [NoDuties EXCEPT !.held = s.duties.held]], {Decide(TakeOver(v.keeper.number + 1, s.term))})
+        ELSE Step(n, [s EXCEPT !.duties.heard = {}, !.duties.timers = timers],
                   {Decide(Expire(v.keeper.number, x, timers[x].stamp)) : x \in silent}
                       \cup {Decide(Chore(v.keeper.number, c)) : c \in Range(chores)})
 

@@ -53,8 +53,8 @@ Expire(keeper, session, stamp) == [type |-> "Expire", keeper |-> keeper, session
 \* The keeper with this number advances the clock of the state.
 Checkpoint(keeper, clock) == [type |-> "Checkpoint", keeper |-> keeper, clock |-> clock]
 
-\* The keeper with this number has received its first sign of life of a session.
-Renew(keeper, session) == [type |-> "Renew", keeper |-> keeper, session |-> session]
+\* The keeper with this number has received its first sign of life of these sessions.
+Renew(keeper, sessions) == [type |-> "Renew", keeper |-> keeper, sessions |-> sessions]
 
 \* The keeper with this number tidies up: it deletes an unused znode, or compacts etcd's history.
 Chore(keeper, command) == [type |-> "Chore", keeper |-> keeper, command |-> command]
@@ -92,7 +92,7 @@ IsValid(d, v) ==
     CASE d.type = "TakeOver"   -> IsNextKeeper(d, v)
       [] d.type = "Expire"     -> IsOfKeeper(d, v) /\ HasStamp(v, d.session, d.stamp)
       [] d.type = "Checkpoint" -> IsOfKeeper(d, v) /\ d.clock > v.silences.clock
-      [] d.type = "Renew"      -> IsOfKeeper(d, v) /\ d.session \in Silent(v)
+      [] d.type = "Renew"      -> IsOfKeeper(d, v) /\ d.sessions \cap Silent(v) # {}
       [] d.type = "Chore"      -> IsOfKeeper(d, v)
 
 \* Whether a command takes effect: not twice, and not before the one that it follows. Replaceable.
@@ -101,15 +101,15 @@ IsDue(c, state) == c \notin state.done /\ \A pair \in Follows : pair[1] = c => p
 \* The state after entry e has taken effect at index i.
 After(state, e, i) ==
     LET ids == DOMAIN state.sessions
-        renewed == [state EXCEPT !.silences.since = [x \in Silent(state) \ {e.session} |-> @[x]]]
+        Renewed(xs) == [state EXCEPT !.silences.since = [x \in Silent(state) \ xs |-> @[x]]]
     IN  CASE e.type = "Request"    -> [state EXCEPT !.done = @ \cup {e.command}]
-          [] e.type = "Open"       -> [renewed EXCEPT !.sessions = [x \in ids \cup {e.session} |->
+          [] e.type = "Open"       -> [Renewed({e.session}) EXCEPT !.sessions = [x \in ids \cup {e.session} |->
                                           IF x = e.session THEN [stamp |-> i, timeout |-> Timeout] ELSE @[x]]]
-          [] e.type \in {"Close", "Expire"} -> [renewed EXCEPT !.sessions = [x \in ids \ {e.session} |-> @[x]]]
+          [] e.type \in {"Close", "Expire"} -> [Renewed({e.session}) EXCEPT !.sessions = [x \in ids \ {e.session} |-> @[x]]]
           [] e.type = "TakeOver"   -> [state EXCEPT !.keeper = [number |-> e.keeper, term |-> e.term],
                                                     !.silences.since = [x \in ids |-> state.silences.clock - Silence(state, x)]]
           [] e.type = "Checkpoint" -> [state EXCEPT !.silences.clock = e.clock]
-          [] e.type = "Renew"      -> renewed
+          [] e.type = "Renew"      -> Renewed(e.sessions)
           [] e.type = "Chore"      -> state
 
 -----------------------------------------------------------------------------

@@ -28,7 +28,7 @@ forwarding/deposed-leader:
   with: Options = {"Look", "AskLate"}  IsOfKeeper <- Always  INVARIANT SessionsLast
   violates: SessionsLast
   size: medium
-  distinct: 22677
+  distinct: 20124
   depth: 19
 
 forwarding/expires:
@@ -67,7 +67,7 @@ forwarding/heard-by-former-keeper:
   with: IsStillHeard <- Always  INVARIANT NoDecisionAgainstAPromise
   violates: NoDecisionAgainstAPromise
   size: medium
-  distinct: 94069
+  distinct: 85262
   depth: 23
 
 forwarding/heard-too-late:

@@ -1,6 +1,7 @@
 package dev.quorate.forwarding;
 
 import dev.quorate.core.Command;
+import java.util.Set;
 
 /**
  * A log entry that a leader makes by itself. It may be committed long after that leader was deposed, so it takes effect
@@ -19,8 +20,8 @@ public sealed interface Decision {
     /** Advances the clock of {@link View.Silences} to this reading. */
     record Checkpoint(long keeper, long clock) implements Decision {}
 
-    /** Ends the silence of a session. */
-    record Renew(long keeper, long session) implements Decision {}
+    /** Ends the silence of sessions. */
+    record Renew(long keeper, Set<Long> sessions) implements Decision {}
 
     /** A command that tidies up, such as one that deletes an unused znode. */
     record Chore(long keeper, Command command) implements Decision {}

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.pcollections.HashTreePSet;
 import org.pcollections.PSet;
 
@@ -51,6 +52,9 @@ import org.pcollections.PSet;
  * {@code v} is what it knows of the replicated state.
  */
 public final class Forwarding implements Protocol<Node, Event, Message> {
+    /** So many ids fit into a log entry. The others wait for the next one. */
+    private static final int MAX_RENEWED = 50_000;
+
     private final long contactTimeout;
 
     /** @param contactTimeout how long a server without contact to a leader serves its clients, in the unit of the clock */
@@ -101,7 +105,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         } else if (d instanceof Checkpoint c) {
             return isOfKeeper(d, v) && c.clock() > v.silences().clock();
         } else if (d instanceof Renew r) {
-            return isOfKeeper(d, v) && v.silences().since().containsKey(r.session());
+            return isOfKeeper(d, v) && isAnySilent(v, r.sessions());
         }
         return isOfKeeper(d, v) && (!(d instanceof Expire e) || hasStamp(v, e.session(), e.stamp()));
     }
@@ -127,6 +131,10 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
     private static boolean hasStamp(View v, long x, long stamp) {
         Session session = v.sessions().get(x);
         return session != null && session.stamp() == stamp;
+    }
+
+    private static boolean isAnySilent(View v, Set<Long> sessions) {
+        return sessions.stream().anyMatch(v.silences().since()::containsKey);
     }
 
     private static Set<Message> toLeader(NodeId n, Node s, List<Command> commands) {
@@ -181,6 +189,15 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
      */
     private static boolean needsRenewal(View v, long x) {
         return v.silences().since().containsKey(x);
+    }
+
+    private static Set<Long> toRenew(View v, Set<Question> held) {
+        return persistent(held.stream()
+                .flatMap(q -> q.signs().stream())
+                .filter(x -> needsRenewal(v, x))
+                .distinct()
+                .limit(MAX_RENEWED)
+                .collect(Collectors.toSet()));
     }
 
     /** A sign of life waits while a decision against it can take effect: a predecessor's, its own, or a successor's. */
@@ -329,30 +346,33 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
 
     // The actions of a leader.
 
-    /** The leader takes the signs of life in the questions, and asks the log whether it still leads. */
+    /**
+     * The leader takes the signs of life in the questions, and asks the log whether it still leads. Only one renewal is on
+     * its way at a time. With one for each session, 20,000 clients would fill the log after each change of leader.
+     */
     private static Step<Node, Message> hear(NodeId n, Node s, long now, View v) {
         if (!s.leader().equals(Optional.of(n))) {
             return Step.to(s);
         }
         List<Question> ready =
                 s.duties().held().stream().filter(q -> canHear(s, v, q)).toList();
+        boolean mayRenew = isKeeper(s, v) && !isAnySilent(v, s.duties().renewing());
+        if (ready.isEmpty() && !mayRenew) {
+            return Step.to(s);
+        }
         Set<Question> held = new LinkedHashSet<>(s.duties().held());
         PSet<Long> heard = persistent(s.duties().heard());
         for (Question q : ready) {
             held.remove(q);
             heard = heard.plusAll(q.signs());
         }
-        List<Long> renew = held.stream()
-                .flatMap(q -> q.signs().stream())
-                .filter(x -> isKeeper(s, v)
-                        && needsRenewal(v, x)
-                        && !s.duties().renewing().contains(x))
-                .toList();
-        Set<Long> renewing = persistent(s.duties().renewing()).plusAll(renew);
+        Set<Long> renewing = mayRenew ? toRenew(v, held) : s.duties().renewing();
         Node t = s.with(new Duties(
                 Collections.unmodifiableSet(held), heard, renewing, s.duties().timers()));
         Set<Message> toLog = new LinkedHashSet<>();
-        renew.forEach(x -> toLog.add(new Decide(new Renew(v.keeper().number(), x))));
+        if (mayRenew && !renewing.isEmpty()) {
+            toLog.add(new Decide(new Renew(v.keeper().number(), renewing)));
+        }
         for (Question q : ready) {
             Map<Long, Long> remaining = new HashMap<>();
             for (long x : q.wanted()) {
@@ -393,8 +413,9 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         } else {
             due.add(new Decide(new TakeOver(keeper + 1, s.term())));
         }
+        Set<Long> renewing = isKeeper(s, v) ? s.duties().renewing() : Set.of();
         return new Step<>(
-                s.with(new Duties(s.duties().held(), Set.of(), Set.of(), Collections.unmodifiableMap(timers))), due);
+                s.with(new Duties(s.duties().held(), Set.of(), renewing, Collections.unmodifiableMap(timers))), due);
     }
 
     /** The keeper tells the log how far the timers of the silent sessions have come. */

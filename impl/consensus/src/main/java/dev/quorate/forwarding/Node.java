@@ -43,7 +43,7 @@ public record Node(
      *
      * @param held the questions that have arrived, and are not heard yet
      * @param heard the signs of life since the last {@link Event.Look}
-     * @param renewing the sessions whose renewal was proposed since then
+     * @param renewing the sessions in the renewal that may be on its way
      * @param timers for each session
      */
     public record Duties(Set<Message.Question> held, Set<Long> heard, Set<Long> renewing, Map<Long, Timer> timers) {

@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Step;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The models have one session. This is about two. */
+/** The models have one session. This is about more. */
 class ForwardingTest {
     private static final NodeId LEADER = new NodeId("1");
     private static final NodeId FOLLOWER = new NodeId("2");
@@ -44,5 +45,29 @@ class ForwardingTest {
         assertEquals(
                 List.of(new Message.Decide(new Decision.Expire(1, 1, 1))),
                 sent.stream().filter(Message.Decide.class::isInstance).toList());
+    }
+
+    @Test
+    void manySessionsAreRenewedByFewEntries() {
+        Map<Long, View.Session> sessions = new HashMap<>();
+        Map<Long, Long> silent = new HashMap<>();
+        for (long x = 0; x < 60_000; x++) {
+            sessions.put(x, new View.Session(x, 100));
+            silent.put(x, 0L);
+        }
+        View view = new View(5, new View.Keeper(1, 1), sessions, new View.Silences(0, silent));
+        take(new Event.Learn(LEADER, Optional.of(LEADER), 1));
+        take(new Event.Receive(LEADER, new Message.Question(FOLLOWER, LEADER, 7, 1, sessions.keySet(), Set.of())));
+        for (int size : List.of(50_000, 10_000)) {
+            take(new Event.Hear(LEADER, 0, view));
+            take(new Event.Look(LEADER, 0, view, false, List.of()));
+            take(new Event.Hear(LEADER, 0, view));
+            assertEquals(1, sent.size());
+            Set<Long> renewed = ((Decision.Renew) ((Message.Decide) sent.remove(0)).decision()).sessions();
+            assertEquals(size, renewed.size());
+            renewed.forEach(silent::remove);
+        }
+        take(new Event.Hear(LEADER, 0, view));
+        assertEquals(Message.Confirm.class, sent.get(0).getClass());
     }
 }

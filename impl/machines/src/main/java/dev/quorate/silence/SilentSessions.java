@@ -40,6 +40,15 @@ public record SilentSessions(long clock, PSortedMap<Long, Long> since, long dige
                 : new SilentSessions(clock, since.plus(session, begun), digest + hash(session, begun));
     }
 
+    /** Ends the silence of these sessions. */
+    public SilentSessions withoutAll(Set<Long> sessions) {
+        SilentSessions rest = this;
+        for (long session : sessions) {
+            rest = rest.without(session);
+        }
+        return rest;
+    }
+
     /** Ends the silence of a session, if it is silent. */
     public SilentSessions without(long session) {
         return since.containsKey(session)

@@ -98,7 +98,7 @@ public interface ClientMachine<C, A, S> extends Machine<S, Executed<C, A>> {
         } else if (decision.get() instanceof Decision.Checkpoint checkpoint) {
             return execute(withSilent(state, silent -> silent.at(checkpoint.clock())), nothing());
         } else if (decision.get() instanceof Decision.Renew renew) {
-            return execute(withSilent(state, silent -> silent.without(renew.session())), nothing());
+            return execute(withSilent(state, silent -> silent.withoutAll(renew.sessions())), nothing());
         } else if (decision.get() instanceof Decision.Expire expire) {
             return execute(state, expiry(state, expire.session()));
         }

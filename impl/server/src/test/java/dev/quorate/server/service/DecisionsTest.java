@@ -143,7 +143,7 @@ class DecisionsTest {
         log.decide(new Decision.Checkpoint(3, 40));
         log.decide(new Decision.Checkpoint(2, 60));
         assertEquals(new View.Silences(50, Map.of(SESSION, 0L)), log.view().silences());
-        log.decide(new Decision.Renew(3, SESSION));
+        log.decide(new Decision.Renew(3, Set.of(SESSION, -1L)));
         assertEquals(Map.of(), log.view().silences().since());
         log.decide(new TakeOver(4, 13));
         assertEquals(Map.of(SESSION, 50L), log.view().silences().since());
