@@ -131,6 +131,9 @@ class ArchitectureTest {
             .doNotHaveSimpleName("ServerTransition") // Exists only during one step.
             .and()
             .areDeclaredInClassesThat()
+            .doNotHaveSimpleName("SnapshotReader") // Exists only while a snapshot is read.
+            .and()
+            .areDeclaredInClassesThat()
             .doNotHaveSimpleName("Hash") // Exists only while a hash is computed.
             .and()
             .areDeclaredInClassesThat()
