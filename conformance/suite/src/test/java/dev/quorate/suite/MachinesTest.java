@@ -61,7 +61,11 @@ class MachinesTest {
                 "etcd | Compact Done, Compact Failed, DeleteRange Deleted, Expire Done, Expire Failed, Expire Ignored,"
                         + " Grant Failed, Grant Granted, Init, KeepLeases Done, Open Opened, Put Failed, Put Ignored,"
                         + " Put Written, Range Failed, Range Found, Restored, Revoke Done, Revoke Failed, Txn Executed, Txn Failed",
-                "etcd-watches | Advance, Advance Release, Advance Serving, Apply, Apply Abandon, Apply Answer, Ask,"
+                "etcd-watches | Advance, Advance compacted, Advance remains, Advance with progress,"
+                        + " Advance without progress, CatchUp with progress, CatchUp without progress,"
+                        + " FallBehind without progress, Notify with progress, ReadAgain, Watch with progress,"
+                        + " Watch without progress",
+                "forwarding | Advance, Advance Release, Advance Serving, Apply, Apply Abandon, Apply Answer, Ask,"
                         + " Ask Question, Confirmed, Confirmed Confirmation, Decide Checkpoint valid, Decide"
                         + " Checkpoint void, Decide Chore valid, Decide Chore void, Decide Expire valid, Decide"
                         + " Expire void, Decide Renew valid, Decide Renew void, Decide TakeOver valid, Decide"
