@@ -92,6 +92,8 @@ public record Simulated(
             Options again = options.only(run);
             Path file = log.orElseGet(() -> {
                 Path steps = output.resolve("%s-run-%d.ndjson".formatted(binding.spec(), run));
+                // If this fails, the log cannot be opened, and that error names the reason.
+                output.toFile().mkdirs();
                 simulate(binding, again, new Observer<>() {}, Optional.of(steps), progress);
                 return steps;
             });
