@@ -52,7 +52,7 @@ import org.pcollections.PSet;
  * {@code v} is what it knows of the replicated state.
  */
 public final class Forwarding implements Protocol<Node, Event, Message> {
-    /** So many ids fit into a log entry. The others wait for the next one. */
+    /** The most sessions in a renewal, so that it fits into a log entry. The others wait for the next one. */
     private static final int MAX_RENEWED = 50_000;
 
     private final long contactTimeout;
