@@ -202,6 +202,8 @@ public final class ClusterSimulation {
         List<SimulatedClient> writers = cluster.servers.stream()
                 .map(server -> addClient(Workload.ALL, any -> server))
                 .toList();
+        // The faults may have left thousands of writes waiting. Over slow links, they alone would take all the time.
+        demandAWrite();
         SickServers servers =
                 new SickServers(cluster, faults, writers, () -> addClient(Workload.ALL, cluster::anyServer));
         progress = ProgressCheck.check(servers, environment, random.split());
@@ -215,6 +217,10 @@ public final class ClusterSimulation {
         }
         faults.tell("bare majorities", "the faults stop, and only " + Faults.names(left) + " run");
         cluster.advertised = left;
+        demandAWrite();
+    }
+
+    private void demandAWrite() {
         SimulatedClient fresh = addClient(Workload.WRITE_FIRST, cluster::anyServer);
         long start = environment.now();
         if (!environment.await(() -> fresh.writes() > 0, ProgressCheck.TIMEOUTS * ELECTION_TIMEOUT)) {
