@@ -185,6 +185,9 @@ IsEnding(s, v, x) == TimerOf(s, v, x) # None /\ TimerOf(s, v, x).ending
 \* Whether the next keeper would count the time before a sign of life of x as silence. Replaceable.
 NeedsRenewal(v, x) == x \in Silent(v)
 
+\* The Java code takes at most 50,000 of these at a time.
+ToRenew(v, held) == {x \in UNION {q.signs : q \in held} : NeedsRenewal(v, x)}
+
 \* A sign of life waits while a decision against it can take effect: a predecessor's, the leader's own,
 \* or a successor's.
 CanHear(s, v, q) == \A x \in q.signs : IsKeeper(s, v) /\ ~IsEnding(s, v, x) /\ ~NeedsRenewal(v, x)
@@ -310,8 +313,8 @@ Hear(n) ==
     LET s == nodes[n]
         v == Seen(n)
         ready == {q \in s.duties.held : s.leader = n /\ CanHear(s, v, q)}
-        mayRenew == s.leader = n /\ IsKeeper(s, v) /\ s.duties.renewing \cap Silent(v) = {}
-        renew == {x \in UNION {q.signs : q \in s.duties.held} : mayRenew /\ NeedsRenewal(v, x)}
+        mayRenew == s.leader = n /\ IsKeeper(s, v) /\ ~IsAnySilent(v, s.duties.renewing)
+        renew == IF mayRenew THEN ToRenew(v, s.duties.held) ELSE {}
         t == [s EXCEPT !.duties.held = @ \ ready, !.duties.heard = @ \cup UNION {q.signs : q \in ready},
                        !.duties.renewing = IF mayRenew THEN renew ELSE @]
         Left(x) == Timed(t, v, x, FALSE).since + v.sessions[x].timeout - now

@@ -87,12 +87,14 @@ IsOfKeeper(d, v) == d.keeper = v.keeper.number
 \* Whether session x is still the one with this stamp. Replaceable.
 HasStamp(v, x, stamp) == x \in DOMAIN v.sessions /\ v.sessions[x].stamp = stamp
 
+IsAnySilent(v, sessions) == sessions \cap Silent(v) # {}
+
 \* Whether decision d takes effect.
 IsValid(d, v) ==
     CASE d.type = "TakeOver"   -> IsNextKeeper(d, v)
       [] d.type = "Expire"     -> IsOfKeeper(d, v) /\ HasStamp(v, d.session, d.stamp)
       [] d.type = "Checkpoint" -> IsOfKeeper(d, v) /\ d.clock > v.silences.clock
-      [] d.type = "Renew"      -> IsOfKeeper(d, v) /\ d.sessions \cap Silent(v) # {}
+      [] d.type = "Renew"      -> IsOfKeeper(d, v) /\ IsAnySilent(v, d.sessions)
       [] d.type = "Chore"      -> IsOfKeeper(d, v)
 
 \* Whether a command takes effect: not twice, and not before the one that it follows. Replaceable.

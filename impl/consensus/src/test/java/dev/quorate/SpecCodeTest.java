@@ -98,11 +98,18 @@ class SpecCodeTest {
                 arguments(PrimaryBackup.class, List.of("replication/PrimaryBackup.tla"), Set.of("initialNode")),
                 arguments(Gossip.class, List.of("replication/Gossip.tla"), Set.of()),
                 arguments(DnsCache.class, List.of("replication/DnsCache.tla"), Set.of()),
-                // The first three are in ForwardingLog.tla.
+                // The first four are in ForwardingLog.tla.
                 arguments(
                         Forwarding.class,
                         List.of("forwarding/Forwarding.tla"),
-                        Set.of("isNextKeeper", "isOfKeeper", "hasStamp", "persistent", "union", "leading")));
+                        Set.of(
+                                "isNextKeeper",
+                                "isOfKeeper",
+                                "hasStamp",
+                                "isAnySilent",
+                                "persistent",
+                                "union",
+                                "leading")));
     }
 
     @Test
