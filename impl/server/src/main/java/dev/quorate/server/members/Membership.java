@@ -206,6 +206,7 @@ public final class Membership implements Service, Transport.Handler {
         Optional<Refusal> refusal = Refusals.check(roster, node, introduction);
         if (refusal.isPresent() && introduction.generation() == 0 && applicants.size() < MAX_APPLICANTS) {
             applicants.put(node, introduction);
+            later(() -> forgetRefusal(node));
         } else if (refusal.isEmpty()) {
             applicants.remove(node);
             later(() -> learn(node, introduction));
@@ -217,6 +218,10 @@ public final class Membership implements Service, Transport.Handler {
     public void refused(NodeId by, Refusal refusal) {
         if (refusal.reason() == Refusal.Reason.FOLDER || refusal.reason() == Refusal.Reason.UNKNOWN_PEER) {
             later(() -> {
+                if (applicants.containsKey(by)) {
+                    // Its folder is empty, so it cannot know who is a member.
+                    return;
+                }
                 heard.remove(by);
                 refusals.put(by, refusal.text());
                 foundingCode = Optional.empty();
@@ -229,11 +234,13 @@ public final class Membership implements Service, Transport.Handler {
     public void connected(NodeId to) {
         connected.add(to);
         untold.add(to);
-        later(() -> {
-            if (refusals.remove(to) != null) {
-                complain("");
-            }
-        });
+        later(() -> forgetRefusal(to));
+    }
+
+    private void forgetRefusal(NodeId by) {
+        if (refusals.remove(by) != null) {
+            complain("");
+        }
     }
 
     @Override

@@ -48,6 +48,18 @@ class MembershipTest {
     }
 
     @Test
+    void aMemberIsNotInTroubleIfAnEmptyServerRefusesIt() {
+        Refusal unknown = new Refusal(Refusal.Reason.UNKNOWN_PEER, "unknown node");
+        one.refused(THREE, unknown);
+        one.turn(0);
+        assertEquals("unknown node", one.trouble());
+        one.introduced(THREE, new Introduction(NEW_FOLDER, 0, "c:1"));
+        one.refused(THREE, unknown);
+        one.turn(0);
+        assertEquals("", one.trouble());
+    }
+
+    @Test
     void aServerTakesPartAlthoughItWasAdmittedTwice() {
         hears(TWO, 3);
         hears(THREE, 0);
