@@ -9,7 +9,7 @@
   </parent>
   <artifactId>quorate-spark</artifactId>
   <name>Quorate on Spark</name>
-  <description>Model checks, simulations and the judge on Apache Spark</description>
+  <description>Model checks on Apache Spark</description>
 
   <properties>
     <spark.version>4.3.0</spark.version>

@@ -1,6 +1,5 @@
 package dev.quorate.spark;
 
-import dev.quorate.conformance.check.Tally;
 import dev.quorate.conformance.engine.StepEngine;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.tlc.TimeLimit;
@@ -15,7 +14,6 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
@@ -158,11 +155,6 @@ public final class SparkDistributor implements Distributor {
     @Override
     public Searched search(StepEngine.Task task, String checkpoints, boolean isFresh) {
         return new SparkSearch(this, task, checkpoints).run(isFresh);
-    }
-
-    @Override
-    public Iterator<Tally> play(List<String> arguments, LongSupplier seeds) {
-        return new SharedRuns(this, arguments, seeds);
     }
 
     /** The number of tasks that can run at once. */

@@ -4,7 +4,6 @@ import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.binding.ClientService;
 import dev.quorate.conformance.binding.World;
 import dev.quorate.conformance.log.LogWriter;
-import dev.quorate.conformance.model.Progress;
 import dev.quorate.conformance.simulation.HistoryObserver;
 import dev.quorate.conformance.simulation.LogObserver;
 import dev.quorate.conformance.simulation.Observer;
@@ -12,7 +11,6 @@ import dev.quorate.conformance.simulation.ReadMode;
 import dev.quorate.conformance.simulation.Simulator;
 import dev.quorate.conformance.simulation.Simulator.Options;
 import dev.quorate.conformance.simulation.Simulator.Result;
-import dev.quorate.conformance.simulation.Statistics;
 import dev.quorate.conformance.value.Failure;
 import dev.quorate.conformance.value.Status;
 import dev.quorate.history.Checker;
@@ -23,15 +21,10 @@ import dev.quorate.history.HistoryWriter;
 import dev.quorate.history.Models;
 import dev.quorate.history.SearchLimits;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 
 /**
  * The result of a simulation: whether the protocol's properties held in each step, and whether its clients saw a
@@ -39,8 +32,7 @@ import java.util.function.LongFunction;
  *
  * @param options what was simulated
  * @param result the result of the simulation
- * @param history what the clients saw; only in one of the runs if they were shared out
- * @param operations the number of requests of clients in all runs
+ * @param history what the clients saw
  * @param consistency the consistency that the history was checked for, if any
  * @param report the result of that check
  * @param problems one sentence for each violation; empty if there is none
@@ -50,13 +42,10 @@ public record Simulated(
         Options options,
         Result result,
         History history,
-        long operations,
         Optional<Consistency> consistency,
         Optional<HistoryReport> report,
         List<String> problems,
         Status status) {
-    private static final String OPERATIONS = "all operations";
-
     /**
      * Simulates the Java code of a spec, and checks the history of its clients. In the replicated store, a failed
      * compare-and-set has always found another value, so the check may rely on that.
@@ -117,53 +106,10 @@ public record Simulated(
                 options,
                 result,
                 clients.history(),
-                clients.history().operations().size(),
                 consistency,
                 report,
                 problems,
                 report.map(found -> status.and(Status.of(found.verdict()))).orElse(status));
-    }
-
-    /** What the driver of a shared simulation needs to know about this run. */
-    public Tally tally() {
-        Map<String, Long> counts = new TreeMap<>(result.statistics().all());
-        counts.put(OPERATIONS, operations);
-        List<String> failures = status == Status.OK ? List.of() : List.of(status.name());
-        return new Tally(options.onlyRun().orElseThrow(), result.steps(), counts, failures);
-    }
-
-    /**
-     * Adds up runs that other processes have simulated, up to the first that fails.
-     *
-     * @param tallies those of the runs from number 1 on
-     * @param here simulates a run in this process, to explain it
-     */
-    public static Simulated shared(
-            Options options, Iterator<Tally> tallies, LongFunction<Simulated> here, Consumer<String> progress) {
-        long start = System.nanoTime();
-        Progress counter = new Progress(progress);
-        Statistics statistics = new Statistics();
-        long runs = 0;
-        long steps = 0;
-        long operations = 0;
-        Tally worst = null;
-        while (worst == null || (steps < options.steps() && !worst.failures().contains(Status.FAILED.name()))) {
-            Tally run = tallies.next();
-            Map<String, Long> counts = new TreeMap<>(run.counts());
-            operations += counts.remove(OPERATIONS);
-            statistics.addAll(counts);
-            steps += run.steps();
-            runs++;
-            worst = worst == null || !run.failures().isEmpty() ? run : worst;
-            long taken = steps;
-            counter.report(() -> String.format("%,d steps, run %,d", taken, run.seed()));
-        }
-        Simulated one = here.apply(worst.seed());
-        worst.requireSame(one.tally());
-        Duration time = Duration.ofNanos(System.nanoTime() - start);
-        Result all = new Result(runs, steps, statistics, time, one.result.violation());
-        return new Simulated(
-                options, all, one.history, operations, one.consistency, one.report, one.problems, one.status);
     }
 
     /**

@@ -1,16 +1,11 @@
 package dev.quorate.suite.cli;
 
-import dev.quorate.conformance.check.Tally;
 import dev.quorate.conformance.engine.StepEngine;
 import dev.quorate.conformance.model.BadInputException;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
-/** Shares out work among machines. The module {@code conformance/spark} implements this, so no other needs Spark. */
+/** Searches a model on several machines. The module {@code conformance/spark} implements this, so no other needs Spark. */
 public interface Distributor extends AutoCloseable {
     /** Found by {@link java.util.ServiceLoader}. */
     interface Provider {
@@ -21,12 +16,6 @@ public interface Distributor extends AutoCloseable {
          * @throws BadInputException if it cannot
          */
         Distributor open(String master, Map<String, String> settings);
-    }
-
-    /** A command that consists of random runs. */
-    interface Seeded {
-        /** Plays the runs with these seeds, and hands over each result at once. The command's arguments are parsed. */
-        void play(long[] seeds, Consumer<Tally> results);
     }
 
     /**
@@ -44,24 +33,6 @@ public interface Distributor extends AutoCloseable {
      * @param isFresh whether to discard an earlier checkpoint
      */
     Searched search(StepEngine.Task task, String checkpoints, boolean isFresh);
-
-    /**
-     * Plays runs for as long as the caller takes results.
-     *
-     * @param arguments those of a command that is {@link Seeded}
-     * @return the results in the order of the seeds
-     */
-    Iterator<Tally> play(List<String> arguments, LongSupplier seeds);
-
-    /** What an executor does for {@link #play}. */
-    static void playHere(List<String> arguments, long[] seeds, Consumer<Tally> results) {
-        Object command = Quorate.commandLine(arguments)
-                .parseArgs(arguments.toArray(String[]::new))
-                .subcommand()
-                .commandSpec()
-                .userObject();
-        ((Seeded) command).play(seeds, results);
-    }
 
     @Override
     void close();

@@ -1,6 +1,5 @@
 package dev.quorate.suite.cli;
 
-import dev.quorate.conformance.check.Tally;
 import dev.quorate.conformance.judge.AdapterClass;
 import dev.quorate.conformance.judge.Judge;
 import dev.quorate.conformance.judge.Judgement;
@@ -19,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,7 +37,7 @@ import picocli.CommandLine.Spec;
         },
         description = "Test anybody's Raft, in any language, by the rules that every Raft must keep.",
         footer = {"", "Example: quorate judge -- python3 conformance/toolkit/judge/raft.py"})
-final class JudgeCommand implements Callable<Integer>, Distributor.Seeded {
+final class JudgeCommand implements Callable<Integer> {
     @Parameters(paramLabel = "PROGRAM", description = "A program that speaks the line protocol, with its arguments.")
     private List<String> program = List.of();
 
@@ -121,29 +118,12 @@ final class JudgeCommand implements Callable<Integer>, Distributor.Seeded {
     @Mixin
     private JsonReport json;
 
-    @Mixin
-    private SparkOptions spark;
-
     @Spec
     private CommandSpec command;
 
     @Override
     public Integer call() {
         json.check();
-        spark.check(command);
-        return withJudge(this::run).exitStatus();
-    }
-
-    @Override
-    public void play(long[] seeds, Consumer<Tally> results) {
-        withJudge(judge -> judge.sizes(sizes).without(without).playShare(seeds, results));
-    }
-
-    private <T> T withJudge(Function<Judge, T> work) {
-        Function<Judge, Judge> settings = judge -> judge.ignoring(ignored)
-                .patience(TlcInputs.duration("--patience", patience))
-                .savingIn(folder);
-        Function<Judge, T> run = settings.andThen(work);
         BadInputException.checkOneOf(
                 "--protocol",
                 protocol,
@@ -155,7 +135,8 @@ final class JudgeCommand implements Callable<Integer>, Distributor.Seeded {
         }
         checkOut();
         if (adapter != null) {
-            return run.apply(new Judge(rules, AdapterClass.load(adapter, Optional.ofNullable(classPath))));
+            return run(new Judge(rules, AdapterClass.load(adapter, Optional.ofNullable(classPath))))
+                    .exitStatus();
         }
         UnusedOptions.refuse(command, "without --class", "--class-path");
         if (core != null) {
@@ -164,10 +145,10 @@ final class JudgeCommand implements Callable<Integer>, Distributor.Seeded {
                     "--core",
                     core,
                     Arrays.stream(OwnCore.values()).map(OwnCore::word).toList());
-            return run.apply(OwnCore.named(core).orElseThrow().judge());
+            return run(OwnCore.named(core).orElseThrow().judge()).exitStatus();
         }
         try (Program nodes = new Program(rules, program, scenario != null)) {
-            return run.apply(new Judge(rules, nodes));
+            return run(new Judge(rules, nodes)).exitStatus();
         }
     }
 
@@ -184,6 +165,9 @@ final class JudgeCommand implements Callable<Integer>, Distributor.Seeded {
 
     private Status run(Judge judge) {
         Console console = new Console();
+        judge.ignoring(ignored)
+                .patience(TlcInputs.duration("--patience", patience))
+                .savingIn(folder);
         if (scenario != null) {
             UnusedOptions.refuse(
                     command,
@@ -194,7 +178,6 @@ final class JudgeCommand implements Callable<Integer>, Distributor.Seeded {
                     "--nodes",
                     "--without",
                     "--first",
-                    "--spark",
                     "--effort");
             return show(judge.replay(scenario), console);
         }
@@ -206,13 +189,7 @@ final class JudgeCommand implements Callable<Integer>, Distributor.Seeded {
         if (steps != null) {
             judge.steps(SimulateCommand.number("--steps", steps));
         }
-        if (first) {
-            judge.untilFirstFailure();
-        }
-        Judgement judgement = spark.with(cluster -> {
-            cluster.ifPresent(others -> judge.sharedBy(seeds -> others.play(SparkOptions.arguments(command), seeds)));
-            return judge.search();
-        });
+        Judgement judgement = (first ? judge.untilFirstFailure() : judge).search();
         console.text(judgement.toString());
         json.write("judge", judgement.status(), judgement);
         return judgement.status();

@@ -1,6 +1,5 @@
 package dev.quorate.suite.cli;
 
-import dev.quorate.conformance.check.Tally;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.simulation.Simulator.Options;
 import dev.quorate.conformance.value.Failure;
@@ -13,7 +12,6 @@ import dev.quorate.suite.replicas.ClusterSimulation.Result;
 import dev.quorate.suite.tracing.TracedProtocol;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,7 +21,6 @@ import java.util.stream.Collectors;
 final class ReplicaSimulations {
 
     private static final String UNDECIDED = "histories undecided";
-    private static final String SLOWEST = "slowest bare majority";
 
     private final String protocol;
     private final Options options;
@@ -61,27 +58,8 @@ final class ReplicaSimulations {
         return new ClusterSimulation.Options(traced, Fingerprint.pair(options.seed(), run), options.profile());
     }
 
-    /** Simulates one run. */
-    Tally tally(long run) {
-        return tally(run, ClusterSimulation.run(optionsOf(run)));
-    }
-
-    private static Tally tally(long run, Result result) {
-        Map<String, Long> counts = new TreeMap<>(result.statistics().all());
-        counts.put(SLOWEST, result.progress());
-        if (!result.isDecided()) {
-            counts.put(UNDECIDED, 1L);
-        }
-        return new Tally(
-                run, result.requests(), counts, result.property().stream().toList());
-    }
-
-    /**
-     * Simulates all runs, and prints the result.
-     *
-     * @param shared their results, if other processes simulate them
-     */
-    int run(Optional<Iterator<Tally>> shared, Optional<Path> history, JsonReport report) {
+    /** Simulates all runs, and prints the result. */
+    int run(Optional<Path> history, JsonReport report) {
         long start = System.nanoTime();
         String profile = options.profile().name();
         console.line(
@@ -91,25 +69,24 @@ final class ReplicaSimulations {
         Optional<Failure> failure = Optional.empty();
         long runs = 0;
         long requests = 0;
+        long slowest = 0;
         for (; failure.isEmpty() && (options.onlyRun().isPresent() ? runs == 0 : requests < options.steps()); runs++) {
             long number = options.onlyRun().orElse(runs + 1);
-            Tally tally = shared.isPresent() ? shared.get().next() : null;
-            if (tally == null || !tally.failures().isEmpty()) {
-                Result result = ClusterSimulation.run(optionsOf(number));
-                tally = tally == null ? tally(number, result) : tally.requireSame(tally(number, result));
-                failure = explain(number, result, history);
+            Result result = ClusterSimulation.run(optionsOf(number));
+            result.statistics().all().forEach((what, count) -> counts.merge(what, count, Long::sum));
+            if (!result.isDecided()) {
+                counts.merge(UNDECIDED, 1L, Long::sum);
             }
-            tally.counts()
-                    .forEach((what, count) -> counts.merge(what, count, what.equals(SLOWEST) ? Long::max : Long::sum));
-            requests += tally.steps();
+            requests += result.requests();
+            slowest = Math.max(slowest, result.progress());
+            failure = explain(number, result, history);
             console.progress("%,d runs".formatted(runs + 1));
         }
-        long slowest = counts.remove(SLOWEST);
         if (failure.isPresent()) {
             failure.get().lines().forEach(line -> console.text("    " + line));
         } else {
             counts.forEach((what, count) -> console.line("  %-28s %,13d", what, count));
-            console.line("  %-28s %,13d ms", SLOWEST, slowest / 1000);
+            console.line("  %-28s %,13d ms", "slowest bare majority", slowest / 1000);
         }
         if (logs.isPresent()) {
             traced.logs()

@@ -3,9 +3,7 @@ package dev.quorate.suite.cli;
 import dev.quorate.conformance.binding.Binding;
 import dev.quorate.conformance.check.Result;
 import dev.quorate.conformance.check.Simulated;
-import dev.quorate.conformance.check.Tally;
 import dev.quorate.conformance.model.BadInputException;
-import dev.quorate.conformance.model.Folders;
 import dev.quorate.conformance.simulation.Profile;
 import dev.quorate.conformance.simulation.Profile.Setting;
 import dev.quorate.conformance.simulation.ReadMode;
@@ -15,21 +13,14 @@ import dev.quorate.history.Consistency;
 import dev.quorate.suite.report.ResultOf;
 import dev.quorate.suite.report.Results;
 import dev.quorate.suite.report.TextReport;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -47,7 +38,7 @@ import picocli.CommandLine.Spec;
             "A simulation consists of many runs, and each run starts a new cluster.",
             "`quorate simulate raft --set help` lists the settings of a fault profile."
         })
-final class SimulateCommand implements Callable<Integer>, ClaimDecider, Distributor.Seeded {
+final class SimulateCommand implements Callable<Integer>, ClaimDecider {
     @Parameters(paramLabel = "SPEC", description = "The spec whose Java code to run, such as raft.")
     private String spec;
 
@@ -137,9 +128,6 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider, Distribu
     @Mixin
     private JsonReport json;
 
-    @Mixin
-    private SparkOptions spark;
-
     @Spec
     private CommandSpec command;
 
@@ -163,14 +151,10 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider, Distribu
         if (walk) {
             return walk();
         }
-        spark.check(command);
-        if (spark.isGiven()) {
-            UnusedOptions.refuse(command, "with --spark", "--run", "--log", "--history");
-        }
         if (replicas) {
             UnusedOptions.refuse(command, "with --replicas", "--consistency", "--reads", "--run-steps");
             ReplicaSimulations simulations = new ReplicaSimulations(spec, options(), Optional.ofNullable(log));
-            return spark.with(cluster -> simulations.run(cluster.map(this::runs), Optional.ofNullable(history), json));
+            return simulations.run(Optional.ofNullable(history), json);
         } else if (run != null) {
             UnusedOptions.refuse(command, "with --run", "--steps");
         }
@@ -192,52 +176,19 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider, Distribu
         return new WalkSearch(walks).run(options.steps(), options.onlyRun(), json);
     }
 
-    /** The results of all runs, from number 1 on. */
-    private Iterator<Tally> runs(Distributor cluster) {
-        List<String> arguments = new ArrayList<>(SparkOptions.arguments(command));
-        if (!command.commandLine().getParseResult().hasMatchedOption("--seed")) {
-            arguments.add(1, "--seed=" + options().seed());
-        }
-        return cluster.play(arguments, new AtomicLong()::incrementAndGet);
-    }
-
-    @Override
-    public void play(long[] runs, Consumer<Tally> results) {
-        if (replicas) {
-            Arrays.stream(runs)
-                    .mapToObj(new ReplicaSimulations(spec, options(), Optional.empty())::tally)
-                    .forEach(results);
-            return;
-        }
-        try {
-            // Tasks would overwrite each other's files. The driver writes those that its report names.
-            Path scratch = Files.createTempDirectory("quorate-runs-");
-            try {
-                for (long number : runs) {
-                    results.accept(simulated(options().only(number), scratch, line -> {})
-                            .tally());
-                }
-            } finally {
-                Folders.delete(scratch);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("no temporary folder: " + e.getMessage(), e);
-        }
-    }
-
     @Override
     public String find(Consumer<String> progress) {
-        return simulated(options(), Inputs.ownOutput(), progress).finding();
+        return simulated(options(), progress).finding();
     }
 
-    private Simulated simulated(Options options, Path output, Consumer<String> progress) {
+    private Simulated simulated(Options options, Consumer<String> progress) {
         return Simulated.of(
                 binding(spec),
                 options,
                 Optional.ofNullable(log),
                 Optional.ofNullable(history),
                 Optional.ofNullable(consistency),
-                output,
+                Inputs.ownOutput(),
                 progress);
     }
 
@@ -255,10 +206,7 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider, Distribu
         console.line(
                 "simulate: %s, %d nodes, profile %s, seed %d",
                 spec, options.nodes(), options.profile().name(), options.seed());
-        LongFunction<Simulated> here = number -> simulated(options.only(number), Inputs.ownOutput(), console::progress);
-        Simulated simulated = spark.with(cluster -> cluster.isPresent()
-                ? Simulated.shared(options, runs(cluster.get()), here, console::progress)
-                : simulated(options, Inputs.ownOutput(), console::progress));
+        Simulated simulated = simulated(options, console::progress);
         var run = simulated.result();
         Result result = ResultOf.simulation(binding, simulated);
         if (simulated.problems().isEmpty()) {
@@ -295,12 +243,9 @@ final class SimulateCommand implements Callable<Integer>, ClaimDecider, Distribu
         if (faults.get(Setting.SICK) > 0 && !replicas) {
             throw new BadInputException("a sick minority needs --replicas");
         }
-        if (seed == null) {
-            seed = (long) new SecureRandom().nextInt(1_000_000_000);
-        }
         return new Options(
                 size,
-                seed,
+                seed == null ? new SecureRandom().nextInt(1_000_000_000) : seed,
                 number("--steps", steps),
                 number("--run-steps", runSteps),
                 Optional.ofNullable(run),

@@ -3,13 +3,16 @@ package dev.quorate.suite.cli;
 import dev.quorate.conformance.check.Checks;
 import dev.quorate.conformance.check.ModelOutcome;
 import dev.quorate.conformance.engine.StepEngine;
+import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.value.Status;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
@@ -17,8 +20,17 @@ import picocli.CommandLine.Option;
 final class SparkSearches {
     private static final String ONE_MACHINE = "checked on one machine, not on Spark";
 
-    @Mixin
-    private SparkOptions spark;
+    @Option(
+            names = "--spark",
+            paramLabel = "MASTER",
+            description = "Run on Apache Spark: 'local[2]' needs nothing installed; spark://HOST:7077 is a cluster.")
+    private String master;
+
+    @Option(
+            names = "--spark-conf",
+            paramLabel = "NAME=VALUE",
+            description = "A property of Spark, such as spark.executor.memory=8g. May be repeated.")
+    private Map<String, String> settings = new TreeMap<>();
 
     @Option(
             names = "--checkpoints",
@@ -33,26 +45,35 @@ final class SparkSearches {
     private volatile String note;
 
     boolean isGiven() {
-        return spark.isGiven();
+        return master != null;
     }
 
     /** Refuses options that would have no effect. */
     void check(CommandSpec command) {
-        spark.check(command);
         if (isGiven()) {
             UnusedOptions.refuse(command, "with --spark", "--engine", "--workers", "--tla2tools");
+        } else {
+            UnusedOptions.refuse(command, "without --spark", "--spark-conf", "--checkpoints");
         }
     }
 
     /** Does some work while the cluster is connected. */
     <T> T with(Inputs inputs, boolean isFresh, Supplier<T> work) {
+        if (!isGiven()) {
+            return work.get();
+        }
         String folder = checkpoints != null
                 ? checkpoints
                 : inputs.output().resolve("checkpoints").toString();
-        return spark.with(connected -> {
-            cluster = task -> connected.orElseThrow().search(task, folder, isFresh);
+        try (Distributor connected = ServiceLoader.load(
+                        Distributor.Provider.class, getClass().getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new BadInputException(
+                        "--spark: needs conformance/spark on the class path. The launcher ./quorate puts it there."))
+                .open(master, settings)) {
+            cluster = task -> connected.search(task, folder, isFresh);
             return work.get();
-        });
+        }
     }
 
     /** The same checks on the cluster. They work only inside {@link #with}. */

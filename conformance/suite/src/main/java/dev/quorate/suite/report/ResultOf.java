@@ -173,8 +173,8 @@ public final class ResultOf {
     /** The result of a simulation, and of the history of its clients. */
     public static Result simulation(Binding<?, ?, ?> binding, Simulated simulated) {
         var run = simulated.result();
-        Map<String, Long> counts =
-                Map.of("runs", run.runs(), "steps", run.steps(), "operations", simulated.operations());
+        Map<String, Long> counts = Map.of("runs", run.runs(), "steps", run.steps(), "operations", (long)
+                simulated.history().operations().size());
         Map<String, Object> facts = Map.of(
                 "nodes",
                 simulated.options().nodes(),

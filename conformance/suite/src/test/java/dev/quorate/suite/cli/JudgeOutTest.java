@@ -1,8 +1,13 @@
 package dev.quorate.suite.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.quorate.conformance.model.Mappers;
+import dev.quorate.suite.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,5 +18,24 @@ class JudgeOutTest {
         Path out = Files.createFile(folder.resolve("file")).resolve("a/b");
         Run.of("judge", "--core", "raft-complete", "--steps", "1", "--out", out.toString())
                 .assertEnds(2, "is not a folder that can be written");
+    }
+
+    @Tag("long")
+    @Test
+    void aCorrectCoreHasAReport(@TempDir Path out) throws IOException {
+        Path report = out.resolve("report.json");
+        Run.of("judge", "--core", "raft", "--steps", "10000", "--json=" + report).assertEnds(0, "steps");
+        assertEquals("OK", Mappers.JSON.readTree(report.toFile()).path("status").asText());
+    }
+
+    @Tag("full")
+    @Test
+    void aWrongProgramHasAReport(@TempDir Path out) throws IOException {
+        String correct = Files.readString(Repository.ROOT.resolve("conformance/toolkit/judge/raft.py"));
+        Path program = Files.writeString(out.resolve("raft.py"), correct.replace(" and theirs >= mine", ""));
+        Path report = out.resolve("report.json");
+        Run.of("judge", "--steps=30000", "--effort=0", "--out=" + out, "--json=" + report, "--", "python3", program.toString())
+                .assertEnds(1, "UpToDate");
+        assertEquals("FAILED", Mappers.JSON.readTree(report.toFile()).path("status").asText());
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.conformance.judge;
 
-import dev.quorate.conformance.check.Tally;
 import dev.quorate.conformance.check.Watchdog;
 import dev.quorate.conformance.judge.adapter.Adapter;
 import dev.quorate.conformance.judge.adapter.Traits;
@@ -15,14 +14,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /**
  * Tests an implementation under random faults, and judges it by the rules of its protocol:
@@ -52,7 +48,6 @@ public final class Judge {
     boolean stopsAtFirst;
     Path folder = Path.of("target", "judge");
     Consumer<String> progress = text -> {};
-    Optional<Function<LongSupplier, Iterator<Tally>>> shared = Optional.empty();
 
     /** A judge for the nodes that a factory starts. */
     public Judge(Rules rules, Adapter.Factory factory) {
@@ -132,29 +127,6 @@ public final class Judge {
     public Judge reportingTo(Consumer<String> listener) {
         progress = listener;
         return this;
-    }
-
-    /**
-     * Lets other processes play the runs of the search.
-     *
-     * @param others hands the seeds to {@link #playShare} of judges with equal settings, and returns the results in order
-     */
-    public Judge sharedBy(Function<LongSupplier, Iterator<Tally>> others) {
-        shared = Optional.of(others);
-        return this;
-    }
-
-    /**
-     * Plays the runs with these seeds, for a search that is {@link #sharedBy shared}.
-     *
-     * @param results gets each one at once, because a later run may throw
-     * @throws BadInputException as for {@link #search}
-     */
-    public Judge playShare(long[] seeds, Consumer<Tally> results) {
-        return watched(subject -> {
-            new Search(this, subject).playShare(seeds, results);
-            return this;
-        });
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.quorate.conformance.judge;
 
-import dev.quorate.conformance.check.Tally;
 import dev.quorate.conformance.judge.Referee.Noted;
 import dev.quorate.conformance.judge.adapter.Traits.Feature;
 import dev.quorate.conformance.judge.rules.CommonRule;
@@ -10,16 +9,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Plays random runs, and groups their failures by cause. It goes on after a failure, to find the rare causes too. */
 final class Search {
@@ -30,9 +26,6 @@ final class Search {
 
     /** If the first runs all crash, more of them tell nothing new. */
     private static final int HOPELESS_RUNS = 30;
-
-    /** Of the shared runs that fail in the same way, this many are played again here, to find short examples. */
-    private static final int REPLAYED = 100;
 
     private static final String UNJUDGED = "runs judged only until an ignored rule was broken";
 
@@ -99,9 +92,8 @@ final class Search {
     Judgement run() {
         SplittableRandom seeds = new SplittableRandom(settings.seed);
         Progress progress = new Progress(settings.progress);
-        Optional<Iterator<Tally>> shared = settings.shared.map(others -> others.apply(seeds::nextLong));
         do {
-            shared.ifPresentOrElse(tallies -> take(tallies.next()), () -> take(play(seeds.nextLong())));
+            take(Driver.play(subject, seeds.nextLong(), !settings.ignored.contains(CommonRule.PROGRESS)));
             progress.report(
                     () -> String.format(Locale.ROOT, "%,d steps, %d causes", counts.get("steps"), breaches.size()));
         } while (!isOver());
@@ -124,42 +116,6 @@ final class Search {
         List<Judgement.Cause> causes =
                 breaches.values().stream().map(this::examine).toList();
         return new Judgement(subject.rules(), causes, crashes(), untested, ignored, counts, seconds);
-    }
-
-    private JudgedRun play(long seed) {
-        return Driver.play(subject, seed, !settings.ignored.contains(CommonRule.PROGRESS));
-    }
-
-    /** Plays some runs of a search that another process reports. */
-    void playShare(long[] seeds, Consumer<Tally> results) {
-        for (int i = 0; i < seeds.length; i++) {
-            JudgedRun run = play(seeds[i]);
-            if (i % REPEAT_INTERVAL == 0) {
-                checkDeterministic(run);
-            }
-            results.accept(tally(seeds[i], run));
-        }
-    }
-
-    private Tally tally(long seed, JudgedRun run) {
-        Stream<String> causes = Stream.concat(
-                examination.causes(run).stream().map(Noted::cause), run.crash().map(crash -> crash.cause()).stream());
-        return new Tally(seed, run.steps(), countsOf(run), causes.toList());
-    }
-
-    /** Counts a run that another process has played. */
-    private void take(Tally tally) {
-        List<Group> groups = tally.failures().stream()
-                .map(cause -> breaches.getOrDefault(cause, crashes.get(cause)))
-                .toList();
-        if (groups.stream().allMatch(group -> group != null && group.runs >= REPLAYED)) {
-            count(tally.counts());
-            groups.forEach(group -> group.runs++);
-        } else {
-            JudgedRun run = play(tally.seed());
-            take(run);
-            tally.requireSame(tally(tally.seed(), run));
-        }
     }
 
     /** Says what the search had found before the adapter failed, and how to get the report on that. */
@@ -191,7 +147,7 @@ final class Search {
         if (earlier < ALWAYS_REPEATED || earlier % REPEAT_INTERVAL == 0) {
             checkDeterministic(run);
         }
-        count(countsOf(run));
+        count(run);
         for (Noted noted : examination.causes(run)) {
             Group group = breaches.computeIfAbsent(noted.cause(), cause -> new Group());
             group.noted = noted;
@@ -203,28 +159,22 @@ final class Search {
                         .add(run, run.events().size(), run::scenario));
     }
 
-    private void count(Map<String, Long> more) {
-        more.forEach((what, number) -> counts.merge(what, number, Long::sum));
-    }
-
-    private Map<String, Long> countsOf(JudgedRun run) {
-        Map<String, Long> own = new LinkedHashMap<>();
+    private void count(JudgedRun run) {
         Referee referee = run.referee();
-        own.put("runs", 1L);
-        own.put("steps", (long) run.steps());
-        own.put("leaders", (long) referee.leaders());
-        own.put("commands applied", (long) referee.applied().size());
+        counts.merge("runs", 1L, Long::sum);
+        counts.merge("steps", (long) run.steps(), Long::sum);
+        counts.merge("leaders", (long) referee.leaders(), Long::sum);
+        counts.merge("commands applied", (long) referee.applied().size(), Long::sum);
         if (!settings.ignored.isEmpty()
                 && !referee.isMonitoring()
                 && examination.causes(run).isEmpty()) {
-            own.put(UNJUDGED, 1L);
+            counts.merge(UNJUDGED, 1L, Long::sum);
         }
         EVIDENCE.forEach((feature, evidence) -> {
             if (subject.traits().has(feature)) {
-                own.put(evidence, (long) referee.uses(feature));
+                counts.merge(evidence, (long) referee.uses(feature), Long::sum);
             }
         });
-        return own;
     }
 
     /** Plays a run again. A failure that does not repeat says nothing about the rules. */
