@@ -30,7 +30,6 @@ class ArchitectureTest {
             "engine",
             "simulation",
             "validation",
-            "mapping",
             "scenario",
             "check",
             "walk");

@@ -5,12 +5,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tla2sany.semantic.ExprNode;
@@ -42,14 +41,13 @@ import util.UniqueString;
  * of {@code \E m \in messages : Receive(m)}, and the actions of {@code Next == (A \/ B) /\ C}.
  */
 public final class SpecActions {
-    static final String EXISTS = "$BoundedExists";
-    static final String IF = "$IfThenElse";
+    private static final String EXISTS = "$BoundedExists";
+    private static final String IF = "$IfThenElse";
     private static final String CASE = "$Case";
 
     private final Tool tool;
-    private final boolean splitsActions;
     private final Branch next;
-    private final Map<String, List<String>> names = new LinkedHashMap<>();
+    private final Set<String> names = new LinkedHashSet<>();
     private final Set<String> outer = new HashSet<>();
 
     /** Remembers {@link #leadsToAction} for a formula outside an action and inside one. */
@@ -107,15 +105,9 @@ public final class SpecActions {
     /** A place in a conjunction, which may be a part of another one. */
     private record Conjunct(OpApplNode conjunction, int index, Context context, Conjunct within) {}
 
-    /**
-     * Analyses the next-state relation of a spec.
-     *
-     * @param splitsActions whether to look for further actions in the conjunctions within an action. In {@code Send(m) ==
-     *     m \notin sent /\ Add(m)}, this finds {@code Add}, too
-     */
-    SpecActions(Tool tool, boolean splitsActions) {
+    /** Analyses the next-state relation of a spec. */
+    SpecActions(Tool tool) {
         this.tool = tool;
-        this.splitsActions = splitsActions;
         conjunct = new FormalParamNode(
                 UniqueString.uniqueStringOf("Conjunct"), 0, tool.getRootModule().getTreeNode(), null, null);
         Action relation = tool.getNextStateSpec();
@@ -127,29 +119,19 @@ public final class SpecActions {
                 ? List.of()
                 : List.of(new Call(name, List.of(), List.of(), relation.pred, relation.con));
         next = new Branch(relation.pred, relation.con, calls, null, null);
-        calls.forEach(call -> names.put(call.name, call.parameters));
+        calls.forEach(call -> names.add(call.name));
         collect(next.formula, next.path(), names, outer);
     }
 
-    /** The names of all definitions that lead to an action, with the names of their parameters. */
-    public Map<String, List<String>> names() {
-        return names;
-    }
-
-    /** The names of those definitions that lead to no other. They are the actions in the narrow sense. */
+    /** The names of the definitions that lead to no other. They are the actions in the narrow sense. */
     public List<String> innermost() {
-        return names.keySet().stream().filter(name -> !outer.contains(name)).toList();
-    }
-
-    /** The next-state relation as a whole. */
-    Branch next() {
-        return next;
+        return names.stream().filter(name -> !outer.contains(name)).toList();
     }
 
     /** All branches, as far as they do not depend on the state. */
     public List<Branch> branches() {
         if (branches == null) {
-            branches = split(next, TLCState.Empty, everyChoice(TLCState.Empty), call -> {});
+            branches = split(next, TLCState.Empty, call -> {});
         }
         return branches;
     }
@@ -164,7 +146,7 @@ public final class SpecActions {
             return List.of(branch);
         }
         TLCState before = (TLCState) state.state();
-        return areAllowed(branch.within, before) ? split(branch, before, everyChoice(before), entered) : List.of();
+        return areAllowed(branch.within, before) ? split(branch, before, entered) : List.of();
     }
 
     /**
@@ -176,16 +158,8 @@ public final class SpecActions {
         return GraphState.all(tool.getNextStates(branch.action, (TLCState) state.state()), branch.last());
     }
 
-    private Function<Branch, List<Context>> everyChoice(TLCState state) {
-        return branch -> contexts(tool, (OpApplNode) branch.formula, branch.context, state);
-    }
-
-    /**
-     * Splits a branch. In the empty state, it stops at the first choice that depends on the state.
-     *
-     * @param choices gives the contexts for a branch that begins with a quantifier
-     */
-    List<Branch> split(Branch branch, TLCState state, Function<Branch, List<Context>> choices, Consumer<Call> entered) {
+    /** Splits a branch. In the empty state, it stops at the first choice that depends on the state. */
+    private List<Branch> split(Branch branch, TLCState state, Consumer<Call> entered) {
         boolean isInAction = branch.calls.size() > 1;
         if (!leadsToAction(branch.formula, isInAction)) {
             return List.of(new Branch(branch.formula, branch.context, branch.calls, branch.within, action(branch)));
@@ -194,24 +168,22 @@ public final class SpecActions {
         } else if (definition(branch.formula) != null) {
             Branch body = call(branch, (OpApplNode) branch.formula, state);
             entered.accept(body.last());
-            return split(body, state, choices, entered);
+            return split(body, state, entered);
         }
         List<Branch> found = new ArrayList<>();
         for (SemanticNode part : parts(branch.formula, isInAction)) {
-            enter(branch, part, state, choices).forEach(inner -> found.addAll(split(inner, state, choices, entered)));
+            enter(branch, part, state).forEach(inner -> found.addAll(split(inner, state, entered)));
         }
         return found;
     }
 
-    /** The branches for one part of a formula, or for the body of the definition that it applies. */
-    List<Branch> enter(Branch branch, SemanticNode part, TLCState state, Function<Branch, List<Context>> choices) {
+    /** The branches for one part of a formula. */
+    private List<Branch> enter(Branch branch, SemanticNode part, TLCState state) {
         Context context = branch.context;
         if (!(branch.formula instanceof OpApplNode application)) {
             return List.of(branch.of(part, inside(branch.formula, context)));
-        } else if (definition(application) != null) {
-            return List.of(call(branch, application, state));
         } else if (is(application, EXISTS)) {
-            return choices.apply(branch).stream()
+            return contexts(tool, application, context, state).stream()
                     .map(each -> branch.of(part, each))
                     .toList();
         } else if (isConjunction(application)) {
@@ -350,7 +322,7 @@ public final class SpecActions {
      * @param outside receives the names of the definitions that lead to another
      */
     private void collect(
-            SemanticNode formula, List<String> path, Map<String, List<String>> found, Set<String> outside) {
+            SemanticNode formula, List<String> path, Set<String> found, Set<String> outside) {
         OpDefNode definition = definition(formula);
         if (definition == null) {
             parts(formula, path.size() > 1).forEach(part -> collect(part, path, found, outside));
@@ -359,7 +331,7 @@ public final class SpecActions {
         OpApplNode application = (OpApplNode) formula;
         String name = name(application, path);
         outside.addAll(path);
-        if (found.putIfAbsent(name, parameters(application)) == null) {
+        if (found.add(name)) {
             collect(
                     definition.getBody(),
                     Stream.concat(path.stream(), Stream.of(name)).toList(),
@@ -369,13 +341,13 @@ public final class SpecActions {
     }
 
     /** The name of a definition. Inside {@code A!Next}, the action {@code Up} is {@code A!Up}. */
-    static String name(OpApplNode application, List<String> path) {
+    private static String name(OpApplNode application, List<String> path) {
         String around = path.isEmpty() ? "" : path.get(path.size() - 1);
         return around.substring(0, around.lastIndexOf('!') + 1)
                 + application.getOperator().getName();
     }
 
-    static List<String> parameters(OpApplNode application) {
+    private static List<String> parameters(OpApplNode application) {
         return Arrays.stream(((OpDefNode) application.getOperator()).getParams())
                 .map(parameter -> parameter.getName().toString())
                 .toList();
@@ -392,7 +364,7 @@ public final class SpecActions {
     }
 
     /** The parts of a formula that can be actions of their own. */
-    List<SemanticNode> parts(SemanticNode formula, boolean isInAction) {
+    private List<SemanticNode> parts(SemanticNode formula, boolean isInAction) {
         if (formula instanceof LetInNode let) {
             return List.of(let.getBody());
         } else if (formula instanceof LabelNode label) {
@@ -411,37 +383,30 @@ public final class SpecActions {
                     ? List.of()
                     : arms.stream().<SemanticNode>map(arm -> arm[1]).toList();
         }
-        return isConjunction(formula) && (splitsActions || !isInAction) ? conjunct(arguments, isInAction) : List.of();
+        return isConjunction(formula) && !isInAction ? conjunct(arguments) : List.of();
     }
 
     /**
      * The conjunct that leads to further actions, if there is exactly one. If several do, it is the only one that is a
-     * choice. Within an action, other definitions may only be there to shorten it, so this is more careful.
+     * choice.
      */
-    private List<SemanticNode> conjunct(ExprOrOpArgNode[] conjuncts, boolean isInAction) {
+    private List<SemanticNode> conjunct(ExprOrOpArgNode[] conjuncts) {
         List<SemanticNode> actions = Arrays.stream(conjuncts)
                 .filter(SpecActions::isAction)
                 .map(SemanticNode.class::cast)
                 .toList();
         List<SemanticNode> named =
-                actions.stream().filter(part -> leadsToAction(part, isInAction)).toList();
+                actions.stream().filter(part -> leadsToAction(part, false)).toList();
         List<SemanticNode> choices =
                 named.stream().filter(SpecActions::isChoice).toList();
         if (choices.size() == 1) {
             return choices;
         }
-        if (!isInAction) {
-            return named.size() == 1 ? named : List.of();
-        }
-        return actions.size() > 1
-                ? List.of()
-                : named.stream()
-                        .filter(part -> isConjunction(part) || definition(part) != null)
-                        .toList();
+        return named.size() == 1 ? named : List.of();
     }
 
     /** The definition that a formula applies; null if it is not an action that the spec defines. */
-    OpDefNode definition(SemanticNode formula) {
+    private OpDefNode definition(SemanticNode formula) {
         return formula instanceof OpApplNode application
                         && isAction(application)
                         && Arrays.stream(application.getArgs())
@@ -455,7 +420,7 @@ public final class SpecActions {
                 : null;
     }
 
-    static boolean isAction(ExprOrOpArgNode expression) {
+    private static boolean isAction(ExprOrOpArgNode expression) {
         return expression.getLevel() >= LevelConstants.ActionLevel;
     }
 
@@ -466,11 +431,11 @@ public final class SpecActions {
                                 .noneMatch(SpecActions::isAction));
     }
 
-    static boolean isConjunction(SemanticNode formula) {
+    private static boolean isConjunction(SemanticNode formula) {
         return is(formula, "$ConjList", "\\land");
     }
 
-    static boolean is(SemanticNode formula, String... operators) {
+    private static boolean is(SemanticNode formula, String... operators) {
         return formula instanceof OpApplNode application
                 && List.of(operators)
                         .contains(application.getOperator().getName().toString());

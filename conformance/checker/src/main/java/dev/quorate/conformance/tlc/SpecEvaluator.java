@@ -6,7 +6,6 @@ import dev.quorate.conformance.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +14,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.ModuleNode;
-import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SymbolNode;
@@ -29,7 +27,6 @@ import tlc2.util.Context;
 import tlc2.util.FP64;
 import tlc2.util.Vect;
 import tlc2.value.IValue;
-import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.OpValue;
 import util.ToolIO;
 import util.UniqueString;
@@ -107,15 +104,6 @@ public final class SpecEvaluator {
                     tool.eval(definition.getBody(), context(arguments), before, after, EvalControl.Clear), null);
         }
 
-        /** What its first arguments are, as far as that follows from its value and its form, such as {@code m.to}. */
-        public List<PartialValue> arguments(int count, Value value) {
-            Map<SymbolNode, PartialValue> known = new HashMap<>();
-            PartialValue.of(value).assign(definition.getBody(), name -> tool.lookup(name, Context.Empty, false), known);
-            return Arrays.stream(definition.getParams(), 0, count)
-                    .map(parameter -> known.getOrDefault(parameter, PartialValue.UNKNOWN))
-                    .toList();
-        }
-
         private Context context(List<Object> arguments) {
             Context context = Context.Empty;
             for (int i = 0; i < arguments.size(); i++) {
@@ -141,10 +129,9 @@ public final class SpecEvaluator {
         /**
          * All states that satisfy it, if it is a predicate without parameters.
          *
-         * @param most throws an exception if there are more
-         * @throws BadInputException if there are too many, or TLC cannot enumerate them
+         * @throws BadInputException if TLC cannot enumerate them
          */
-        public List<GraphState> states(int most) {
+        public List<GraphState> states() {
             Vect<Action> initial = tool.getInitStateSpec();
             Vect<?> before = (Vect<?>) initial.clone();
             List<GraphState> states = new ArrayList<>();
@@ -152,9 +139,6 @@ public final class SpecEvaluator {
                 initial.removeAll(0);
                 initial.addElement(new Action(definition.getBody(), Context.Empty, definition));
                 tool.getInitStates(state -> {
-                    if (states.size() == most) {
-                        throw new BadInputException("more than %,d states satisfy it".formatted(most));
-                    }
                     states.add(new GraphState(state));
                     return null;
                 });
@@ -198,25 +182,6 @@ public final class SpecEvaluator {
         return tool.isInModel((TLCState) to.state()) && allows(from, to);
     }
 
-    /** Whether this is the name of the initial predicate. */
-    public boolean isInitial(String name) {
-        Vect<Action> initial = tool.getInitStateSpec();
-        for (int i = 0; i < initial.size(); i++) {
-            Action action = initial.elementAt(i);
-            if (action.getName().toString().equals(name)
-                    || (action.pred instanceof OpApplNode application
-                            && application.getOperator().getName().toString().equals(name))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** The names of all model values. */
-    public static List<String> modelValues() {
-        return Arrays.stream(ModelValue.mvs).map(value -> value.val.toString()).toList();
-    }
-
     /** Whether every ASSUME of the spec holds. */
     public boolean assumptionsHold() {
         return tool.checkAssumptions() == EC.NO_ERROR;
@@ -253,13 +218,9 @@ public final class SpecEvaluator {
                 .orElse(null);
     }
 
-    /**
-     * The actions of the spec, by their names.
-     *
-     * @param splitsActions whether to look for further actions within an action
-     */
-    public SpecActions actions(boolean splitsActions) {
-        return new SpecActions(tool, splitsActions);
+    /** The actions of the spec, by their names. */
+    public SpecActions actions() {
+        return new SpecActions(tool);
     }
 
     /**
@@ -272,11 +233,6 @@ public final class SpecEvaluator {
                 tool,
                 (TLCState) from.state(),
                 to.map(state -> (TLCState) state.state()).orElse(TLCState.Empty));
-    }
-
-    /** The actions of the spec, for a caller that knows their arguments. */
-    public Routes routes() {
-        return new Routes(tool);
     }
 
     /** All initial states. */

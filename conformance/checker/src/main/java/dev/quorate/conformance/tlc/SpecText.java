@@ -88,18 +88,6 @@ public final class SpecText {
                         .toList());
     }
 
-    /** The source of an expression on one line, for a message. */
-    static String line(SemanticNode expression) {
-        StringBuilder line = new StringBuilder();
-        int end = 0;
-        for (String indented : text(expression.getTreeNode()).lines().toList()) {
-            String token = indented.stripLeading();
-            line.append(indented.length() - token.length() == end ? "" : " ").append(token);
-            end = indented.length();
-        }
-        return line.toString().strip();
-    }
-
     /** The source of an expression. Each token keeps its column, because bulleted lists depend on that. */
     private static String text(TreeNode node) {
         if (node.heirs().length > 0) {

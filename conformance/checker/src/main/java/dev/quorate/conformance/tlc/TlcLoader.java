@@ -33,13 +33,9 @@ public final class TlcLoader extends URLClassLoader {
             "util.",
             "model.",
             "dev.quorate.conformance.engine.search.",
-            "dev.quorate.conformance.mapping.",
             "dev.quorate.conformance.validation.",
-            "dev.quorate.conformance.tlc.Bound",
             "dev.quorate.conformance.tlc.GraphState",
             "dev.quorate.conformance.tlc.ParserMessages",
-            "dev.quorate.conformance.tlc.PartialValue",
-            "dev.quorate.conformance.tlc.Route",
             "dev.quorate.conformance.tlc.Spec",
             "dev.quorate.conformance.tlc.TlcMaker",
             "dev.quorate.conformance.tlc.TlcNames",
@@ -50,7 +46,6 @@ public final class TlcLoader extends URLClassLoader {
 
     /** Exceptions from {@link #OWN}: the types that a copy exchanges with the rest of the program. */
     private static final List<String> SHARED = List.of(
-            "dev.quorate.conformance.mapping.LogCheck",
             "dev.quorate.conformance.validation.SnapshotReplay",
             "dev.quorate.conformance.validation.Validation");
 

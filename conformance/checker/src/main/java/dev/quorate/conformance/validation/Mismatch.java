@@ -12,7 +12,7 @@ import java.util.List;
  * @param outcomes for each outcome that the spec allows, its differences from the log; empty if it does not allow the
  *     event at all
  */
-record Mismatch(SpecLog.Event event, GraphState before, List<List<String>> outcomes) {
+record Mismatch(TracedLog.Line event, GraphState before, List<List<String>> outcomes) {
     /** With several states and outcomes, the closest one is the most likely to be meant. */
     int distance() {
         return outcomes.stream().mapToInt(List::size).min().orElse(Integer.MAX_VALUE);

@@ -11,7 +11,6 @@ import java.util.Set;
 final class States {
     private final List<GraphState> states = new ArrayList<>(1);
     private final Set<Long> fingerprints = new HashSet<>();
-    private int known;
 
     static States of(List<GraphState> states) {
         States all = new States();
@@ -27,13 +26,6 @@ final class States {
         if (states.isEmpty() || fingerprints.add(state.fingerprint())) {
             states.add(state);
         }
-    }
-
-    /** The states that were added since the last call. */
-    List<GraphState> latest() {
-        List<GraphState> latest = List.copyOf(states.subList(known, states.size()));
-        known = states.size();
-        return latest;
     }
 
     List<GraphState> list() {

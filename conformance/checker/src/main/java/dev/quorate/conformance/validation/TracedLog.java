@@ -25,12 +25,11 @@ import java.util.function.Function;
  * A log in our own format, together with its trace spec. For each line, TLC computes the successors that the trace spec
  * allows. Its action constraint selects those that agree with the line.
  */
-final class TracedLog implements SpecLog {
+final class TracedLog implements AutoCloseable {
     private static final GraphState.Variable NODES = new GraphState.Variable("nodes");
     private static final GraphState.Variable NETWORK = new GraphState.Variable("network");
     private static final GraphState.Variable SENT = new GraphState.Variable("sent");
 
-    private final List<Path> files;
     private final LogSurvey survey;
     private final LoggedSteps log;
     private final SpecEvaluator evaluator;
@@ -41,15 +40,15 @@ final class TracedLog implements SpecLog {
         @Override
         public Validation apply(Validation.Job job) {
             try {
-                return LogSearch.search(() -> new TracedLog(job), Optional.empty(), job.progress());
+                return LogSearch.search(job);
             } finally {
                 TraceOperators.show(null);
             }
         }
     }
 
-    private TracedLog(Validation.Job job) {
-        files = job.files();
+    TracedLog(Validation.Job job) {
+        List<Path> files = job.files();
         survey = LogSurvey.of(files, job.progress().listener());
         log = new LoggedSteps(files, survey);
         TraceOperators.show(log);
@@ -61,29 +60,19 @@ final class TracedLog implements SpecLog {
                 .toList();
     }
 
-    @Override
-    public List<GraphState> start() {
+    List<GraphState> start() {
         return initial;
     }
 
-    @Override
-    public List<Path> files() {
-        return files;
+    Line line(int number) {
+        return new Line(number);
     }
 
-    @Override
-    public List<Event> next(List<Long> taken) {
-        int number = Math.toIntExact(taken.get(0) + 1);
-        return number > survey.lines() ? List.of() : List.of(new Line(number));
-    }
-
-    @Override
-    public long lines() {
+    long lines() {
         return survey.lines();
     }
 
-    @Override
-    public int nodes() {
+    int nodes() {
         return survey.header().nodes().size();
     }
 
@@ -92,7 +81,8 @@ final class TracedLog implements SpecLog {
         log.close();
     }
 
-    private final class Line implements Event {
+    /** A line of the log. Its methods take a state of the spec before this line. */
+    final class Line {
         private final int number;
         private final LogLine line;
 
@@ -104,21 +94,24 @@ final class TracedLog implements SpecLog {
             line = log.line(number);
         }
 
-        @Override
-        public LogLine.Place place() {
+        LogLine.Place place() {
             return line.place();
         }
 
-        @Override
-        public List<Fit> fits(GraphState before) {
+        /** The name under which the line is counted; empty for Init. */
+        Optional<String> action() {
+            return line instanceof LogLine.Event event ? Optional.of(event.type()) : Optional.empty();
+        }
+
+        /** The successors that agree with the line. */
+        List<GraphState> fits(GraphState before) {
             // Changes that cannot be applied are bad input. TLC would turn that into a fault of the spec.
             log.nodes(number, NODES.of(before));
-            List<String> action = line instanceof LogLine.Event event ? List.of(event.type()) : List.of();
-            List<Fit> fits = new ArrayList<>();
+            List<GraphState> fits = new ArrayList<>();
             try {
                 for (GraphState after : evaluator.successors(before)) {
                     if (evaluator.allows(before, after)) {
-                        fits.add(new Fit(action, evaluator.settled(before, after)));
+                        fits.add(evaluator.settled(before, after));
                     }
                 }
             } catch (RuntimeException e) {
@@ -127,8 +120,8 @@ final class TracedLog implements SpecLog {
             return fits;
         }
 
-        @Override
-        public List<List<String>> differences(GraphState before) {
+        /** For each outcome that the spec allows for this event, its differences from the line. */
+        List<List<String>> differences(GraphState before) {
             fits(before);
             return faults.containsKey(before)
                     ? List.of()
@@ -154,8 +147,8 @@ final class TracedLog implements SpecLog {
             return differences;
         }
 
-        @Override
-        public String whyDisabled(GraphState before) {
+        /** Why the spec allows no outcome at all. */
+        String whyDisabled(GraphState before) {
             if (faults.containsKey(before)) {
                 return "TLC cannot evaluate the spec for this event here: " + faults.get(before);
             }
@@ -163,8 +156,8 @@ final class TracedLog implements SpecLog {
             return received.flatMap(message -> undelivered(message, before)).orElse(Validation.DISABLED);
         }
 
-        @Override
-        public void describe(GraphState before, Failure failure) {
+        /** Adds the event and the state to a report. */
+        void describe(GraphState before, Failure failure) {
             if (line instanceof LogLine.Event event) {
                 String node = event.node().name();
                 failure.event(event.event())

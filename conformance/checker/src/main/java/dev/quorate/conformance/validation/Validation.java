@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * @param status OK if the spec explains every line; UNDECIDED if too many states agree with the log, or time or memory
  *     ran out
  * @param files the log
- * @param lines the number of lines in the log, without the header; with a mapping file, those that were read
+ * @param lines the number of lines in the log, without the header
  * @param explained how many events from the start are a behaviour of the spec
  * @param nodes the number of nodes in the cluster; 0 if the log does not say
  * @param events the number of explained events for each action
@@ -79,11 +79,5 @@ public record Validation(
         }
         ValidationProgress run = new ValidationProgress(files, progress);
         return TlcLoader.run(TracedLog.Check.class, new Job(files, constants, library, run), options, run::result);
-    }
-
-    /** The result of a check that has not come to an end. */
-    public static Validation undecided(String why) {
-        return new Validation(
-                Status.UNDECIDED, List.of(), 0, 0, 0, Map.of(), List.of(why), Duration.ZERO, Duration.ZERO);
     }
 }

@@ -18,7 +18,6 @@ public final class ValidationProgress {
     private final Progress progress;
     private volatile long lines;
     private volatile long explained;
-    private volatile Validation result;
 
     /**
      * A check that has not started.
@@ -31,32 +30,19 @@ public final class ValidationProgress {
         progress = new Progress(listener);
     }
 
-    public List<Path> files() {
-        return files;
-    }
-
     public Consumer<String> listener() {
         return listener;
     }
 
-    /** Notes that events were explained. A second search of the same log does not take that back. */
+    /** Notes that events were explained. */
     public void explained(long events, long linesRead) {
-        lines = Math.max(lines, linesRead);
-        explained = Math.max(explained, events);
+        lines = linesRead;
+        explained = events;
         progress.report(() -> "%,d lines explained".formatted(events));
     }
 
-    /** Notes the result, and returns it. */
-    public Validation finish(Validation validation) {
-        result = validation;
-        return validation;
-    }
-
-    /** The result if there is one; otherwise an undecided one, with this reason and the number of lines. */
+    /** An undecided result, with this reason and the number of lines. */
     public Validation result(String why) {
-        if (result != null) {
-            return result;
-        }
         String story = "%s: %s; %,d lines were explained until then".formatted(files.get(0), why, explained);
         return new Validation(
                 Status.UNDECIDED, files, lines, explained, 0, Map.of(), List.of(story), Duration.ZERO, Duration.ZERO);

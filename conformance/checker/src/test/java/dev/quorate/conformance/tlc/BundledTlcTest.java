@@ -5,13 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.conformance.engine.StepEngine;
-import dev.quorate.conformance.mapping.LogCheck;
 import dev.quorate.conformance.model.Expectation;
 import dev.quorate.conformance.model.Model;
 import dev.quorate.conformance.model.ModelFile;
 import dev.quorate.conformance.tlc.TlcResult.Verdict;
-import dev.quorate.conformance.validation.Validation;
-import dev.quorate.conformance.value.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,26 +79,6 @@ class BundledTlcTest {
             TlcResult failed = run(model(CASES, "Bug1440Tlc"), other);
             assertEquals(Verdict.ERROR, failed.verdict());
             assertNotEquals(0, failed.exitStatus());
-        }
-
-        @Test
-        void aLogIsCheckedWithTheCorrections() throws IOException {
-            for (String file : List.of("Bug1145.tla", "Bug1145.cfg")) {
-                Files.copy(CASES.resolve(file), folder.resolve(file));
-            }
-            Path mapping = Files.writeString(folder.resolve("log.yaml"), """
-                    spec: Bug1145.tla
-                    event: $op
-                    events:
-                      step: Next
-                    state:
-                      head: $head
-                    """);
-            Path log = Files.writeString(folder.resolve("head.log"), "{\"op\":\"step\",\"head\":7}\n");
-            Validation run = LogCheck.of(mapping, List.of(log), List.of(), false, TlcOptions.DEFAULT, line -> {})
-                    .runs()
-                    .get(0);
-            assertEquals(Status.OK, run.status(), run.story().toString());
         }
 
         private TlcResult run(Model model, TlcOptions options) {

@@ -185,7 +185,7 @@ final class TlcReader implements Spec.Reader, Spec {
 
     @Override
     public synchronized Optional<List<Map<String, Value>>> initialStates() {
-        return attempt(() -> values(evaluator.definition("Init").states(Integer.MAX_VALUE)));
+        return attempt(() -> values(evaluator.definition("Init").states()));
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.quorate.conformance.binding.MachineBinding;
 import dev.quorate.conformance.check.Checks;
 import dev.quorate.conformance.check.ParallelTasks;
 import dev.quorate.conformance.check.Result;
-import dev.quorate.conformance.mapping.LogCheck;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Catalog;
 import dev.quorate.conformance.model.Model;
@@ -23,7 +22,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Checks Java code against every transition of its spec or against traces, or a log against its spec. */
@@ -41,18 +39,12 @@ import picocli.CommandLine.Spec;
             "With specs or models: compares the Java code with every transition of the spec.",
             "With traces, or folders of traces: checks that the Java code follows them.",
             "With logs: checks that a running system has behaved as SPEC allows. Several",
-            "logs, one per process, are merged by their vector clocks. For the logs of",
-            "any other program, SPEC is a mapping file NAME.yaml.",
+            "logs, one per process, are merged by their vector clocks.",
             "Logs are always checked by the bundled TLC, not by that of --tla2tools."
         })
 final class ConformCommand implements Callable<Integer> {
     @Mixin
     private Inputs inputs;
-
-    @Option(
-            names = "--coverage",
-            description = "Also tell how many states of the model the logs have reached. Needs a mapping file.")
-    private boolean coverage;
 
     @Spec
     private CommandSpec command;
@@ -62,32 +54,18 @@ final class ConformCommand implements Callable<Integer> {
         inputs.json().check();
         List<String> names = inputs.selectors();
         List<Path> paths = names.stream().map(Path::of).toList();
-        if (!names.isEmpty() && LogCheck.isMapping(names.get(0))) {
-            if (names.size() == 1) {
-                throw new BadInputException("expected a LOG after the mapping file " + names.get(0));
-            }
-            UnusedOptions.refuse(
-                    command, "with a mapping file", "--home", "--size", "--output", "--workers", "--engine", "--shard");
-            refuseOtherTlc();
-            return Logs.checkMapped(paths.get(0), paths.subList(1, paths.size()), coverage, inputs.run());
-        } else if (coverage) {
-            throw new BadInputException("--coverage: works only with a mapping file NAME.yaml and its logs");
-        } else if (names.size() > 1 && isName(names.get(0)) && !isName(names.get(1))) {
+        if (names.size() > 1 && isName(names.get(0)) && !isName(names.get(1))) {
             UnusedOptions.refuse(command, "with logs", "--size", "--output", "--workers", "--engine", "--shard");
-            refuseOtherTlc();
+            UnusedOptions.refuse(
+                    command,
+                    "with logs, which only the bundled TLC can check. For more modules, use --library",
+                    "--tla2tools");
             return Logs.check(names.get(0), paths.subList(1, paths.size()), inputs.run());
         } else if (!names.isEmpty() && !isName(names.get(0))) {
             UnusedOptions.allowOnly(command, "with traces", "--json");
             return traces(paths);
         }
         return models();
-    }
-
-    private void refuseOtherTlc() {
-        UnusedOptions.refuse(
-                command,
-                "with logs, which only the bundled TLC can check. For more modules, use --library",
-                "--tla2tools");
     }
 
     /** Whether an argument names a spec or a model, and not a file. A spec goes before a folder of the same name. */

@@ -176,22 +176,6 @@ class CommandLineTest {
         assertEnds(2, run("conform", "zab-complete", LOG), ":1: spec: expected \"zab-complete\", found \"raft\"");
         assertEnds(2, run("conform", "raft", LOG, "--home", folder.toString()), "there are no models here");
         assertEnds(2, run("conform", "raft", folder.resolve("none").toString()), "none: there is no such file");
-        assertEnds(2, run("conform", "queue.yaml"), "expected a LOG");
-    }
-
-    @Test
-    void aLogOfAnyProgramIsCheckedWithAMappingFile() throws IOException {
-        String mapping = "../checker/src/test/resources/logs/queue.yaml";
-        Path log = Files.writeString(folder.resolve("queue.log"), """
-                {"op":"put","item":"a"}
-                {"op":"put"}
-                {"op":"take","item":"b"}
-                """);
-        Run run = run("conform", mapping, log.toString(), "--coverage");
-        assertEnds(1, run, "differs   Head(queue): the spec \"a\", the log \"b\"");
-        assertEnds(1, run, "queue.log:3");
-        assertEnds(1, run, "of the model's 40 states reached");
-        assertEnds(2, run("conform", "--coverage", "raft", LOG), "--coverage: works only with a mapping file");
     }
 
     private static int firstLine(List<String> lines, String text) {

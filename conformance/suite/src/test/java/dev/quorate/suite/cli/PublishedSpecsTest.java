@@ -3,6 +3,7 @@ package dev.quorate.suite.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.quorate.suite.Repository;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -153,13 +154,20 @@ class PublishedSpecsTest {
     @Test
     void aLogIsCheckedWithTheLibrary() throws IOException {
         module("lib/Scale", "Marks == 3");
-        write("specs/dial.yaml", "spec: Dial.tla\nevent: $event\nevents:\n  turn: Next\n");
-        write("dial.log", "{\"event\": \"turn\"}\n");
-        Run.of("conform", at("specs/dial.yaml"), at("dial.log"), "--library", at("lib"))
-                .assertEnds(0, "1 of 1 run");
+        Path specs = Repository.ROOT.resolve("specs");
+        try (Stream<Path> files = Files.walk(specs)) {
+            for (Path file : files.filter(each -> each.toString().matches(".*\\.(tla|cfg)")).toList()) {
+                String text = Files.readString(file);
+                write(
+                        "home/specs/" + specs.relativize(file),
+                        file.endsWith("TraceRaft.tla") ? text.replace("EXTENDS ", "EXTENDS Scale, ") : text);
+            }
+        }
+        String log = Repository.ROOT.resolve("traces/raft/logs/five-nodes.ndjson").toString();
+        Run.of("conform", "raft", log, "--home", at("home"), "--library", at("lib")).assertEnds(0, "lines explained");
         write("quorate.yaml", "library: lib");
-        Run.of("conform", at("specs/dial.yaml"), at("dial.log")).assertEnds(0, "1 of 1 run");
-        Run.of("conform", at("specs/dial.yaml"), at("dial.log"), "-Ddial.unset=1")
+        Run.of("conform", "raft", log, "--home", at("home")).assertEnds(0, "lines explained");
+        Run.of("conform", "raft", log, "--home", at("home"), "-Ddial.unset=1")
                 .assertEnds(2, "cannot set the property");
     }
 

@@ -2,12 +2,16 @@ package dev.quorate.suite.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.quorate.conformance.tlc.TlcOptions;
+import dev.quorate.conformance.validation.Validation;
+import dev.quorate.conformance.value.Status;
 import dev.quorate.suite.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -105,19 +109,34 @@ class WrongVerdictsTest {
     }
 
     @Test
-    void aJavaOverrideCountsForALog() throws Exception {
-        Path specs = copy("Limit.tla");
-        Files.writeString(
-                specs.resolve("Up.tla"),
-                "---- MODULE Up ----\nEXTENDS Limit\nInc == x < Max(x) /\\ x' = x + 1\nUp == Inc\n====");
-        Files.writeString(specs.resolve("Up.cfg"), "INIT Init NEXT Up");
-        String mapping = Files.writeString(specs.resolve("up.yaml"), "spec: Up.tla\nevent: $op\nevents: {inc: Inc}")
-                .toString();
-        String log = Files.writeString(specs.resolve("up.log"), "{\"op\":\"inc\"}\n".repeat(2))
-                .toString();
-        Run.of("conform", mapping, log).assertEnds(0, "1 of 1 run");
+    void aJavaOverrideCountsForALog(@TempDir Path specs) throws Exception {
+        assertEquals(Status.OK, checkLog(specs, "Ceiling(line) = 5"));
         compileOverride(specs);
-        Run.of("conform", mapping, log).assertEnds(1, "up.log:2");
+        assertEquals(Status.FAILED, checkLog(specs, "Ceiling(line) = 5"));
+    }
+
+    /** Without our correction of issue 1145, TLC loses the EXCEPT. */
+    @Test
+    void aLogIsCheckedWithTheCorrections(@TempDir Path specs) throws Exception {
+        String condition = "LET Two(q) == SubSeq(q, 1, 2) IN Two([[k \\in 1..3 |-> line] EXCEPT ![1] = 7])[1] = 7";
+        assertEquals(Status.OK, checkLog(specs, condition));
+    }
+
+    /** Checks a correct log of Raft, with a further condition on each line. */
+    private static Status checkLog(Path specs, String condition) throws Exception {
+        Path own = Repository.ROOT.resolve("specs/raft/models");
+        Files.writeString(specs.resolve("Limit.tla"), "---- MODULE Limit ----\nCeiling(n) == 5\n====");
+        Files.writeString(
+                specs.resolve("TraceRaft.tla"),
+                Files.readString(own.resolve("TraceRaft.tla"))
+                        .replace("EXTENDS ", "EXTENDS Limit, ")
+                        .replace("\n====", "\nFurther == " + condition + "\n===="));
+        Files.writeString(
+                specs.resolve("TraceRaft.cfg"),
+                Files.readString(own.resolve("TraceRaft.cfg")) + "ACTION_CONSTRAINT Further\n");
+        Path log = Repository.ROOT.resolve("traces/raft/logs/five-nodes.ndjson");
+        List<Path> library = Stream.concat(Stream.of(specs), Repository.CATALOG.library().stream()).toList();
+        return Validation.of("raft", List.of(log), library, TlcOptions.DEFAULT, line -> {}).status();
     }
 
     private static void compileOverride(Path specs) throws Exception {
@@ -144,9 +163,7 @@ class WrongVerdictsTest {
             check --engine both --workers 2 raft/small       | --workers has no effect
             verify --engine steps --tla2tools tla2tools.jar  | --engine has no effect
             simulate raft --replicas --reads lease           | --reads has no effect with --replicas
-            conform --home . queue.yaml queue.log            | --home has no effect
             conform --workers 2 raft raft.ndjson             | --workers has no effect with logs
-            conform --tla2tools a.jar queue.yaml queue.log   | For more modules, use --library
             conform --tla2tools a.jar raft raft.ndjson       | For more modules, use --library
             conform --size large raft.itf.json               | --size has no effect with traces
             show --steps raft                                | --steps has no effect on a list

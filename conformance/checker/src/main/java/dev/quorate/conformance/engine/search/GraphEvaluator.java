@@ -80,7 +80,7 @@ final class GraphEvaluator implements SpecGraph {
     private GraphEvaluator(SpecEvaluator spec, TlcLoader copy) {
         this.spec = spec;
         this.copy = copy;
-        actions = evaluated(() -> "the next-state relation", () -> spec.actions(false));
+        actions = evaluated(() -> "the next-state relation", () -> spec.actions());
         values = Stream.<Map<Long, Known>>generate(HashMap::new)
                 .limit(TLCState.Empty.getVars().length)
                 .toList();
