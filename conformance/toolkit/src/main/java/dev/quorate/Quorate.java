@@ -4,7 +4,6 @@ import dev.quorate.conformance.check.ProtocolModel;
 import dev.quorate.conformance.driver.Spec;
 import dev.quorate.conformance.judge.Judge;
 import dev.quorate.conformance.judge.adapter.Adapter;
-import dev.quorate.conformance.judge.rules.Rules;
 import java.nio.file.Path;
 
 /**
@@ -54,16 +53,6 @@ public final class Quorate {
      * }</pre>
      */
     public static Judge raft(Adapter.Factory nodes) {
-        return new Judge(Rules.RAFT, nodes);
-    }
-
-    /** A Multi-Paxos to judge by the rules that every Multi-Paxos must keep. See {@link #raft}. */
-    public static Judge multiPaxos(Adapter.Factory nodes) {
-        return new Judge(Rules.MULTI_PAXOS, nodes);
-    }
-
-    /** A Zab to judge by the rules that every Zab must keep. See {@link #raft}. */
-    public static Judge zab(Adapter.Factory nodes) {
-        return new Judge(Rules.ZAB, nodes);
+        return new Judge(nodes);
     }
 }

@@ -184,16 +184,16 @@ function drawDnsCache(s, name, constants) {
 }
 
 /** What a node has reported to the judge. An entry is a text such as "2:c7", and is solid once the node has applied it. */
-const drawJudged = term => s => ({
+const drawJudged = s => ({
     role: s.leads ? "Leader" : "",
     leads: s.leads,
-    facts: [[term, text(s.term)], ...unless(isNone(s.votedFor), "vote", s.votedFor),
+    facts: [["term", text(s.term)], ...unless(isNone(s.votedFor), "vote", s.votedFor),
         ...unless(isEmpty(s.applied), "applied", (s.applied.length > 3 ? ["…", ...s.applied.slice(-2)] : s.applied).join(" ")),
         ...unless(isNone(s.answered), "read", s.answered)],
     log: s.log.map((entry, i) => {
         const [, at, content] = /^(-?\d+):(.*)/s.exec(entry);
         const isCommand = /^c\d+$/.test(content);
-        return {term: termOf(term, Number(at)), text: content, committed: i < s.lastApplied && (!isCommand || s.applied.includes(content))};
+        return {term: termOf("term", Number(at)), text: content, committed: i < s.lastApplied && (!isCommand || s.applied.includes(content))};
     }),
 });
 
@@ -229,9 +229,7 @@ const DRAWINGS = {
     "gossip": drawGossip,
     "gossip-vector": drawGossip,
     "dns-cache": drawDnsCache,
-    "judged-raft": drawJudged("term"),
-    "judged-multi-paxos": drawJudged("ballot"),
-    "judged-zab": drawJudged("epoch"),
+    "judged-raft": drawJudged,
 };
 
 /** Draws a node. A trace that only claims to be of a protocol may have other fields. */

@@ -2,7 +2,6 @@ package dev.quorate.rig.bench;
 
 import dev.quorate.conformance.judge.Judge;
 import dev.quorate.conformance.judge.Program;
-import dev.quorate.conformance.judge.rules.Rules;
 import dev.quorate.suite.Repository;
 import dev.quorate.suite.adapters.OwnCore;
 import java.util.List;
@@ -40,8 +39,8 @@ public class JudgeBenchmark {
     public void overAPipe() {
         String example =
                 Repository.ROOT.resolve("conformance/toolkit/judge/raft.py").toString();
-        try (Program nodes = new Program(Rules.RAFT, List.of("python3", example), false)) {
-            new Judge(Rules.RAFT, nodes).seed(++seed).steps(STEPS).keepsTheRules();
+        try (Program nodes = new Program(List.of("python3", example), false)) {
+            new Judge(nodes).seed(++seed).steps(STEPS).keepsTheRules();
         }
     }
 }

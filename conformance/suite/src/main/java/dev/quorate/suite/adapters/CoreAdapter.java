@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 
 /**
  * Runs one of our cores for the judge, as a server would: it keeps the timers, applies what is committed, and answers
- * reads. A subclass declares the traits, and translates messages and durable state into the facts of its protocol.
+ * reads. A subclass declares the traits, and translates messages and durable state into the facts of Raft.
  *
  * @param <S> the state of a node
  * @param <E> the events at a node
@@ -84,11 +84,6 @@ abstract class CoreAdapter<S, E, M> implements Adapter {
     /** What a message means. Its sender is in the {@link #state} after the step. */
     abstract Summary summary(M message);
 
-    /** Whether a command in the log is a client's, and not a no-op. */
-    boolean isFromClient(Command command) {
-        return true;
-    }
-
     static NodeId name(int node) {
         return NAMES.get(node - 1);
     }
@@ -127,20 +122,16 @@ abstract class CoreAdapter<S, E, M> implements Adapter {
         handle(log.submit(self, new Command(command)));
     }
 
+    /** The node loses its timers, its reads and its state machine. */
     @Override
     public void restart() {
-        restartBy(log.restart(self));
-    }
-
-    /** The node loses its timers, its reads and its state machine, and starts again with this event. */
-    final void restartBy(E event) {
         timers.stopAll();
         timing.started(timers);
         reads.clear();
         lastApplied = 0;
         lastCommand = 0;
         commands = 0;
-        handle(event);
+        handle(log.restart(self));
     }
 
     @Override
@@ -199,11 +190,11 @@ abstract class CoreAdapter<S, E, M> implements Adapter {
     private void apply() {
         ReplicatedLog.Status status = log.status(self, state);
         if (lastApplied < status.snapshotIndex()) {
-            restore(log.snapshot(state).stream().filter(this::isFromClient).toList());
+            restore(log.snapshot(state));
             lastApplied = status.snapshotIndex();
         }
         while (lastApplied < status.commitIndex()) {
-            Optional<Command> command = log.command(state, ++lastApplied).filter(this::isFromClient);
+            Optional<Command> command = log.command(state, ++lastApplied);
             if (command.isPresent()) {
                 lastCommand = lastApplied;
                 indexes.of().putIfAbsent(new Applied(++commands, command.get()), lastCommand);

@@ -24,7 +24,7 @@ final class JudgeLayer {
 
     /** Whether the core with the bug has an adapter. */
     static boolean applies(KnownBug bug) {
-        return OwnCore.running(bug.family().spec()).isPresent();
+        return OwnCore.named(bug.family().spec()).isPresent();
     }
 
     /** Returns empty if the judge notices nothing. */
@@ -39,7 +39,7 @@ final class JudgeLayer {
 
     private static Optional<BugFinding> find(KnownBug bug, int first) {
         Judge buggy = bug.judge();
-        Judge correct = OwnCore.running(bug.family().spec()).orElseThrow().judge();
+        Judge correct = OwnCore.named(bug.family().spec()).orElseThrow().judge();
         for (int i = 0; i < SEEDS; i++) {
             int seed = 1 + (first - 1 + i) % SEEDS;
             Optional<String> failure = failure(buggy, seed);

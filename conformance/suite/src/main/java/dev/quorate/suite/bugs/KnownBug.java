@@ -70,7 +70,7 @@ public record KnownBug(String name, Bug about, Planted family, Method code) {
         try {
             Class<?> cores = loader(PROTOCOLS).loadClass(OwnCore.class.getName());
             Optional<?> core =
-                    (Optional<?>) cores.getMethod("running", String.class).invoke(null, family.spec());
+                    (Optional<?>) cores.getMethod("named", String.class).invoke(null, family.spec());
             return (Judge) cores.getMethod("judge").invoke(core.orElseThrow());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(name + " cannot be loaded", e);

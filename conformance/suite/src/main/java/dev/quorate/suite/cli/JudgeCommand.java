@@ -6,7 +6,6 @@ import dev.quorate.conformance.judge.Judgement;
 import dev.quorate.conformance.judge.Program;
 import dev.quorate.conformance.judge.Replayed;
 import dev.quorate.conformance.judge.adapter.Traits.Feature;
-import dev.quorate.conformance.judge.rules.Rules;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.value.Status;
 import dev.quorate.suite.adapters.OwnCore;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Judges a program or a Java class by the rules of its protocol. */
+/** Judges a program or a Java class by the rules of Raft. */
 @Command(
         name = "judge",
         mixinStandardHelpOptions = true,
@@ -52,13 +51,6 @@ final class JudgeCommand implements Callable<Integer> {
 
     @Option(names = "--core", paramLabel = "NAME", description = "One of our own cores, such as raft-complete.")
     private String core;
-
-    @Option(
-            names = "--protocol",
-            paramLabel = "NAME",
-            defaultValue = "raft",
-            description = "raft, multi-paxos or zab. Default: raft.")
-    private String protocol;
 
     @Option(
             names = "--steps",
@@ -124,31 +116,25 @@ final class JudgeCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         json.check();
-        BadInputException.checkOneOf(
-                "--protocol",
-                protocol,
-                Arrays.stream(Rules.values()).map(Rules::word).toList());
-        Rules rules = Rules.named(protocol).orElseThrow();
         if ((program.isEmpty() ? 0 : 1) + (adapter == null ? 0 : 1) + (core == null ? 0 : 1) != 1) {
             throw new BadInputException(
                     "name one program, as in `quorate judge -- python3 my_raft.py`, or a --class, or a --core");
         }
         checkOut();
         if (adapter != null) {
-            return run(new Judge(rules, AdapterClass.load(adapter, Optional.ofNullable(classPath))))
+            return run(new Judge(AdapterClass.load(adapter, Optional.ofNullable(classPath))))
                     .exitStatus();
         }
         UnusedOptions.refuse(command, "without --class", "--class-path");
         if (core != null) {
-            UnusedOptions.refuse(command, "with --core", "--protocol");
             BadInputException.checkOneOf(
                     "--core",
                     core,
                     Arrays.stream(OwnCore.values()).map(OwnCore::word).toList());
             return run(OwnCore.named(core).orElseThrow().judge()).exitStatus();
         }
-        try (Program nodes = new Program(rules, program, scenario != null)) {
-            return run(new Judge(rules, nodes)).exitStatus();
+        try (Program nodes = new Program(program, scenario != null)) {
+            return run(new Judge(nodes)).exitStatus();
         }
     }
 
@@ -191,7 +177,7 @@ final class JudgeCommand implements Callable<Integer> {
         }
         Judgement judgement = (first ? judge.untilFirstFailure() : judge).search();
         console.text(judgement.toString());
-        json.write("judge", judgement.status(), judgement);
+        json.write("judge", judgement.status(), Map.of("rules", "RAFT"), judgement);
         return judgement.status();
     }
 

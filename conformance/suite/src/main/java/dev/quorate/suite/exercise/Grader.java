@@ -7,7 +7,6 @@ import dev.quorate.conformance.judge.adapter.Adapter;
 import dev.quorate.conformance.judge.adapter.Traits;
 import dev.quorate.conformance.judge.rules.CommonRule;
 import dev.quorate.conformance.judge.rules.RaftRule;
-import dev.quorate.conformance.judge.rules.Rules;
 import dev.quorate.conformance.model.AtomicFile;
 import dev.quorate.conformance.model.BadInputException;
 import java.io.ByteArrayOutputStream;
@@ -80,7 +79,7 @@ public final class Grader {
     }
 
     private Judge judge(ExerciseStage stage, Adapter.Factory factory) {
-        Judge judge = new Judge(Rules.RAFT, factory);
+        Judge judge = new Judge(factory);
         judge.sizes(3, 4, 5).untilFirstFailure().effort(effort).savingIn(folder);
         if (stage == ExerciseStage.ELECTIONS) {
             judge.ignoring(CommonRule.PROGRESS.title());

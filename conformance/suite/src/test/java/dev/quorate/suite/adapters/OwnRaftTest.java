@@ -7,20 +7,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The judge is silent on our correct Rafts, and every feature that they declare has worked. */
 class OwnRaftTest {
     @ParameterizedTest
-    @EnumSource(names = {"RAFT", "RAFT_COMPLETE"})
+    @EnumSource
     void keepsTheRules(OwnCore core) {
         core.judge().seed(1).steps(15_000).keepsTheRules();
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RAFT", "RAFT_COMPLETE"})
+    @EnumSource
     @Tag("long")
     void keepsTheRulesInMoreRuns(OwnCore core) {
         core.judge().seed(2).steps(200_000).keepsTheRules();
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RAFT", "RAFT_COMPLETE"})
+    @EnumSource
     @Tag("full")
     void keepsTheRulesForMillionsOfSteps(OwnCore core) {
         core.judge().seed(3).steps(3_000_000).keepsTheRules();

@@ -5,7 +5,6 @@ import dev.quorate.conformance.judge.adapter.Adapter;
 import dev.quorate.conformance.judge.adapter.Traits;
 import dev.quorate.conformance.judge.adapter.Traits.Feature;
 import dev.quorate.conformance.judge.rules.Rule;
-import dev.quorate.conformance.judge.rules.Rules;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.ModelFile;
 import dev.quorate.conformance.value.Status;
@@ -21,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Tests an implementation under random faults, and judges it by the rules of its protocol:
+ * Tests an implementation under random faults, and judges it by the rules of Raft:
  *
  * <pre>{@code
  * Quorate.raft(MyAdapter::new).keepsTheRules();
@@ -34,7 +33,6 @@ public final class Judge {
     /** The default length of a search. */
     public static final long DEFAULT_STEPS = 1_000_000;
 
-    private final Rules rules;
     private final Adapter.Factory factory;
     private final Set<Feature> unused = EnumSet.noneOf(Feature.class);
     private List<Integer> sizes = List.of();
@@ -50,8 +48,7 @@ public final class Judge {
     Consumer<String> progress = text -> {};
 
     /** A judge for the nodes that a factory starts. */
-    public Judge(Rules rules, Adapter.Factory factory) {
-        this.rules = rules;
+    public Judge(Adapter.Factory factory) {
         this.factory = factory;
     }
 
@@ -99,8 +96,8 @@ public final class Judge {
     public Judge ignoring(String... titles) {
         for (String title : titles) {
             BadInputException.checkOneOf(
-                    "rule", title, rules.all().stream().map(Rule::title).toList());
-            rules.all().stream().filter(rule -> rule.title().equals(title)).forEach(ignored::add);
+                    "rule", title, Rule.all().stream().map(Rule::title).toList());
+            Rule.all().stream().filter(rule -> rule.title().equals(title)).forEach(ignored::add);
         }
         return this;
     }
@@ -169,7 +166,7 @@ public final class Judge {
     public Replayed replay(Path file) {
         String text = ModelFile.readText(file);
         return watched(subject -> Replayed.of(
-                ScenarioText.read(file.toString(), text, rules, subject.traits()), subject, ignored, folder));
+                ScenarioText.read(file.toString(), text, subject.traits()), subject, ignored, folder));
     }
 
     private <T> T watched(Function<Subject, T> work) {
@@ -177,7 +174,7 @@ public final class Judge {
         AtomicReference<T> result = new AtomicReference<>();
         try {
             watchdog.over(
-                    () -> result.set(work.apply(new Subject(rules, factory, traits(watchdog), watchdog))),
+                    () -> result.set(work.apply(new Subject(factory, traits(watchdog), watchdog))),
                     (problem, run) -> new AdapterException("The adapter hangs: " + problem, run.scenario()));
         } catch (AdapterException e) {
             if (e.scenario.lines().isEmpty()) {
@@ -198,7 +195,7 @@ public final class Judge {
             answer.set(adapter.traits());
             return adapter;
         };
-        Subject unknown = new Subject(rules, asking, Traits.of(Traits.Delivery.DATAGRAMS), watchdog);
+        Subject unknown = new Subject(asking, Traits.of(Traits.Delivery.DATAGRAMS), watchdog);
         new JudgedRun(unknown, new Setup(Traits.MIN_NODES, Traits.MIN_NODES, 0))
                 .play(run -> {})
                 .crash()

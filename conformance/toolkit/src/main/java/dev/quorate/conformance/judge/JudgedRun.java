@@ -101,7 +101,7 @@ final class JudgedRun implements Protocol<Seen, Event, Letter> {
     JudgedRun(Subject subject, Setup setup) {
         this.subject = subject;
         this.setup = setup;
-        referee = new Referee(subject.rules(), setup);
+        referee = new Referee(setup);
         views = new int[setup.nodes() + 1];
         Map<Class<?>, Object> shared = Collections.synchronizedMap(new HashMap<>());
         for (int id = 1; id <= setup.nodes(); id++) {

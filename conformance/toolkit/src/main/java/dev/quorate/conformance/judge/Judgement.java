@@ -1,7 +1,6 @@
 package dev.quorate.conformance.judge;
 
 import dev.quorate.conformance.judge.rules.Rule;
-import dev.quorate.conformance.judge.rules.Rules;
 import dev.quorate.conformance.value.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +20,6 @@ import java.util.stream.Collectors;
  * @param seconds the time of the search, without shrinking
  */
 public record Judgement(
-        Rules rules,
         List<Cause> causes,
         List<Crash> crashes,
         List<String> untested,
@@ -77,8 +75,8 @@ public record Judgement(
                         .map(count -> format("%,d %s", count.getValue(), count.getKey()))
                         .collect(Collectors.joining(", "))));
         lines.add(format(
-                "judge %s: %s, %.1f s, %,.0f steps/s",
-                rules.word(), verdict(), seconds, counts.get("steps") / seconds));
+                "judge raft: %s, %.1f s, %,.0f steps/s",
+                verdict(), seconds, counts.get("steps") / seconds));
         return String.join(System.lineSeparator(), lines);
     }
 

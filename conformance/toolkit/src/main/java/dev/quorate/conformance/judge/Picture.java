@@ -64,7 +64,7 @@ final class Picture {
         nodes = IntStream.rangeClosed(0, run.setup().nodes())
                 .mapToObj(id -> new Node())
                 .toArray(Node[]::new);
-        monitor = run.subject().rules().monitor(Config.of(run.setup().voters()), breach -> {});
+        monitor = Monitor.of(Config.of(run.setup().voters()), breach -> {});
         for (int i = 0; i < run.steps(); i++) {
             arrivals.putIfAbsent(run.history().get(i).at().letter(), i);
         }
@@ -89,7 +89,7 @@ final class Picture {
             picture.mark(run.events().size(), "Crash", crash.toString(), "");
         });
         String description = "A run of %s nodes".formatted(run.setup().nodes());
-        String spec = "judged-" + run.subject().rules().word();
+        String spec = "judged-raft";
         return new Trace(
                 new Trace.Header(spec, spec, description, Map.of(), OptionalInt.empty()),
                 List.of("network", "nodes"),

@@ -8,10 +8,10 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.quorate.conformance.judge.adapter.Adapter;
 import dev.quorate.conformance.judge.adapter.Host;
+import dev.quorate.conformance.judge.adapter.RaftFacts;
 import dev.quorate.conformance.judge.adapter.Summary;
 import dev.quorate.conformance.judge.adapter.Traits;
 import dev.quorate.conformance.judge.adapter.Write;
-import dev.quorate.conformance.judge.rules.Rules;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.model.Mappers;
 import dev.quorate.conformance.value.Words;
@@ -41,7 +41,6 @@ public final class Program implements Adapter.Factory, AutoCloseable {
             .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
             .build();
 
-    private final Rules rules;
     private final Pipe pipe;
     private final Map<String, Class<?>> types = new TreeMap<>();
     private Traits traits;
@@ -52,11 +51,10 @@ public final class Program implements Adapter.Factory, AutoCloseable {
      *
      * @param showsErrors whether its standard error is passed on. Otherwise only a crash shows the last lines
      */
-    public Program(Rules rules, List<String> command, boolean showsErrors) {
-        this.rules = rules;
+    public Program(List<String> command, boolean showsErrors) {
         pipe = new Pipe(command, showsErrors);
         Stream.concat(
-                        rules.facts().stream(),
+                        Stream.of(RaftFacts.class.getClasses()),
                         Stream.of(Summary.Other.class, Fact.Applied.class, Fact.Restored.class, Fact.Answered.class))
                 .forEach(type -> types.put(type.getSimpleName(), type));
     }
@@ -66,7 +64,7 @@ public final class Program implements Adapter.Factory, AutoCloseable {
         if (!pipe.isOpen()) {
             pipe.open();
             requests = 0;
-            JsonNode answer = ask("hello", ",\"version\":%s,\"protocol\":\"%s\"".formatted(VERSION, rules.word()));
+            JsonNode answer = ask("hello", ",\"version\":%s,\"protocol\":\"raft\"".formatted(VERSION));
             if (answer.path("version").asInt() != VERSION) {
                 throw new BadInputException(
                         "its answer to hello must have \"version\": " + VERSION + ", but is " + shown(answer));

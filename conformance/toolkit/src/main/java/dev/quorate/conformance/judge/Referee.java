@@ -8,7 +8,6 @@ import dev.quorate.conformance.judge.rules.CommonRule;
 import dev.quorate.conformance.judge.rules.Config;
 import dev.quorate.conformance.judge.rules.Monitor;
 import dev.quorate.conformance.judge.rules.Rule;
-import dev.quorate.conformance.judge.rules.Rules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,7 +21,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Watches one run. It passes the facts to the protocol's monitor until that throws a breach. Independently of that, it
+ * Watches one run. It passes the facts to the monitor until that throws a breach. Independently of that, it
  * compares what state machines and clients see, so that it can tell the harm that follows.
  */
 final class Referee {
@@ -71,9 +70,9 @@ final class Referee {
     private Event cause;
     private int events;
 
-    Referee(Rules rules, Setup setup) {
+    Referee(Setup setup) {
         nodes = setup.nodes();
-        monitor = rules.monitor(Config.of(setup.voters()), this::note);
+        monitor = Monitor.of(Config.of(setup.voters()), this::note);
     }
 
     /** The next facts follow from this event, which is the run's {@code count}-th. */

@@ -2,14 +2,13 @@ package dev.quorate.conformance.judge;
 
 import dev.quorate.conformance.judge.adapter.Traits;
 import dev.quorate.conformance.judge.adapter.Traits.Delivery;
-import dev.quorate.conformance.judge.rules.Rules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The events of a run, in a form that a {@link Player} can play again. */
-record Scenario(Rules rules, Setup setup, List<Line> lines) {
+record Scenario(Setup setup, List<Line> lines) {
     /** In place of a number of a line: the scenario was read from a file, which does not say this. */
     static final int UNKNOWN = -1;
 
@@ -65,11 +64,11 @@ record Scenario(Rules rules, Setup setup, List<Line> lines) {
         if (heals) {
             lines.add(new Line(Verb.HEAL, Event.ALL, 0));
         }
-        return new Scenario(run.subject().rules(), run.setup(), lines);
+        return new Scenario(run.setup(), lines);
     }
 
     Scenario with(List<Line> others) {
-        return new Scenario(rules, setup, others);
+        return new Scenario(setup, others);
     }
 
     /** This scenario without the lines that need other features. */

@@ -2,7 +2,6 @@ package dev.quorate.conformance.judge;
 
 import dev.quorate.conformance.judge.Scenario.Line;
 import dev.quorate.conformance.judge.adapter.Traits;
-import dev.quorate.conformance.judge.rules.Rules;
 import dev.quorate.conformance.model.BadInputException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,8 +43,8 @@ final class ScenarioText {
         Setup setup = scenario.setup();
         List<String> text = new ArrayList<>();
         comments.stream().flatMap(String::lines).forEach(comment -> text.add("# " + comment));
-        text.add("judge %s with %s nodes, %s voters, seed %s"
-                .formatted(scenario.rules().word(), setup.nodes(), setup.voters(), setup.seed()));
+        text.add("judge raft with %s nodes, %s voters, seed %s"
+                .formatted(setup.nodes(), setup.voters(), setup.seed()));
         List<Line> lines = scenario.lines();
         List<List<String>> outputs = outputs(lines.size(), history);
         text.addAll(outputs.get(0));
@@ -111,7 +110,7 @@ final class ScenarioText {
      *
      * @throws BadInputException if a line has no meaning, or needs a feature that the adapter lacks
      */
-    static Scenario read(String file, String text, Rules rules, Traits traits) {
+    static Scenario read(String file, String text, Traits traits) {
         Setup setup = null;
         List<Line> lines = new ArrayList<>();
         int number = 0;
@@ -122,7 +121,7 @@ final class ScenarioText {
                 if (line.isEmpty() || line.startsWith(">")) {
                     continue;
                 } else if (setup == null) {
-                    setup = header(line, rules, traits);
+                    setup = header(line, traits);
                     continue;
                 }
                 List<Line> events = events(line, setup);
@@ -137,7 +136,7 @@ final class ScenarioText {
         if (setup == null) {
             throw new BadInputException(file + ": there is no scenario here");
         }
-        Scenario scenario = new Scenario(rules, setup, lines);
+        Scenario scenario = new Scenario(setup, lines);
         if (scenario.has(Verb.LEASE_READ)
                 && lines.stream()
                         .anyMatch(line -> EnumSet.of(Verb.TICK, Verb.TIMEOUT).contains(line.verb())
@@ -147,11 +146,11 @@ final class ScenarioText {
         return scenario;
     }
 
-    private static Setup header(String line, Rules rules, Traits traits) {
+    private static Setup header(String line, Traits traits) {
         Matcher words = HEADER.matcher(line);
-        if (!words.matches() || !words.group(1).equals(rules.word())) {
+        if (!words.matches() || !words.group(1).equals("raft")) {
             throw new BadInputException(
-                    "expected a line such as \"judge %s with 3 nodes, 3 voters, seed 1\"".formatted(rules.word()));
+                    "expected a line such as \"judge raft with 3 nodes, 3 voters, seed 1\"");
         }
         Setup setup = new Setup(
                 Integer.parseInt(words.group(2)), Integer.parseInt(words.group(3)), Long.parseLong(words.group(4)));

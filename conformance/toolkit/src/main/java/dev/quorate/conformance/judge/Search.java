@@ -115,7 +115,7 @@ final class Search {
                 settings.ignored.stream().map(Rule::title).sorted().toList();
         List<Judgement.Cause> causes =
                 breaches.values().stream().map(this::examine).toList();
-        return new Judgement(subject.rules(), causes, crashes(), untested, ignored, counts, seconds);
+        return new Judgement(causes, crashes(), untested, ignored, counts, seconds);
     }
 
     /** Says what the search had found before the adapter failed, and how to get the report on that. */

@@ -3,23 +3,22 @@ package dev.quorate.conformance.judge;
 import dev.quorate.conformance.check.Watchdog;
 import dev.quorate.conformance.judge.adapter.Adapter;
 import dev.quorate.conformance.judge.adapter.Traits;
-import dev.quorate.conformance.judge.rules.Rules;
 
 /**
  * The implementation that is judged, and the watchdog over its calls.
  *
  * @param recoveryTicks how long the cluster may take to recover when the faults have ended
  */
-record Subject(Rules rules, Adapter.Factory factory, Traits traits, Watchdog<JudgedRun> watchdog, int recoveryTicks) {
-    Subject(Rules rules, Adapter.Factory factory, Traits traits, Watchdog<JudgedRun> watchdog) {
-        this(rules, factory, traits, watchdog, Recovery.TICKS);
+record Subject(Adapter.Factory factory, Traits traits, Watchdog<JudgedRun> watchdog, int recoveryTicks) {
+    Subject(Adapter.Factory factory, Traits traits, Watchdog<JudgedRun> watchdog) {
+        this(factory, traits, watchdog, Recovery.TICKS);
     }
 
     Subject with(Traits other) {
-        return new Subject(rules, factory, other, watchdog, recoveryTicks);
+        return new Subject(factory, other, watchdog, recoveryTicks);
     }
 
     Subject recoveringWithin(int ticks) {
-        return new Subject(rules, factory, traits, watchdog, ticks);
+        return new Subject(factory, traits, watchdog, ticks);
     }
 }

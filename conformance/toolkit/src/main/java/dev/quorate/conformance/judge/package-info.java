@@ -1,5 +1,5 @@
 /**
- * Judges anybody's Raft, Multi-Paxos or Zab by the rules that every implementation must keep.
+ * Judges anybody's Raft by the rules that every implementation must keep.
  *
  * <p>{@link dev.quorate.conformance.judge.Judge} is the entry. A {@code JudgedRun} steps a cluster of adapters, and
  * its {@code Referee} watches. {@code Swarm} and {@code Episodes} choose the faults, and {@code Recovery} ends them.

@@ -15,7 +15,6 @@ import dev.quorate.conformance.judge.adapter.Summary;
 import dev.quorate.conformance.judge.adapter.Traits;
 import dev.quorate.conformance.judge.adapter.Traits.Delivery;
 import dev.quorate.conformance.judge.adapter.Traits.Feature;
-import dev.quorate.conformance.judge.rules.Rules;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.value.Status;
 import java.io.IOException;
@@ -409,12 +408,12 @@ class JudgeTest {
     void aWholeRunSurvivesBeingWrittenAndRead(Delivery delivery) {
         Traits traits = Traits.of(delivery, Feature.RESTARTS);
         Subject subject =
-                new Subject(Rules.RAFT, host -> new Suspicious(host, delivery), traits, new Watchdog<>(Duration.ZERO));
+                new Subject(host -> new Suspicious(host, delivery), traits, new Watchdog<>(Duration.ZERO));
         for (int seed = 0; seed < 4; seed++) {
             JudgedRun run = Driver.play(subject, seed, true);
             String text = ScenarioText.write(List.of("a\ncomment"), run.scenario(), run.history());
             JudgedRun again =
-                    ScenarioText.read("text", text, Rules.RAFT, traits).play(subject);
+                    ScenarioText.read("text", text, traits).play(subject);
             assertEquals(text, ScenarioText.write(List.of("a", "comment"), again.scenario(), again.history()));
         }
     }

@@ -9,7 +9,6 @@ import dev.quorate.conformance.judge.adapter.Entry;
 import dev.quorate.conformance.judge.adapter.Host;
 import dev.quorate.conformance.judge.adapter.RaftFacts;
 import dev.quorate.conformance.judge.adapter.Summary;
-import dev.quorate.conformance.judge.rules.Rules;
 import dev.quorate.conformance.model.Mappers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +47,7 @@ class PictureTest {
         Path scenario = Files.writeString(
                 folder.resolve("scenario.txt"),
                 "judge raft with 3 nodes, 3 voters, seed 1\n" + String.join("\n", events));
-        Path page = new Judge(Rules.RAFT, Selfish::new)
+        Path page = new Judge(Selfish::new)
                 .savingIn(folder)
                 .replay(scenario)
                 .page();

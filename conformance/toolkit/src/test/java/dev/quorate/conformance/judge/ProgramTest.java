@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.conformance.judge.rules.Rules;
 import dev.quorate.conformance.model.BadInputException;
 import dev.quorate.conformance.value.Status;
 import java.io.IOException;
@@ -31,12 +30,8 @@ class ProgramTest {
     private Path folder;
 
     private Judgement judge(int steps, String... command) {
-        return judge(Rules.RAFT, steps, command);
-    }
-
-    private Judgement judge(Rules rules, int steps, String... command) {
-        try (Program program = new Program(rules, List.of(command), false)) {
-            return new Judge(rules, program)
+        try (Program program = new Program(List.of(command), false)) {
+            return new Judge(program)
                     .steps(steps)
                     .untilFirstFailure()
                     .effort(Duration.ZERO)
@@ -83,16 +78,6 @@ class ProgramTest {
         assertRefused(message, shell("printf '{\"id\":%s,\"facts\":[%s]}\\n' $id '" + fact + "'"));
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-                    MULTI_PAXOS | {"type":"Accept","to":2,"ballot":2,"firstSlot":1,"commands":[""]}     | Prepared
-                    ZAB         | {"type":"NewLeader","to":2,"epoch":1,"lastEpoch":0,"lastCounter":0} | LatestOfQuorum
-                    """)
-    void otherProtocolsHaveTheirOwnFacts(Rules rules, String fact, String rule) {
-        Judgement judgement = judge(rules, 1, shell("printf '{\"id\":%s,\"facts\":[%s]}\\n' $id '" + fact + "'"));
-        assertTrue(judgement.toString().contains(rule + ": "), judgement::toString);
-    }
-
     @Test
     void aWrongLineIsShown() {
         assertRefused("write logs to standard error: tick tock", shell("echo tick tock"));
@@ -123,8 +108,8 @@ class ProgramTest {
     void aProgramThatHangsIsEnded() throws Exception {
         Path pid = folder.resolve("pid");
         try (Program program =
-                new Program(Rules.RAFT, List.of(shell("sleep 600 & echo $! > '" + pid + "'; wait")), false)) {
-            Judge judge = new Judge(Rules.RAFT, program)
+                new Program(List.of(shell("sleep 600 & echo $! > '" + pid + "'; wait")), false)) {
+            Judge judge = new Judge(program)
                     .patience(Duration.ofSeconds(1))
                     .savingIn(folder);
             String message =

@@ -19,7 +19,6 @@ import dev.quorate.conformance.judge.adapter.RaftFacts.StoreTerm;
 import dev.quorate.conformance.judge.adapter.RaftFacts.Vote;
 import dev.quorate.conformance.judge.adapter.Summary;
 import dev.quorate.conformance.judge.adapter.Write;
-import dev.quorate.conformance.judge.rules.Rules;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +29,7 @@ class RefereeTest {
     private static final Entry A = Entry.of(1, "c1");
     private static final Entry B = Entry.of(1, "c2");
 
-    private final Referee referee = new Referee(Rules.RAFT, new Setup(5, 3, 0));
+    private final Referee referee = new Referee(new Setup(5, 3, 0));
 
     RefereeTest() {
         referee.expect(new Event(Verb.PROPOSE, 1, 1), 1);

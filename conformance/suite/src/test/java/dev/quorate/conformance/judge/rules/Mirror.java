@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param <R> the Java rules
  */
 interface Mirror<R> {
-    /** The size of a model. {@code terms} is the highest term, ballot or epoch. */
+    /** The size of a model. {@code terms} is the highest term. */
     record Size(int nodes, int terms) {}
 
     /** An action with its arguments: the module's definition "Do" + {@code action}, and the same in Java. */
@@ -39,9 +39,7 @@ interface Mirror<R> {
     Size walks();
 
     /** The size of a model that has room for the core's runs with three voters. */
-    default Size runs(int terms) {
-        return new Size(3, terms);
-    }
+    Size runs(int terms);
 
     /** The assignments to the spec's constants. */
     String constants(Size size);

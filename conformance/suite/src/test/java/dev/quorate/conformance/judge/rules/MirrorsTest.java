@@ -18,61 +18,51 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** The Java rules of each protocol are its spec, and its monitor takes only their steps. */
+/** The Java rules of Raft are its spec, and its monitor takes only their steps. */
 class MirrorsTest {
+    private final Mirror<RaftRules> mirror = new RaftMirror();
+
     @TempDir
     private Path folder;
 
-    static Stream<Named<Mirror<?>>> mirrors() {
-        return Stream.<Mirror<?>>of(new RaftMirror(), new MultiPaxosMirror(), new ZabMirror())
-                .map(mirror -> Named.of(mirror.folder(), mirror));
-    }
-
     @Tag("long")
-    @ParameterizedTest
-    @MethodSource("mirrors")
-    <R> void theRulesAgreeWithTheirSpec(Mirror<R> mirror) {
+    @Test
+    void theRulesAgreeWithTheirSpec() {
         new Walks<>(mirror).walk(1);
     }
 
     @Tag("full")
-    @ParameterizedTest
-    @MethodSource("mirrors")
-    <R> void theRulesAgreeWithTheirSpecButNotIfItLacksAGuard(Mirror<R> mirror) {
-        Walks<R> walks = new Walks<>(mirror);
+    @Test
+    void theRulesAgreeWithTheirSpecButNotIfItLacksAGuard() {
+        Walks<RaftRules> walks = new Walks<>(mirror);
         Mirror.range(1, 12).forEach(walks::walk);
         assertEquals(new TreeSet<>(mirror.situations()), walks.reached());
         assertEquals(List.of(), walks.idleGuards());
     }
 
     @Tag("long")
-    @ParameterizedTest
-    @MethodSource("mirrors")
-    <R> void aMonitorTakesOnlyStepsOfTheSpec(Mirror<R> mirror) {
-        compareRuns(mirror, 2_000);
+    @Test
+    void aMonitorTakesOnlyStepsOfTheSpec() {
+        compareRuns(2_000);
     }
 
     @Tag("full")
-    @ParameterizedTest
-    @MethodSource("mirrors")
-    <R> void aMonitorTakesEveryActionOfTheSpecAndNothingElse(Mirror<R> mirror) {
-        assertEquals(mirror.actions(), compareRuns(mirror, 30_000));
+    @Test
+    void aMonitorTakesEveryActionOfTheSpecAndNothingElse() {
+        assertEquals(mirror.actions(), compareRuns(30_000));
     }
 
     /** A second monitor of a judged run, with the steps that it has taken. */
-    private static final class Witness<R> {
-        final List<Move<R>> steps = new ArrayList<>();
-        final R rules;
+    private static final class Witness {
+        final List<Move<RaftRules>> steps = new ArrayList<>();
+        final RaftRules rules;
         final Monitor monitor;
 
-        Witness(Mirror<R> mirror) {
+        Witness(Mirror<RaftRules> mirror) {
             rules = mirror.watched(steps::add);
             monitor = mirror.monitor(rules);
         }
@@ -102,15 +92,15 @@ class MirrorsTest {
     }
 
     /** Judges our own core, and repeats the steps of its monitor in the spec. Returns the names of their actions. */
-    private <R> Set<String> compareRuns(Mirror<R> mirror, long steps) {
-        List<Witness<R>> runs = new ArrayList<>();
+    private Set<String> compareRuns(long steps) {
+        List<Witness> runs = new ArrayList<>();
         Adapter.Factory witnessed = host -> {
             if (host.id() == 1) {
-                runs.add(new Witness<>(mirror));
+                runs.add(new Witness(mirror));
             }
             return runs.get(runs.size() - 1).start(mirror.core().factory(), host);
         };
-        Judgement judgement = new Judge(mirror.core().rules(), witnessed)
+        Judgement judgement = new Judge(witnessed)
                 .sizes(3)
                 .steps(steps)
                 .savingIn(folder)
@@ -125,9 +115,9 @@ class MirrorsTest {
                 .max()
                 .orElseThrow();
         Size size = mirror.runs((int) terms);
-        Comparison<R> comparison = new Comparison<>(mirror, size);
+        Comparison<RaftRules> comparison = new Comparison<>(mirror, size);
         Set<String> actions = new TreeSet<>();
-        for (Witness<R> run : runs) {
+        for (Witness run : runs) {
             comparison.restart();
             run.steps.forEach(comparison::take);
             run.steps.forEach(step -> actions.add(step.action()));

@@ -112,7 +112,7 @@ final class Walks<R> {
      */
     List<Rule> idleGuards() {
         Map<Rule, String> drops = new LinkedHashMap<>();
-        for (Rule rule : mirror.core().rules().all()) {
+        for (Rule rule : Rule.all()) {
             if (rule.kind() == Rule.Kind.GUARD) {
                 comparison.arity(rule.title()).ifPresent(arity -> drops.put(rule, rule.title() + " <- True" + arity));
             }

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * An entry of a log.
  *
- * @param term the term, ballot or epoch in which a leader made it
+ * @param term the term in which a leader made it
  * @param command a client's command; empty for any other entry, such as a no-op
  * @param voters the voters from this entry on; empty unless it is a configuration
  * @param outgoing in a joint configuration, the old voters; otherwise empty

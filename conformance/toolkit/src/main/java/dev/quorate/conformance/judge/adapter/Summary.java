@@ -1,10 +1,10 @@
 package dev.quorate.conformance.judge.adapter;
 
-/** What a message means to the rules. Each protocol has its own records, such as those in {@link RaftFacts}. */
+/** What a message means to the rules. The records are in {@link RaftFacts}. */
 public interface Summary {
     /** A message that only a leader sends. It tells the judge where to send requests, and whom to cut off. */
     interface FromLeader extends Summary {
-        /** The term, ballot or epoch that the sender leads. */
+        /** The term that the sender leads. */
         long term();
     }
 

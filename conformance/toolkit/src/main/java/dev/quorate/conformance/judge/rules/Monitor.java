@@ -4,9 +4,10 @@ import dev.quorate.conformance.judge.adapter.Entry;
 import dev.quorate.conformance.judge.adapter.Summary;
 import dev.quorate.conformance.judge.adapter.Write;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
- * Follows one run, and takes the steps of a protocol's rules that explain it.
+ * Follows one run, and takes the steps of Raft's rules that explain it.
  *
  * <p>Each method throws a {@link Breach} if a guard forbids such a step, and an {@link IllegalArgumentException} if the
  * adapter's report makes no sense.
@@ -15,11 +16,20 @@ public interface Monitor {
     /**
      * What a node has stored, for pictures.
      *
-     * @param term its term, ballot or epoch
+     * @param term its term
      * @param votedFor whom it supports in that term; 0 for nobody
      * @param log its log from index 1 on, with the entries that a snapshot has replaced
      */
     record Stored(long term, int votedFor, List<Entry> log) {}
+
+    /**
+     * A monitor for one run.
+     *
+     * @param notes receives the breaches after which the monitor can go on
+     */
+    static Monitor of(Config initial, Consumer<Breach> notes) {
+        return new RaftMonitor(new RaftRules(initial), notes);
+    }
 
     void sent(int from, int to, Summary message);
 
@@ -36,9 +46,7 @@ public interface Monitor {
     Config config();
 
     /** All configurations that have been in force at any leader, oldest first. */
-    default List<Config> configs() {
-        return List.of(config());
-    }
+    List<Config> configs();
 
     Stored storedAt(int node);
 }

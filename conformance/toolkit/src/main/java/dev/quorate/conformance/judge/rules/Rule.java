@@ -1,14 +1,16 @@
 package dev.quorate.conformance.judge.rules;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A rule that an implementation must keep. */
 public interface Rule {
     /** What kind of rule it is. */
     enum Kind {
-        /** A guard of the protocol's rules in TLA+, or a condition for telling which of their actions a node takes. */
+        /** A guard of Raft's rules in TLA+, or a condition for telling which of their actions a node takes. */
         GUARD,
         /** A promise must be on disk before it is sent. The harm needs a restart. */
         DISK,
@@ -18,6 +20,11 @@ public interface Rule {
         HARM,
         /** The cluster must recover when the faults end. */
         PROGRESS
+    }
+
+    /** Raft's own rules, and those of every replicated log. */
+    static List<Rule> all() {
+        return Stream.<Rule>concat(Arrays.stream(RaftRule.values()), Arrays.stream(CommonRule.values())).toList();
     }
 
     /** The name of the constant, such as {@code ONE_VOTE}. */
