@@ -13,13 +13,7 @@
   <description>Checks the implementation against the specs</description>
 
   <modules>
-    <module>histories</module>
-    <module>checker</module>
-    <module>toolkit</module>
-    <module>prover</module>
-    <module>bugs</module>
-    <module>suite</module>
-    <module>rig</module>
+    <module>core</module>
   </modules>
 
   <properties>
@@ -38,17 +32,74 @@
 
   <profiles>
     <profile>
-      <!--
-        It takes half a minute to compile the protocols to JavaScript. The launcher does so when a page needs them.
-        It fetches Spark only for the option that needs it. ZooKeeper and its libraries are for long tests only.
-      -->
-      <id>long</id>
+      <!-- Each part is built if its folder exists, so the core builds alone. -->
+      <id>prover</id>
+      <activation>
+        <file>
+          <exists>${basedir}/prover/pom.xml</exists>
+        </file>
+      </activation>
       <modules>
-        <module>long</module>
-        <module>viewer</module>
+        <module>prover</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>judge</id>
+      <activation>
+        <file>
+          <exists>${basedir}/judge/pom.xml</exists>
+        </file>
+      </activation>
+      <modules>
+        <module>judge</module>
+        <module>judge/rafts</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>toolkit</id>
+      <activation>
+        <file>
+          <exists>${basedir}/toolkit/pom.xml</exists>
+        </file>
+      </activation>
+      <modules>
+        <module>toolkit</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>server</id>
+      <activation>
+        <file>
+          <exists>${basedir}/server/pom.xml</exists>
+        </file>
+      </activation>
+      <modules>
+        <module>server</module>
+        <module>server/etcd</module>
+        <module>server/zookeeper</module>
+        <module>server/peers</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>course</id>
+      <activation>
+        <file>
+          <exists>${basedir}/course/pom.xml</exists>
+        </file>
+      </activation>
+      <modules>
+        <module>course</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>spark</id>
+      <activation>
+        <file>
+          <exists>${basedir}/spark/pom.xml</exists>
+        </file>
+      </activation>
+      <modules>
         <module>spark</module>
-        <module>rig/etcd</module>
-        <module>rig/zookeeper</module>
       </modules>
     </profile>
     <profile>

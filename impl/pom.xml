@@ -14,10 +14,7 @@
 
   <modules>
     <module>consensus</module>
-    <module>machines</module>
     <module>testing</module>
-    <module>server</module>
-    <module>junit</module>
   </modules>
 
   <build>
@@ -28,4 +25,21 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The core also builds if these folders are deleted. -->
+      <id>server</id>
+      <activation>
+        <file>
+          <exists>${basedir}/server/pom.xml</exists>
+        </file>
+      </activation>
+      <modules>
+        <module>machines</module>
+        <module>server</module>
+        <module>junit</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>quorate-checker</artifactId>
+      <artifactId>quorate-suite</artifactId>
     </dependency>
     <dependency>
       <!-- Another version takes other steps, so a proof may no longer fit its limit. -->
@@ -30,8 +30,8 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
+      <groupId>dev.quorate</groupId>
+      <artifactId>quorate-testing</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -39,26 +39,35 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>tests</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
+        <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- The module conformance/long runs the long tests, so that no other module waits for them. -->
-      <id>long</id>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.quorate</groupId>
+          <artifactId>quorate-checker</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.quorate</groupId>
+          <artifactId>quorate-suite</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

@@ -24,22 +24,6 @@
     <dependency>
       <groupId>dev.quorate</groupId>
       <artifactId>quorate-suite</artifactId>
-      <exclusions>
-        <exclusion>
-          <!-- Spark has its own logger. -->
-          <groupId>org.slf4j</groupId>
-          <artifactId>slf4j-simple</artifactId>
-        </exclusion>
-        <exclusion>
-          <!-- This and the next one are large, and only other commands use them. -->
-          <groupId>tools.aqua</groupId>
-          <artifactId>z3-turnkey</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.jetbrains.lincheck</groupId>
-          <artifactId>lincheck</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.spark</groupId>
@@ -53,16 +37,6 @@
           <artifactId>rocksdbjni</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
@@ -86,26 +60,8 @@
           <systemPropertyVariables>
             <log4j2.configurationFile>${project.basedir}/log4j2.properties</log4j2.configurationFile>
             <quorate.output>${project.build.directory}</quorate.output>
-            <jqwik.database/>
           </systemPropertyVariables>
         </configuration>
-      </plugin>
-      <plugin>
-        <!-- Spark itself, for the launcher. The folder has the name that `local-cluster` looks for. -->
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>libraries</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>provided</includeScope>
-              <outputDirectory>${project.build.directory}/jars</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <!-- The one jar that executors get, and that spark-submit runs. -->
@@ -113,6 +69,7 @@
         <version>3.6.1</version>
         <executions>
           <execution>
+            <phase>${bundle.phase}</phase>
             <goals>
               <goal>shade</goal>
             </goals>
@@ -139,31 +96,52 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- Spark itself, for the launcher. The folder has the name that `local-cluster` looks for. -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>libraries</id>
+            <phase>${bundle.phase}</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <outputDirectory>${project.build.directory}/jars</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>classpath</id>
+            <phase>${bundle.phase}</phase>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- The launcher builds with -Dquick, and without tests. -->
       <id>tests</id>
       <activation>
         <property>
-          <name>!quick</name>
+          <name>!maven.test.skip</name>
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.quorate</groupId>
+          <artifactId>quorate-checker</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>dev.quorate</groupId>
           <artifactId>quorate-suite</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
         </dependency>
       </dependencies>
     </profile>

@@ -12,15 +12,13 @@
   <description>Checks Java code against a TLA+ spec</description>
 
   <properties>
-    <javadoc.files>
-      dev/quorate/*.java,dev/quorate/conformance/driver/*.java,dev/quorate/conformance/judge/*.java,dev/quorate/conformance/judge/adapter/*.java,dev/quorate/conformance/judge/rules/*.java
-    </javadoc.files>
+    <javadoc.files>dev/quorate/toolkit/*.java,dev/quorate/toolkit/driver/*.java</javadoc.files>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>
-      <artifactId>quorate-checker</artifactId>
+      <artifactId>quorate-harness</artifactId>
     </dependency>
     <dependency>
       <!-- Only for Spec.underThreads(). Those who call it add Lincheck to their own tests. -->
@@ -29,19 +27,15 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>dev.quorate</groupId>
       <artifactId>quorate-testing</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Only for the commands. A test that uses this library does not need it. -->
+      <groupId>dev.quorate</groupId>
+      <artifactId>quorate-suite</artifactId>
+      <optional>true</optional>
     </dependency>
   </dependencies>
 
@@ -53,11 +47,41 @@
         <configuration>
           <archive>
             <manifest>
-              <mainClass>dev.quorate.conformance.start.StarterProject</mainClass>
+              <mainClass>dev.quorate.toolkit.start.StarterProject</mainClass>
             </manifest>
           </archive>
         </configuration>
       </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.quorate</groupId>
+          <artifactId>quorate-checker</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.quorate</groupId>
+          <artifactId>quorate-suite</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -12,7 +12,7 @@
   <description>Protocol cores: pure step functions, one method for each action of the spec</description>
 
   <properties>
-    <javadoc.files>dev/quorate/core/*.java</javadoc.files>
+    <javadoc.files>dev/quorate/core/*.java,dev/quorate/kv/*.java</javadoc.files>
   </properties>
 
   <dependencies>
@@ -26,16 +26,6 @@
       <artifactId>record-builder-core</artifactId>
       <version>${record-builder.version}</version>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
@@ -58,6 +48,42 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
+      <plugin>
+        <!-- What the tests of other modules share with those of this one. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tests</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <excludes>
+                <!-- Each module has its own. JUnit warns if it finds two. -->
+                <exclude>junit-platform.properties</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

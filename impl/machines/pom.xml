@@ -9,11 +9,7 @@
   </parent>
   <artifactId>quorate-machines</artifactId>
   <name>Quorate state machines</name>
-  <description>Pure state machines: etcd's keys, ZooKeeper's tree, and client sessions</description>
-
-  <properties>
-    <javadoc.files>dev/quorate/kv/*.java</javadoc.files>
-  </properties>
+  <description>Pure state machines: etcd's keys and ZooKeeper's tree</description>
 
   <dependencies>
     <dependency>
@@ -25,24 +21,34 @@
       <artifactId>pcollections</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>dev.quorate</groupId>
       <artifactId>quorate-testing</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.quorate</groupId>
+          <artifactId>quorate-consensus</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -127,49 +127,52 @@
       <artifactId>quorate-testing</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-pkitesting</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.jetbrains.lincheck</groupId>
-      <artifactId>lincheck</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <!-- What the launcher runs: the jar beside its libraries. -->
         <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <!-- What the tests of other modules share with those of this one. -->
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>libraries</id>
-            <phase>prepare-package</phase>
+            <id>tests</id>
             <goals>
-              <goal>copy-dependencies</goal>
+              <goal>test-jar</goal>
             </goals>
             <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <excludeGroupIds>dev.quorate</excludeGroupIds>
+              <excludes>
+                <!-- Each module has its own. JUnit warns if it finds two. -->
+                <exclude>junit-platform.properties</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <groups>!races &amp; (${surefire.groups})</groups>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Under stress, Lincheck transforms all classes that a JVM has loaded: a minute, where other tests ran before. -->
+            <id>races</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>races &amp; (${surefire.groups})</groups>
+              <reuseForks>false</reuseForks>
+              <!-- Lincheck attaches its agent to the JVM that it runs in; newer JDKs ask for leave. -->
+              <argLine>${surefire.jvm} -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading</argLine>
             </configuration>
           </execution>
         </executions>
@@ -179,54 +182,9 @@
 
   <profiles>
     <profile>
-      <!-- The module conformance/long runs the long tests, so that no other module waits for them. Only the races run here. -->
       <id>long</id>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration>
-                  <skipTests>true</skipTests>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- Under stress, Lincheck transforms all classes that a JVM has loaded: a minute, where other tests ran before. -->
-                <id>races</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/*RaceTest.java</include>
-                  </includes>
-                  <reuseForks>false</reuseForks>
-                  <!-- Lincheck attaches its agent to the JVM that it runs in; newer JDKs ask for leave. -->
-                  <argLine>${surefire.jvm} -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading</argLine>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>tests</id>
-                <goals>
-                  <goal>test-jar</goal>
-                </goals>
-                <configuration>
-                  <excludes>
-                    <!-- Each module has its own. JUnit warns if it finds two. -->
-                    <exclude>junit-platform.properties</exclude>
-                  </excludes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <!-- Two classes stand for all, because `quorate mutants storage` takes ten minutes. -->
             <groupId>org.pitest</groupId>
@@ -249,6 +207,31 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-pkitesting</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.jetbrains.lincheck</groupId>
+          <artifactId>lincheck</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>quorate-testing</artifactId>
   <name>Quorate testing</name>
-  <description>Free ports, connections that can be cut, waiting, and seeds: for our tests, the JUnit extension and the rig</description>
+  <description>Free ports, connections that can be cut, waiting, and seeds: for our tests and the JUnit extension</description>
 
   <dependencies>
     <dependency>
@@ -18,11 +18,6 @@
       <artifactId>jqwik-api</artifactId>
       <version>${jqwik.version}</version>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

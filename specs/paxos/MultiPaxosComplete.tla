@@ -12,7 +12,7 @@
 (* Chandra, R. Griesemer, J. Redstone, "Paxos Made Live" (PODC 2007; PML); *)
 (* R. van Renesse, D. Altinbuken, "Paxos Made Moderately Complex" (ACM     *)
 (* Computing Surveys 47(3), 2015; PMMC). The Java class is                 *)
-(* dev.quorate.paxos.complete.MultiPaxosComplete. It has one method for    *)
+(* dev.quorate.paxos.multi.complete.MultiPaxosComplete. It has one method for    *)
 (* each action, with the same name and in the same order.                  *)
 (*                                                                         *)
 (* Differences from the papers, and the reasons:                           *)

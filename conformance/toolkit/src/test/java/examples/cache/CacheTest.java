@@ -1,6 +1,6 @@
 package examples.cache;
 
-import dev.quorate.Quorate;
+import dev.quorate.toolkit.Quorate;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package examples.lease;
 
-import dev.quorate.Quorate;
+import dev.quorate.toolkit.Quorate;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package examples.queue;
 
-import dev.quorate.Quorate;
+import dev.quorate.toolkit.Quorate;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package examples.ring;
 
-import dev.quorate.Quorate;
+import dev.quorate.toolkit.Quorate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

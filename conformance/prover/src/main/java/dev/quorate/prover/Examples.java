@@ -1,7 +1,7 @@
 package dev.quorate.prover;
 
-import dev.quorate.conformance.value.Failure;
-import dev.quorate.conformance.value.Value;
+import dev.quorate.checker.value.Value;
+import dev.quorate.checker.verdict.Failure;
 import dev.quorate.prover.logic.Solver;
 import dev.quorate.prover.logic.Structure;
 import dev.quorate.prover.logic.Term;

@@ -1,6 +1,6 @@
 package dev.quorate.prover;
 
-import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.prover.Obligation.Kind;
 import dev.quorate.prover.logic.Refusal;
 import dev.quorate.prover.logic.Solver;

@@ -1,10 +1,10 @@
 package dev.quorate.prover;
 
-import dev.quorate.conformance.check.Result;
-import dev.quorate.conformance.model.BadInputException;
-import dev.quorate.conformance.model.Catalog;
-import dev.quorate.conformance.model.Model;
-import dev.quorate.conformance.value.Status;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.verdict.Result;
+import dev.quorate.checker.verdict.Status;
 import dev.quorate.prover.logic.Solver;
 import dev.quorate.prover.spec.Spec;
 import dev.quorate.prover.translation.Translator;

@@ -1,9 +1,9 @@
 package dev.quorate.prover;
 
-import dev.quorate.conformance.model.Catalog;
-import dev.quorate.conformance.model.Expectation;
-import dev.quorate.conformance.model.Model;
-import dev.quorate.conformance.model.ModelFile;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Expectation;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.conformance.check.Result;
-import dev.quorate.conformance.model.Catalog;
-import dev.quorate.conformance.model.Model;
-import dev.quorate.conformance.value.Status;
-import dev.quorate.conformance.value.Value;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.value.Value;
+import dev.quorate.checker.verdict.Result;
+import dev.quorate.checker.verdict.Status;
 import dev.quorate.prover.spec.Expr;
 import dev.quorate.prover.spec.Operator;
 import dev.quorate.prover.spec.Spec;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.conformance.check.Result;
-import dev.quorate.conformance.model.BadInputException;
-import dev.quorate.conformance.model.Model;
-import dev.quorate.conformance.value.Status;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.verdict.Result;
+import dev.quorate.checker.verdict.Status;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

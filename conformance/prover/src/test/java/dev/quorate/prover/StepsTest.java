@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.conformance.model.Catalog;
-import dev.quorate.conformance.model.Model;
-import dev.quorate.conformance.model.ModelFile;
-import dev.quorate.conformance.value.Value;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.value.Value;
 import dev.quorate.prover.logic.Choices;
 import dev.quorate.prover.logic.Structure;
 import dev.quorate.prover.logic.Term;

@@ -1,9 +1,9 @@
 package dev.quorate.spark;
 
-import dev.quorate.conformance.engine.BlockEngine;
-import dev.quorate.conformance.engine.BlockEngine.Chunk;
-import dev.quorate.conformance.model.BadInputException;
-import dev.quorate.conformance.model.Mappers;
+import dev.quorate.checker.engine.BlockEngine;
+import dev.quorate.checker.engine.BlockEngine.Chunk;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Mappers;
 import dev.quorate.spark.Level.Piece;
 import java.io.FileNotFoundException;
 import java.io.IOException;

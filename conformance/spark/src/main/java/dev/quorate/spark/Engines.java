@@ -1,7 +1,7 @@
 package dev.quorate.spark;
 
-import dev.quorate.conformance.engine.BlockEngine;
-import dev.quorate.conformance.engine.BlockEngine.Source;
+import dev.quorate.checker.engine.BlockEngine;
+import dev.quorate.checker.engine.BlockEngine.Source;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;

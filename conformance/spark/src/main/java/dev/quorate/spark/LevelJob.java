@@ -1,10 +1,10 @@
 package dev.quorate.spark;
 
-import dev.quorate.conformance.engine.BlockEngine;
-import dev.quorate.conformance.engine.BlockEngine.Ending;
-import dev.quorate.conformance.engine.BlockEngine.Input;
-import dev.quorate.conformance.engine.BlockEngine.Source;
-import dev.quorate.conformance.engine.EngineError;
+import dev.quorate.checker.engine.BlockEngine;
+import dev.quorate.checker.engine.BlockEngine.Ending;
+import dev.quorate.checker.engine.BlockEngine.Input;
+import dev.quorate.checker.engine.BlockEngine.Source;
+import dev.quorate.checker.engine.EngineError;
 import dev.quorate.spark.Checkpoints.Stored;
 import dev.quorate.spark.Level.Piece;
 import dev.quorate.spark.Level.Run;

@@ -1,7 +1,7 @@
 package dev.quorate.spark;
 
-import dev.quorate.conformance.engine.BlockEngine;
-import dev.quorate.conformance.engine.FingerprintTable;
+import dev.quorate.checker.engine.BlockEngine;
+import dev.quorate.checker.engine.FingerprintTable;
 import dev.quorate.spark.Checkpoints.Stored;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.io.IOException;

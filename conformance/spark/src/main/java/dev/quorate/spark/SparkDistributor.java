@@ -1,8 +1,8 @@
 package dev.quorate.spark;
 
-import dev.quorate.conformance.engine.StepEngine;
-import dev.quorate.conformance.model.BadInputException;
-import dev.quorate.conformance.tlc.TimeLimit;
+import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.suite.cli.Distributor;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -113,7 +113,7 @@ public final class SparkDistributor implements Distributor {
         }
     }
 
-    /** The options for the compiler that {@code conformance/checks.jvm} has given this JVM. No task minds a pause. */
+    /** The options for the compiler that {@code checks.jvm} has given this JVM. No task minds a pause. */
     private static String executorOptions() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> option.matches("-XX:\\w*(Trap|Inline|Unroll|Tier4|Metaspace)\\w*=\\w+"))
@@ -133,7 +133,7 @@ public final class SparkDistributor implements Distributor {
         }
         try (ZipFile jar = new ZipFile(ownJar().get())) {
             return Long.toHexString(jar.stream()
-                    .filter(entry -> entry.getName().matches("(dev/quorate/(spark|conformance)|tlc2|tla2sany)/.*"))
+                    .filter(entry -> entry.getName().matches("(dev/quorate/(spark|checker)|tlc2|tla2sany)/.*"))
                     .mapToLong(ZipEntry::getCrc)
                     .sum());
         }

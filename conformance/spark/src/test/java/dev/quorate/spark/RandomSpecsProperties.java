@@ -3,10 +3,10 @@ package dev.quorate.spark;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.conformance.engine.StepEngine.Task;
-import dev.quorate.conformance.model.Folders;
+import dev.quorate.checker.engine.StepEngine.Task;
+import dev.quorate.checker.model.Folders;
+import dev.quorate.checker.randomspecs.RandomSpec;
 import dev.quorate.suite.cli.Distributor.Searched;
-import dev.quorate.suite.randomspecs.RandomSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.quorate.spark;
 
-import dev.quorate.conformance.engine.StepEngine;
-import dev.quorate.conformance.engine.StepEngine.Answer;
-import dev.quorate.conformance.engine.StepEngine.Task;
-import dev.quorate.conformance.model.Model;
+import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.engine.StepEngine.Answer;
+import dev.quorate.checker.engine.StepEngine.Task;
+import dev.quorate.checker.model.Model;
 import dev.quorate.suite.cli.Distributor.Searched;
 import java.nio.file.Path;
 import java.util.List;

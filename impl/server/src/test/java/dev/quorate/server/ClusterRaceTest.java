@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that fail (`quorate torture` has these). A request that was interrupted may have had an effect or not, and Lincheck has
  * no such results.
  */
+@Tag("races")
 class ClusterRaceTest {
     /** On a busy machine, an election may interrupt requests. Then the test begins again. */
     private static final int ATTEMPTS = 5;

@@ -1,6 +1,6 @@
 package dev.quorate.prover.logic;
 
-import dev.quorate.conformance.value.Fingerprint;
+import dev.quorate.checker.value.Fingerprint;
 import dev.quorate.prover.logic.Refutation.Universal;
 import dev.quorate.prover.logic.Term.Kind;
 import java.util.ArrayList;

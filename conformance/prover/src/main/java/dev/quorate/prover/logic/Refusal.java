@@ -1,6 +1,6 @@
 package dev.quorate.prover.logic;
 
-import dev.quorate.conformance.model.BadInputException;
+import dev.quorate.checker.model.BadInputException;
 import java.io.Serial;
 
 /** A formula is outside the part of TLA+ that the prover knows. */

@@ -1,7 +1,7 @@
 package dev.quorate.prover.logic;
 
 import com.microsoft.z3.Version;
-import dev.quorate.conformance.value.Value;
+import dev.quorate.checker.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

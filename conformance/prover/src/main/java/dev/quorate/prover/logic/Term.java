@@ -1,6 +1,6 @@
 package dev.quorate.prover.logic;
 
-import dev.quorate.conformance.value.Value;
+import dev.quorate.checker.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

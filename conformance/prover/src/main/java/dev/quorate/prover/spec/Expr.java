@@ -1,6 +1,6 @@
 package dev.quorate.prover.spec;
 
-import dev.quorate.conformance.value.Value;
+import dev.quorate.checker.value.Value;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.quorate.prover.spec;
 
-import dev.quorate.conformance.model.BadInputException;
-import dev.quorate.conformance.model.Model;
-import dev.quorate.conformance.tlc.TlcLoader;
-import dev.quorate.conformance.value.Value;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.tlc.TlcLoader;
+import dev.quorate.checker.value.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +34,7 @@ public interface Spec {
      * @throws BadInputException if TLC rejects the model, or it has no proof module
      */
     static <T> T with(Model model, List<Path> library, Map<String, String> replacements, Function<Spec, T> work) {
-        // With slashes, because that is how the result cache finds the classes that a result depends on.
-        String reader = "dev/quorate/prover/tlc/TlcReader".replace('/', '.');
+        String reader = "dev.quorate.prover.isolated.TlcReader";
         TlcLoader copy = TlcLoader.borrow();
         try {
             return work.apply(((Reader) copy.create(reader)).read(model, library, replacements));

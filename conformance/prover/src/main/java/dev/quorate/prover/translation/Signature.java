@@ -1,6 +1,6 @@
 package dev.quorate.prover.translation;
 
-import dev.quorate.conformance.value.Value;
+import dev.quorate.checker.value.Value;
 import dev.quorate.prover.logic.Refusal;
 import dev.quorate.prover.logic.Sort;
 import dev.quorate.prover.logic.Structure;

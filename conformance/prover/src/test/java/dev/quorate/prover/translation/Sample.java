@@ -1,7 +1,7 @@
 package dev.quorate.prover.translation;
 
-import dev.quorate.conformance.model.Model;
-import dev.quorate.conformance.value.Value;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.value.Value;
 import dev.quorate.prover.Modules;
 import dev.quorate.prover.logic.Choices;
 import dev.quorate.prover.logic.Refusal;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.conformance.value.Value;
+import dev.quorate.checker.value.Value;
 import dev.quorate.prover.logic.Solver;
 import dev.quorate.prover.logic.Term;
 import dev.quorate.prover.spec.Operator;

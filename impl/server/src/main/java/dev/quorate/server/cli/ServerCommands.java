@@ -23,7 +23,8 @@ public final class ServerCommands {
         System.exit(run(arguments));
     }
 
-    static int run(String... arguments) {
+    /** Runs a command and returns its exit status. */
+    public static int run(String... arguments) {
         CommandLine command = command(arguments[0]).setCommandName("quorate " + arguments[0]);
         return command.execute(Arrays.copyOfRange(arguments, 1, arguments.length));
     }

@@ -2,11 +2,11 @@ package dev.quorate.server.protocols;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
-import dev.quorate.paxos.complete.MultiPaxosComplete;
-import dev.quorate.paxos.complete.MultiPaxosHeadStart;
-import dev.quorate.paxos.complete.MultiPaxosReplicatedLog;
-import dev.quorate.paxos.complete.MultiPaxosTiming;
-import dev.quorate.paxos.complete.Node;
+import dev.quorate.paxos.multi.complete.MultiPaxosComplete;
+import dev.quorate.paxos.multi.complete.MultiPaxosHeadStart;
+import dev.quorate.paxos.multi.complete.MultiPaxosReplicatedLog;
+import dev.quorate.paxos.multi.complete.MultiPaxosTiming;
+import dev.quorate.paxos.multi.complete.Node;
 import dev.quorate.raft.complete.RaftComplete;
 import dev.quorate.raft.complete.RaftHeadStart;
 import dev.quorate.raft.complete.RaftReplicatedLog;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.condition.JRE;
  *
  * <p>Not covered: more than one reader, and more than two commands.
  */
+@Tag("races")
 @Tag("long")
 @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = MailboxRaceTest.NEWER)
 class AppliedStateRaceTest {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.condition.JRE;
  *
  * <p>Not covered: more than two threads that add and one that takes, with more than three operations each.
  */
-@Tag("long")
+@Tag("races")
 class MailboxRaceTest {
     /** With Lincheck 3.7 on JDK 25, a planted race was not found, so the check would be worthless. */
     static final String NEWER = "Lincheck's mode for any code does not see all of it on newer JVMs";
@@ -91,6 +91,7 @@ class MailboxRaceTest {
         everyInterleaving().check(WithRoom.class);
     }
 
+    @Tag("long")
     @Test
     void theSameHoldsUnderStress() {
         new StressOptions()
@@ -125,6 +126,7 @@ class MailboxRaceTest {
         assertEquals(1, taken.get(), "threads that got the last place");
     }
 
+    @Tag("long")
     @Test
     @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = NEWER)
     void aMailboxNeverExceedsItsCapacity() {
@@ -134,6 +136,7 @@ class MailboxRaceTest {
         });
     }
 
+    @Tag("long")
     @Test
     @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = NEWER)
     void aMailboxThatChecksBeforeItReservesIsFoundOut() {
@@ -255,12 +258,14 @@ class MailboxRaceTest {
         join(offers);
     }
 
+    @Tag("long")
     @Test
     @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = NEWER)
     void aWaitingThreadIsWoken() {
         Lincheck.runConcurrentTest(200, () -> handsOver(new Sound()));
     }
 
+    @Tag("long")
     @Test
     @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = NEWER)
     void aMailboxThatForgetsToWakeIsFoundOut() {

@@ -38,7 +38,7 @@ class StoredFormatTest {
     void allMessagesHaveTheSameBytesAsBefore() throws IOException {
         List<String> lines = new ArrayList<>();
         add(TestAdapters.RAFT, dev.quorate.raft.complete.Message.class, lines);
-        add(TestAdapters.MULTI_PAXOS, dev.quorate.paxos.complete.Message.class, lines);
+        add(TestAdapters.MULTI_PAXOS, dev.quorate.paxos.multi.complete.Message.class, lines);
         add(TestAdapters.ZAB, dev.quorate.zab.zookeeper.ServerMessage.class, lines);
         for (Request request : Samples.of(Request.class)) {
             byte[] bytes = Wire.write(request);

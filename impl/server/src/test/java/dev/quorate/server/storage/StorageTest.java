@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A storage on this machine's disk. Power failures are tested in conformance/rig, with a simulated disk. */
+/** A storage on this machine's disk. Power failures are tested in conformance/server, with a simulated disk. */
 class StorageTest {
     static final FolderIdentity IDENTITY = new FolderIdentity("cluster", "n1", "raft");
 

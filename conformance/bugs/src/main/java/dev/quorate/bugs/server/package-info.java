@@ -1,2 +1,0 @@
-/** Bugs of the server, around its protocol. Start at {@link dev.quorate.bugs.server.ReplicaBugs}. */
-package dev.quorate.bugs.server;

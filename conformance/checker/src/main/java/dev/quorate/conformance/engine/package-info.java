@@ -1,6 +1,0 @@
-/**
- * Model-checks specs with the same results as TLC, but faster: it evaluates each local step only once.
- *
- * <p>Start at {@link dev.quorate.conformance.engine.StepEngine}.
- */
-package dev.quorate.conformance.engine;

@@ -1,9 +1,0 @@
-/**
- * Logs of what the nodes of a cluster did: one event per line, as JSON.
- *
- * <p>The format is described in {@code conformance/toolkit/LOGS.md}. {@link dev.quorate.conformance.log.LogWriter}
- * writes a log. {@link dev.quorate.conformance.log.LogReader} reads one line at a time, so a log may be larger than
- * memory. If each process has written its own log, {@link dev.quorate.conformance.log.LogSource} merges them into one
- * order.
- */
-package dev.quorate.conformance.log;

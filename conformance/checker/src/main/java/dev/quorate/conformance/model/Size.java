@@ -1,8 +1,0 @@
-package dev.quorate.conformance.model;
-
-/** How long it takes to check a model. {@code verify} and the tests run the small ones. */
-public enum Size {
-    SMALL,
-    MEDIUM,
-    LARGE
-}

@@ -1,8 +1,0 @@
-/**
- * Scenarios: text files in which a person says what happens in a cluster, step by step. They work for every {@link
- * dev.quorate.conformance.binding.Binding}, because the names of events, messages and fields come from its types.
- *
- * <p>Start at {@link dev.quorate.conformance.scenario.ScenarioFile}. The format is described in {@code
- * traces/README.md}.
- */
-package dev.quorate.conformance.scenario;

@@ -1,7 +1,0 @@
-/**
- * Checks that the Java code takes the steps of its spec, and no others.
- *
- * <p>Start at {@link dev.quorate.conformance.transition.StepChecker}. It compares the code with
- * {@link dev.quorate.conformance.transition.SpecSteps}, which the engine or a visitor of TLC's graph has recorded.
- */
-package dev.quorate.conformance.transition;

@@ -1,7 +1,0 @@
-/**
- * TLA+ values as Java objects, and the conversion between them and Java records.
- *
- * <p>Start at {@link dev.quorate.conformance.value.Value} and {@link dev.quorate.conformance.value.Codec}. The table in
- * {@code Codec} says which Java type corresponds to which TLA+ value. This package uses neither TLC nor any protocol.
- */
-package dev.quorate.conformance.value;

@@ -1,5 +1,0 @@
-/**
- * Free walks: the simulator's cluster and properties, under a scheduler without timers or scripts. Any event that the spec
- * allows may come next. Start at {@link dev.quorate.conformance.walk.Walks}.
- */
-package dev.quorate.conformance.walk;

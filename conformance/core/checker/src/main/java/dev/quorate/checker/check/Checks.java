@@ -1,0 +1,121 @@
+package dev.quorate.checker.check;
+
+import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.engine.StepEngine.Answer;
+import dev.quorate.checker.graph.Search;
+import dev.quorate.checker.graph.SpecSteps;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.Project;
+import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.trace.Itf;
+import dev.quorate.checker.trace.Trace;
+import dev.quorate.checker.trace.Traces;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * How models are checked. {@link #check} leads from a model to its verdict.
+ *
+ * @param library the folders and jars in which TLC looks for modules
+ * @param tlc the options for TLC
+ * @param output the folder for the traces of failed checks
+ * @param engine the model checker that searches
+ * @param threads the number of the engine's threads; if empty, the running searches share the cores
+ * @param isAlone whether TLC may use all cores, although its options say one, if it turns out to take long
+ * @param searcher runs the engine, on this machine or on several
+ */
+public record Checks(
+        List<Path> library,
+        TlcOptions tlc,
+        Path output,
+        Engine engine,
+        OptionalInt threads,
+        boolean isAlone,
+        Function<StepEngine.Task, Answer> searcher) {
+
+    private static final Function<StepEngine.Task, Answer> HERE = StepEngine::check;
+
+    /** Checks in which the engine has as many threads as TLC has workers. */
+    public Checks(List<Path> library, TlcOptions tlc, Path output, Engine engine) {
+        this(library, tlc, output, engine, tlc.workers(), false, HERE);
+    }
+
+    /** Checks with the engine, and with TLC only where the engine cannot check a model. */
+    public Checks(List<Path> library, TlcOptions tlc, Path output) {
+        this(library, tlc, output, Engine.STEPS);
+    }
+
+    /**
+     * The options for checking several models in parallel, as {@link ParallelTasks} does. Each model then gets one
+     * worker, unless the user chose a number. Two models in parallel are faster than one after the other with two
+     * workers each.
+     */
+    public Checks together(int models) {
+        return models < 2 ? this : withOneWorker();
+    }
+
+    /** The same checks with one worker of TLC, unless the user chose a number. */
+    public Checks withOneWorker() {
+        return tlc.workers().isPresent()
+                ? this
+                : new Checks(library, tlc.withWorkers(1), output, engine, threads, isAlone, searcher);
+    }
+
+    /** The same checks for the only model of a run, whose counterexample need not be the shortest. */
+    public Checks alone() {
+        boolean mayGrow = threads.isEmpty() && tlc.workers().isPresent() && ParallelTasks.CORES > 1;
+        return new Checks(library, tlc, output, engine, threads, mayGrow, searcher);
+    }
+
+    /** The same checks for the specs of a project. Its library and properties give way to those of these checks. */
+    public Checks in(Project project) {
+        Project both = project.under(library, tlc.properties());
+        return new Checks(
+                both.library(), tlc.withProperties(both.properties()), output, engine, threads, isAlone, searcher);
+    }
+
+    /** The same checks with another way to run the engine. */
+    public Checks by(Function<StepEngine.Task, Answer> other) {
+        return new Checks(library, tlc, output, engine, threads, isAlone, other);
+    }
+
+    /** The same checks, in which both the engine and TLC search. Only with one worker does TLC count as the engine does. */
+    public Checks byBoth() {
+        return new Checks(library, tlc.withWorkers(1), output, Engine.BOTH);
+    }
+
+    /** Model-checks a model, and compares the result with the one that it expects. */
+    public ModelOutcome check(Model model, Consumer<String> progress) {
+        return check(model, new ExpectedResult(this), progress);
+    }
+
+    /** Model-checks a model within the time limit, judges the result, and explains a failure. */
+    public ModelOutcome check(Model model, Criteria criteria, Consumer<String> progress) {
+        return new ModelCheck(this, model, criteria, progress).run();
+    }
+
+    /** Searches a model for its steps. */
+    public Search steps(Model model, SpecSteps.Kind kind, Consumer<String> progress) {
+        return new EngineChoice(this, model, Optional.of(kind), progress).search();
+    }
+
+    /** Whether the user has not chosen another TLC. */
+    public boolean usesBundledTlc() {
+        return tlc.jars().isEmpty();
+    }
+
+    /** Saves the trace of a failed check, and returns its file. */
+    public Path save(Model model, Trace trace) {
+        Path file = fileOf(model, Traces.SUFFIX);
+        Itf.write(trace, file);
+        return file;
+    }
+
+    Path fileOf(Model model, String suffix) {
+        return output.resolve(model.id().replace('/', '-') + suffix);
+    }
+}

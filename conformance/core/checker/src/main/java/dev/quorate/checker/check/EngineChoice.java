@@ -1,0 +1,154 @@
+package dev.quorate.checker.check;
+
+import dev.quorate.checker.engine.EngineError;
+import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.engine.StepEngine.Answer;
+import dev.quorate.checker.graph.Search;
+import dev.quorate.checker.graph.SpecSteps;
+import dev.quorate.checker.model.Library;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.process.TlcRun;
+import dev.quorate.checker.process.TlcSearch;
+import dev.quorate.checker.source.ModuleTexts;
+import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.tlc.TlcResult.Verdict;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Lets the engine search a model. TLC searches if the engine refuses, or if the user wants it. */
+final class EngineChoice {
+    /** Most mistakes show within this time, and one worker finds the shortest trace to them. */
+    private static final Duration SHORT = Duration.ofSeconds(5);
+
+    private static final Pattern REGISTERS = Pattern.compile("\\b(TLCGet|TLCSet|POSTCONDITION)");
+
+    private final Checks checks;
+    private final Model model;
+    private final Optional<SpecSteps.Kind> kind;
+    private final Consumer<String> progress;
+    private final Answer answer;
+
+    /** Asks the engine. */
+    EngineChoice(Checks checks, Model model, Optional<SpecSteps.Kind> kind, Consumer<String> progress) {
+        this.checks = checks;
+        this.model = model;
+        this.kind = kind;
+        this.progress = progress;
+        answer = ask();
+    }
+
+    private Answer ask() {
+        if (checks.engine() == Engine.TLC) {
+            return Answer.refused("");
+        } else if (!checks.usesBundledTlc()) {
+            return Answer.refused("--tla2tools selects another TLC");
+        } else if (!checks.tlc().properties().isEmpty()) {
+            return Answer.refused("properties need a JVM of their own");
+        } else if (!Library.withOwnOverrides(checks.library()).isEmpty()) {
+            return Answer.refused("the library has Java overrides");
+        }
+        return checks.searcher()
+                .apply(new StepEngine.Task(
+                        model,
+                        checks.library(),
+                        kind,
+                        checks.tlc().timeout(),
+                        Long.MAX_VALUE,
+                        checks.threads(),
+                        progress));
+    }
+
+    private boolean isFinal() {
+        return checks.engine() == Engine.STEPS && answer.result().isPresent();
+    }
+
+    /** The search of the engine if its answer is final, and otherwise one of TLC. */
+    Search search() {
+        TlcOptions tlc = checks.tlc();
+        boolean hasTime =
+                tlc.timeout().filter(limit -> limit.compareTo(SHORT) <= 0).isEmpty();
+        if (!checks.isAlone() || isFinal() || !hasTime || usesRegisters()) {
+            return search(tlc);
+        }
+        Search first = search(tlc.withTimeout(SHORT));
+        boolean isCutOff = first.result().verdict() == Verdict.UNDECIDED
+                && first.result().time().compareTo(SHORT) >= 0;
+        return isCutOff ? search(tlc.withWorkers(ParallelTasks.CORES)) : first;
+    }
+
+    private Search search(TlcOptions options) {
+        try (Printout printout = new Printout(checks.fileOf(model, ".printed.txt"))) {
+            Search found = isFinal()
+                    ? new Search(
+                            answer.result().orElseThrow(), answer.steps(), StepEngine.paths(model, checks.library()))
+                    : TlcSearch.of(
+                            new TlcRun(model, checks.library(), options)
+                                    .reporting(progress)
+                                    .printing(printout::add),
+                            kind);
+            found.result().details().printed().forEach(printout::add);
+            // If the parser has failed, what looked like its warnings were its errors.
+            List<String> lines = found.result().verdict() == Verdict.INVALID ? List.of() : printout.lines();
+            return new Search(found.result().withPrinted(lines), found.steps(), found.paths());
+        }
+    }
+
+    /** Each worker has its own registers, so a spec that uses them may rely on there being only one. */
+    private boolean usesRegisters() {
+        return Stream.concat(
+                        Stream.of(ModelFile.readText(model.file())),
+                        new ModuleTexts(model.module(), checks.library())
+                                .files().stream().map(ModelFile::readModule))
+                .anyMatch(REGISTERS.asPredicate());
+    }
+
+    /** Why TLC has searched; empty if the engine's answer is final. */
+    Optional<String> whyTlc(TlcResult result) {
+        if (isFinal()) {
+            return Optional.empty();
+        } else if (result.verdict() == Verdict.ERROR
+                || !result.details().places().isEmpty()) {
+            return Optional.of("");
+        }
+        // TLC has found no error. So a failed evaluation was of a part that the engine has evaluated on its own.
+        return Optional.of(answer.hasFailed() ? "the engine could not evaluate a part of it" : answer.refusal());
+    }
+
+    /**
+     * Compares a search with the engine's, if both have run.
+     *
+     * @return the same search; or the engine's if that is undecided
+     * @throws EngineError if they disagree
+     */
+    Search agreed(Search search, Criteria criteria) {
+        Verdict verdict = search.result().verdict();
+        if (isFinal() || answer.result().isEmpty() || (verdict != Verdict.VERIFIED && verdict != Verdict.VIOLATED)) {
+            return search;
+        }
+        TlcResult byEngine = answer.result().get();
+        if (byEngine.verdict() == Verdict.UNDECIDED) {
+            return new Search(byEngine, Optional.empty(), search.paths());
+        }
+        List<String> differences = new ArrayList<>(Disagreement.between(model, search.result(), byEngine));
+        if (search.steps().isPresent()
+                && answer.steps().isPresent()
+                && criteria.accepts(search.steps().get())
+                        != criteria.accepts(answer.steps().get())) {
+            differences.add("only one of them finds a divergence in the code");
+        }
+        if (differences.isEmpty()) {
+            return search;
+        }
+        // This throws the first difference, if single states show one.
+        StepEngine.compare(new StepEngine.Task(
+                model, checks.library(), Optional.empty(), checks.tlc().timeout(), progress));
+        throw new EngineError("The engine and TLC disagree: " + String.join("; ", differences));
+    }
+}

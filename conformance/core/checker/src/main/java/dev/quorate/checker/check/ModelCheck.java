@@ -1,0 +1,119 @@
+package dev.quorate.checker.check;
+
+import dev.quorate.checker.engine.EngineError;
+import dev.quorate.checker.graph.Search;
+import dev.quorate.checker.model.Folders;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.tlc.Alias;
+import dev.quorate.checker.tlc.TimeLimit;
+import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.tlc.TlcResult.Verdict;
+import dev.quorate.checker.verdict.Failure;
+import dev.quorate.checker.verdict.Status;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The road from any model to its verdict: search, name what is violated, judge, explain. */
+record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String> progress) {
+    private record Found(Search search, Optional<String> whyTlc) {}
+
+    /** Runs all phases of a check within the time limit. An error of the engine becomes the outcome. */
+    ModelOutcome run() {
+        try {
+            return TimeLimit.within(
+                    checks.tlc().timeout(),
+                    this::judged,
+                    () -> ModelOutcome.of(
+                            model, TlcResult.tooLate(checks.tlc().timeout().orElseThrow())));
+        } catch (EngineError e) {
+            return ModelOutcome.of(model, e);
+        } catch (OutOfMemoryError e) {
+            return ModelOutcome.of(
+                    model, TlcResult.undecided("memory ran out (--memory gives it more)", 0, Duration.ZERO));
+        }
+    }
+
+    private ModelOutcome judged() {
+        Found found = withNamedProperty(search(model));
+        TlcResult result = found.search.result();
+        ModelOutcome outcome = criteria.judge(ModelOutcome.of(model, result).byTlc(found.whyTlc), found.search);
+        return outcome.status() == Status.FAILED && result.verdict() != Verdict.VERIFIED ? explained(outcome) : outcome;
+    }
+
+    private Found search(Model searched) {
+        EngineChoice choice = new EngineChoice(checks, searched, criteria.steps(), progress);
+        Search search = choice.agreed(choice.search(), criteria);
+        return new Found(search, choice.whyTlc(search.result()));
+    }
+
+    /** The bundled TLC does not say which temporal property is violated. So this checks one at a time. */
+    private Found withNamedProperty(Found found) {
+        TlcResult result = found.search.result();
+        List<String> properties = model.configuration().properties();
+        boolean isNamed =
+                result.loop().isEmpty() || properties.contains(result.property().orElse(""));
+        if (isNamed || !checks.usesBundledTlc() || !hasOwnFile()) {
+            return found;
+        }
+        return properties.stream()
+                .map(property -> searchWith(ModelFile.changed(
+                        model.file(), Map.of("POSTCONDITION", "", "INVARIANT", "", "PROPERTY", property))))
+                .filter(each -> each.search.result().verdict() == Verdict.VIOLATED)
+                .findFirst()
+                .orElse(found);
+    }
+
+    /** Searches with another text of the configuration. */
+    private Found searchWith(String configuration) {
+        try {
+            // The name of the file is the name of the model.
+            Path folder = Files.createTempDirectory("quorate-");
+            Path file = folder.resolve(model.file().getFileName());
+            // After the time limit, the JVM does not wait for this thread.
+            folder.toFile().deleteOnExit();
+            file.toFile().deleteOnExit();
+            try {
+                Files.writeString(file, configuration);
+                return search(ModelFile.readPlain(file, model.spec(), model.module(), model.expectation()));
+            } finally {
+                Folders.delete(folder);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write a temporary file: " + e.getMessage(), e);
+        }
+    }
+
+    /** A model with a planted fault is derived from another one, and has no configuration file. */
+    private boolean hasOwnFile() {
+        return model.configuration().derived().isEmpty();
+    }
+
+    /** Tells a violation or an error, and saves the trace to it. */
+    private ModelOutcome explained(ModelOutcome outcome) {
+        TlcResult result = hasOwnFile() ? NamedSteps.of(outcome.result(), model, checks.library()) : outcome.result();
+        Failure story = new Story(model, result).tell().repeat(criteria.repeatCommand(model));
+        if (result.trace().isEmpty()) {
+            return outcome.with(story.toString());
+        }
+        try {
+            story.trace(checks.save(model, criteria.traceOf(model, result)), criteria.showCommand());
+        } catch (IllegalArgumentException e) {
+            // With an ALIAS, the states need not have the same variables.
+            story.trace("not saved: " + e.getMessage());
+        }
+        ModelOutcome told = outcome.with(story.toString());
+        return hasOwnFile()
+                ? Alias.show(model, checks.library(), result, checks.tlc())
+                        .map(told::with)
+                        .orElse(told)
+                : told;
+    }
+}

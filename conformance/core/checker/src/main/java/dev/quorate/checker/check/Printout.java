@@ -1,0 +1,90 @@
+package dev.quorate.checker.check;
+
+import dev.quorate.checker.tlc.TlcMessages;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/** The lines that a spec prints, and TLC's warnings. If there are many, it keeps both ends, and a file gets them all. */
+final class Printout implements AutoCloseable {
+    /** The number of lines at each end. */
+    private static final int KEPT = 50;
+
+    private final Path file;
+    private final List<String> first = new ArrayList<>();
+    private final Deque<String> last = new ArrayDeque<>();
+    private long leftOut;
+    private boolean isClosed;
+
+    /** Null as long as no line is left out. */
+    private Writer all;
+
+    Printout(Path file) {
+        this.file = file;
+    }
+
+    /** Adds a line, unless this is closed. A search may be repeated later, to find a path. */
+    void add(String line) {
+        if (isClosed) {
+            return;
+        } else if (first.size() < KEPT) {
+            first.add(line);
+            return;
+        }
+        if (last.size() == KEPT) {
+            write(line);
+            String oldest = last.remove();
+            if (oldest.startsWith(TlcMessages.WARNING) && first.size() < 2 * KEPT) {
+                first.add(oldest);
+            } else {
+                leftOut++;
+            }
+        }
+        last.add(line);
+    }
+
+    private void write(String line) {
+        try {
+            if (all == null) {
+                Files.createDirectories(file.toAbsolutePath().getParent());
+                all = Files.newBufferedWriter(file);
+                all.write(String.join("\n", first) + "\n" + String.join("\n", last) + "\n");
+            }
+            all.write(line + "\n");
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    /** The lines to show. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>(first);
+        if (leftOut > 0) {
+            lines.add("… %,d lines are left out; all are in %s".formatted(leftOut, file));
+        }
+        lines.addAll(last);
+        return lines;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        try {
+            if (all != null) {
+                all.close();
+            }
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    private UncheckedIOException unwritable(IOException e) {
+        return new UncheckedIOException(file + ": cannot write the file: " + e.getMessage(), e);
+    }
+}

@@ -1,0 +1,186 @@
+package dev.quorate.checker.folder;
+
+import dev.quorate.checker.check.Checks;
+import dev.quorate.checker.check.ModelOutcome;
+import dev.quorate.checker.check.ResultCache;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Expectation;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.Project;
+import dev.quorate.checker.model.Tags;
+import dev.quorate.checker.source.ModuleTexts;
+import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.tlc.TlcResult.Verdict;
+import dev.quorate.checker.verdict.Status;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Checks a folder of specs as plain TLC would, and compares the results with those in the {@link Tags} of each configuration.
+ * Without a recorded result, a model must violate nothing.
+ */
+public final class FolderChecks {
+    private final boolean recording;
+
+    /** How each model is checked. That depends on the nearest {@code quorate.yaml}. */
+    private final Map<Model, Setting> settings = new HashMap<>();
+
+    private record Setting(Checks checks, ResultCache cache) {}
+
+    /** The problems of the configurations that TLC cannot check. */
+    private final Map<Model, String> invalid = new HashMap<>();
+
+    private final List<Model> models = new ArrayList<>();
+
+    /** The models whose configuration states a result. */
+    private final Set<Model> recorded = new HashSet<>();
+
+    private final Map<String, String> skipped = new TreeMap<>();
+
+    /**
+     * Reads a folder.
+     *
+     * @param given folders, configuration files and modules
+     * @param recursive whether to check the folders below, too
+     * @param recording whether every verdict is accepted, and written into the configuration
+     * @param checks how to check a model
+     * @param caches opens the results of earlier runs of some checks
+     * @throws BadInputException if there is nothing to check, or if a tag is invalid
+     */
+    public FolderChecks(
+            List<Path> given,
+            boolean recursive,
+            boolean recording,
+            Checks checks,
+            Function<Checks, ResultCache> caches) {
+        this.recording = recording;
+        Map<Checks, Setting> known = new HashMap<>();
+        List<SpecFolder.Configuration> all = SpecFolder.read(given, recursive);
+        for (SpecFolder.Configuration found : all) {
+            Project project = Project.around(found.file().getParent());
+            Tags tags = Tags.ofPlain(relative(found.file()));
+            // A recorded counterexample is the shortest one, which only a single worker of TLC is sure to find.
+            boolean isAlone =
+                    all.size() == 1 && !recording && tags.get("length").isEmpty();
+            Checks own = (isAlone ? checks.alone() : checks).in(project);
+            if (tags.get("skip").isPresent()) {
+                skipped.put(found.name(), tags.get("skip").get());
+            } else {
+                add(found, tags, known.computeIfAbsent(own, each -> new Setting(each, caches.apply(each))));
+            }
+        }
+        if (models.isEmpty()) {
+            throw new BadInputException(given.get(0) + ": every model has the tag @skip, so nothing would be checked");
+        }
+    }
+
+    private void add(SpecFolder.Configuration found, Tags tags, Setting setting) {
+        String name = found.name();
+        Path file = relative(found.file());
+        String spec = name.contains("/")
+                ? name.substring(0, name.lastIndexOf('/'))
+                : found.file().getParent().getFileName().toString();
+        boolean isRecorded = !recording && tags.hasResult();
+        Path module = found.module().orElse(file);
+        Model model = ModelFile.readPlain(file, spec, module, isRecorded ? tags.expectation() : Expectation.VERIFIED);
+        models.add(model);
+        settings.put(model, setting);
+        if (isRecorded) {
+            recorded.add(model);
+        }
+        if (!Files.isReadable(module) || module.equals(file)) {
+            invalid.put(
+                    model,
+                    file
+                            + ": there is no module for this configuration. Its name should begin with the module's; or add"
+                            + " the line  \\* @module NAME");
+        } else if (setting.checks().tlc().jars().isEmpty()) {
+            problemForBundledTlc(file).ifPresent(problem -> invalid.put(model, problem));
+        }
+    }
+
+    /** A path as a user would write it: relative to the current folder, if it is in there. */
+    static Path relative(Path path) {
+        Path here = Path.of("").toAbsolutePath();
+        Path absolute = path.toAbsolutePath().normalize();
+        return absolute.startsWith(here) ? here.relativize(absolute) : absolute;
+    }
+
+    private static Optional<String> problemForBundledTlc(Path file) {
+        try {
+            ModelFile.alias(file);
+            return Optional.empty();
+        } catch (BadInputException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /** The models to check. */
+    public List<Model> models() {
+        return List.copyOf(models);
+    }
+
+    /** The configurations with the tag {@code @skip}, and its reason. */
+    public Map<String, String> skipped() {
+        return Collections.unmodifiableMap(skipped);
+    }
+
+    /** Checks a model. */
+    public ModelOutcome check(Model model, Consumer<String> progress) {
+        if (invalid.containsKey(model)) {
+            return ModelOutcome.of(model, TlcResult.invalid(invalid.get(model)));
+        }
+        ModuleTexts modules;
+        try {
+            modules = new ModuleTexts(model.module(), checksOf(model).library());
+        } catch (BadInputException e) {
+            return ModelOutcome.of(model, TlcResult.invalid(e.getMessage()));
+        }
+        if (modules.stale().isPresent()) {
+            return ModelOutcome.stale(model, modules.stale().get());
+        }
+        ModelOutcome outcome = searched(model, progress);
+        if (outcome.status() == Status.BAD_INPUT && modules.algorithmError().isPresent()) {
+            return ModelOutcome.of(
+                    model, TlcResult.invalid(modules.algorithmError().get()));
+        }
+        for (String warning : modules.warnings()) {
+            outcome = outcome.withNote(warning);
+        }
+        return outcome;
+    }
+
+    private ModelOutcome searched(Model model, Consumer<String> progress) {
+        Checks checks = checksOf(model);
+        Supplier<ModelOutcome> search =
+                () -> checks.check(model, new RecordedResult(checks, recording, recorded.contains(model)), progress);
+        ModelOutcome outcome =
+                recording ? search.get() : settings.get(model).cache().ofPlain(model, getClass(), search);
+        if (!recorded.isEmpty() && !recorded.contains(model)) {
+            outcome = outcome.with(model.file() + " has no recorded result; add it with --record");
+        }
+        if (outcome.result().verdict() == Verdict.VERIFIED && outcome.result().distinct() == 0) {
+            return outcome.withNote("no initial state is within the model, so only its assumptions were checked");
+        }
+        return ModelFile.unknownConstant(model.file(), model.module(), checks.library())
+                .map(outcome::withNote)
+                .orElse(outcome);
+    }
+
+    private Checks checksOf(Model model) {
+        return settings.get(model).checks();
+    }
+}

@@ -1,0 +1,86 @@
+package dev.quorate.checker.folder;
+
+import dev.quorate.checker.check.Checks;
+import dev.quorate.checker.check.Criteria;
+import dev.quorate.checker.check.ModelOutcome;
+import dev.quorate.checker.graph.Search;
+import dev.quorate.checker.model.Expectation;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.Tags;
+import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.tlc.TlcResult.Verdict;
+import dev.quorate.checker.trace.Trace;
+import dev.quorate.checker.verdict.Status;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * Demands the result that a user's configuration records. Without one, the model must violate nothing.
+ *
+ * @param isRecording whether every verdict is accepted, and written into the configuration
+ * @param isRecorded whether the configuration states a result
+ */
+record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) implements Criteria {
+    @Override
+    public ModelOutcome judge(ModelOutcome found, Search search) {
+        TlcResult result = found.result();
+        if (isRecording && result.verdict() == Verdict.ERROR) {
+            return found.with("not recorded: an error is never the expected result");
+        } else if (found.status() != Status.OK) {
+            return found;
+        } else if (isRecording) {
+            Tags.record(found.model().file(), expectation(found));
+            return found;
+        } else if (isRecorded) {
+            Expectation expected = found.model().expectation();
+            boolean hasCounts = Stream.of(expected.distinct(), expected.generated(), expected.depth())
+                    .anyMatch(OptionalLong::isPresent);
+            return found.compared(hasCounts, isShortest(found));
+        } else if (result.property().equals(Optional.of("deadlock"))) {
+            return found.with("If the spec may end here, add this line to the configuration:  CHECK_DEADLOCK FALSE");
+        }
+        return result.verdict() == Verdict.VERIFIED ? found : found.failed();
+    }
+
+    /**
+     * What to record: only the results that every version of TLC must find. The number of states is the same in every
+     * search of a complete state graph, and so is the length of the shortest counterexample.
+     */
+    private Expectation expectation(ModelOutcome outcome) {
+        TlcResult result = outcome.result();
+        boolean isComplete = result.verdict() == Verdict.VERIFIED;
+        boolean hasDepth = Tags.ofPlain(outcome.model().file()).get("depth").isPresent();
+        boolean hasLength = !result.trace().isEmpty() && result.loop().isEmpty() && isShortest(outcome);
+        return new Expectation(
+                result.property(),
+                isComplete ? OptionalLong.of(result.distinct()) : OptionalLong.empty(),
+                isComplete ? OptionalLong.of(result.generated()) : OptionalLong.empty(),
+                hasLength ? OptionalLong.of(result.trace().size()) : OptionalLong.empty(),
+                isComplete && hasDepth ? OptionalLong.of(result.depth()) : OptionalLong.empty(),
+                List.of());
+    }
+
+    /** Whether a counterexample is the shortest one. Several workers of TLC may find another first. */
+    private boolean isShortest(ModelOutcome outcome) {
+        return outcome.byTlc().isEmpty() || checks.tlc().workers().equals(OptionalInt.of(1));
+    }
+
+    @Override
+    public Trace traceOf(Model model, TlcResult result) {
+        String description = result.property().map(name -> "violates " + name).orElse("ends in an error");
+        return Trace.of(model, description, result, OptionalInt.empty());
+    }
+
+    @Override
+    public String repeatCommand(Model model) {
+        return "quorate check " + FolderChecks.relative(model.file());
+    }
+
+    @Override
+    public String showCommand() {
+        return "quorate show --steps";
+    }
+}

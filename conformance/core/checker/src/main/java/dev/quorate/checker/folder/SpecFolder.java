@@ -1,0 +1,143 @@
+package dev.quorate.checker.folder;
+
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Tags;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the TLC configuration files that a user means, and the module of each. */
+final class SpecFolder {
+    private SpecFolder() {}
+
+    /**
+     * A configuration file.
+     *
+     * @param name its path below the folder that the user has named
+     * @param file its absolute path
+     */
+    record Configuration(String name, Path file) {
+        /** The module that the tag {@code @module} names, or else the one whose name fits. It may not exist. */
+        Optional<Path> module() {
+            return Tags.ofPlain(file)
+                    .get("module")
+                    .map(given -> file.resolveSibling(given + ".tla").normalize())
+                    .or(() -> moduleOf(file));
+        }
+    }
+
+    /**
+     * Finds configuration files.
+     *
+     * @param given folders, configuration files, and modules, which stand for their configurations
+     * @param recursive whether to look into the folders below, too
+     * @throws BadInputException if one of them has no configuration file
+     */
+    static List<Configuration> read(List<Path> given, boolean recursive) {
+        Map<Path, Configuration> found = new LinkedHashMap<>();
+        for (Path path : given) {
+            meantBy(path, recursive).forEach(each -> found.putIfAbsent(each.file(), each));
+        }
+        return List.copyOf(found.values());
+    }
+
+    private static List<Configuration> meantBy(Path given, boolean recursive) {
+        Path path = given.toAbsolutePath().normalize();
+        if (!Files.exists(path)) {
+            throw new BadInputException(given + ": there is no such file");
+        } else if (Files.isDirectory(path)) {
+            List<Configuration> found = inFolder(path, recursive);
+            if (found.isEmpty()) {
+                throw new BadInputException(
+                        given + ": no TLA+ specs here; expected modules such as Clock.tla, and for each"
+                                + " model a TLC configuration such as Clock.cfg"
+                                + (recursive ? "" : "; --recursive looks further"));
+            }
+            return found;
+        } else if (name(path).endsWith(".cfg")) {
+            return List.of(new Configuration(name(path), path));
+        }
+        List<Configuration> beside = inFolder(path.getParent(), false);
+        List<Configuration> own = beside.stream()
+                .filter(each -> each.module().equals(Optional.of(path)))
+                .toList();
+        if (own.isEmpty()) {
+            String others = beside.stream().map(Configuration::name).collect(Collectors.joining(", "));
+            throw new BadInputException("%s: this module has no configuration; write %s.cfg beside it%s"
+                    .formatted(
+                            given, stem(path), others.isEmpty() ? "" : ", or name one for another module: " + others));
+        }
+        return own;
+    }
+
+    private static List<Configuration> inFolder(Path root, boolean recursive) {
+        List<Configuration> found = new ArrayList<>();
+        List<Path> todo = new ArrayList<>(List.of(root));
+        while (!todo.isEmpty()) {
+            List<Path> files = list(todo.remove(todo.size() - 1));
+            boolean hasModules = files.stream().anyMatch(SpecFolder::isModule);
+            for (Path file : files) {
+                if (recursive && Files.isDirectory(file) && !name(file).startsWith(".")) {
+                    todo.add(file);
+                } else if (name(file).endsWith(".cfg") && hasModules) {
+                    found.add(new Configuration(root.relativize(file).toString().replace('\\', '/'), file));
+                }
+            }
+        }
+        found.sort(Comparator.comparing(Configuration::name));
+        return found;
+    }
+
+    /**
+     * The module whose name is the longest beginning of the configuration's name: {@code MCPaxos} for
+     * {@code MCPaxos_small.cfg}. If no module fits, a leading {@code MC} does not count, unless there are
+     * modules that begin with the whole name. A folder without modules uses those of the folder above.
+     */
+    private static Optional<Path> moduleOf(Path configuration) {
+        Path folder = configuration.getParent();
+        List<Path> beside = list(folder).stream().filter(SpecFolder::isModule).toList();
+        List<Path> modules = !beside.isEmpty() || folder.getParent() == null
+                ? beside
+                : list(folder.getParent()).stream().filter(SpecFolder::isModule).toList();
+        if (beside.size() == 1) {
+            return Optional.of(modules.get(0));
+        }
+        String whole = name(configuration).replaceFirst("\\.cfg$", "");
+        boolean hasVariants = modules.stream().anyMatch(module -> stem(module).startsWith(whole));
+        return Stream.of(whole, hasVariants ? whole : whole.replaceFirst("^MC_?", ""))
+                .flatMap(name -> modules.stream()
+                        .filter(module -> name.startsWith(stem(module)))
+                        .max(Comparator.comparingInt(module -> name(module).length()))
+                        .stream())
+                .findFirst();
+    }
+
+    private static boolean isModule(Path file) {
+        return name(file).endsWith(".tla");
+    }
+
+    private static String stem(Path module) {
+        return name(module).replaceFirst("\\.tla$", "");
+    }
+
+    private static String name(Path file) {
+        return file.getFileName().toString();
+    }
+
+    private static List<Path> list(Path folder) {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.sorted().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(folder + ": cannot list the folder", e);
+        }
+    }
+}

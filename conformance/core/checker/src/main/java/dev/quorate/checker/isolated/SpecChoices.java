@@ -1,0 +1,225 @@
+package dev.quorate.checker.isolated;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.EvalControl;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.OpLambdaValue;
+import tlc2.value.impl.Value;
+import tlc2.value.impl.ValueEnumeration;
+
+/**
+ * Finds the choices within an action: the {@code m} of {@code \E m \in msgs : x' = m}, and the new value in {@code x'
+ * \in S}. A quantifier without primes is a guard, not a choice.
+ *
+ * <p>This class computes no steps. It takes a step that TLC has found, and says which choices lead to it. Without a
+ * step, it ignores the guards, and so finds the choices that are possible but may be disabled.
+ */
+public final class SpecChoices {
+    /** One way, on which nothing is chosen. */
+    private static final Set<List<Choice>> NO_CHOICE = Set.of(List.of());
+
+    private final Tool tool;
+    private final TLCState from;
+
+    /** The state after the step; {@code TLCState.Empty} if there is no step. */
+    private final TLCState to;
+
+    /** The value of a bound name, or the new value of a variable. */
+    public record Choice(String name, dev.quorate.checker.value.Value value) {}
+
+    SpecChoices(Tool tool, TLCState from, TLCState to) {
+        this.tool = tool;
+        this.from = from;
+        this.to = to;
+    }
+
+    /** The ways through an action. Each lists its choices in the order in which the spec makes them. */
+    public Set<List<Choice>> of(SpecActions.Call call) {
+        return ways(call.body(), call.context());
+    }
+
+    private Set<List<Choice>> ways(SemanticNode formula, Context context) {
+        if (!isAction(formula, context)) {
+            return check(formula, context);
+        } else if (formula instanceof LetInNode let) {
+            return ways(let.getBody(), context);
+        } else if (formula instanceof LabelNode label) {
+            return ways(label.getBody(), context);
+        } else if (formula instanceof SubstInNode instance) {
+            Context inside = context;
+            for (Subst each : instance.getSubsts()) {
+                inside = inside.cons(each.getOp(), tool.getVal(each.getExpr(), context, false));
+            }
+            return ways(instance.getBody(), inside);
+        }
+        if (!(formula instanceof OpApplNode application)) {
+            return check(formula, context);
+        }
+        SemanticNode[] parts = application.getArgs();
+        try {
+            return switch (application.getOperator().getName().toString()) {
+                case "$ConjList", "\\land" -> all(parts, context);
+                case "$DisjList", "\\lor" -> any(parts, context);
+                case "$IfThenElse" -> ways(parts[isTrue(parts[0], context) ? 1 : 2], context);
+                case "=>" -> isTrue(parts[0], context) ? ways(parts[1], context) : NO_CHOICE;
+                case "$Case" -> ways(arm(parts, context), context);
+                case "$BoundedExists" -> exists(application, context);
+                case "\\in" -> element(application, context);
+                default -> definition(application, context);
+            };
+        } catch (RuntimeException e) {
+            return unknown();
+        }
+    }
+
+    /**
+     * The ways through a formula that TLC cannot evaluate. It did evaluate all that leads to the step, so the formula
+     * is not on the way: for example, {@code x' = "none"} where {@code x'} is a number. Without a step, the formula is
+     * behind a false guard, or it needs the next state.
+     */
+    private Set<List<Choice>> unknown() {
+        return hasStep() ? Set.of() : NO_CHOICE;
+    }
+
+    private boolean hasStep() {
+        return to != TLCState.Empty;
+    }
+
+    private Set<List<Choice>> check(SemanticNode formula, Context context) {
+        try {
+            return !hasStep() || isTrue(formula, context) ? NO_CHOICE : Set.of();
+        } catch (RuntimeException e) {
+            return unknown();
+        }
+    }
+
+    private Set<List<Choice>> all(SemanticNode[] conjuncts, Context context) {
+        Set<List<Choice>> ways = NO_CHOICE;
+        for (int i = 0; i < conjuncts.length && !ways.isEmpty(); i++) {
+            ways = joined(ways, ways(conjuncts[i], context));
+        }
+        return ways;
+    }
+
+    private Set<List<Choice>> any(SemanticNode[] disjuncts, Context context) {
+        Set<List<Choice>> ways = new LinkedHashSet<>();
+        for (SemanticNode disjunct : disjuncts) {
+            ways.addAll(ways(disjunct, context));
+        }
+        return ways;
+    }
+
+    /** The first arm of a CASE whose condition holds, as in TLC. */
+    private SemanticNode arm(SemanticNode[] arms, Context context) {
+        return Stream.of(arms)
+                .map(arm -> ((OpApplNode) arm).getArgs())
+                .filter(arm -> arm[0] == null || isTrue(arm[0], context))
+                .findFirst()
+                .orElseThrow()[1];
+    }
+
+    private Set<List<Choice>> exists(OpApplNode quantifier, Context context) {
+        Set<List<Choice>> ways = new LinkedHashSet<>();
+        IContextEnumerator each = tool.contexts(quantifier, context, from, to, EvalControl.Clear);
+        for (Context bound = each.nextElement(); bound != null; bound = each.nextElement()) {
+            Set<List<Choice>> further = ways(quantifier.getArgs()[0], bound);
+            if (further.isEmpty()) {
+                continue;
+            }
+            List<Choice> choices = new ArrayList<>();
+            for (FormalParamNode[] names : quantifier.getBdedQuantSymbolLists()) {
+                for (FormalParamNode name : names) {
+                    choices.add(choice(name, bound.lookup(name)));
+                }
+            }
+            ways.addAll(joined(Set.of(choices), further));
+        }
+        return ways.isEmpty() ? unknown() : ways;
+    }
+
+    private Set<List<Choice>> element(OpApplNode formula, Context context) {
+        SymbolNode variable = tool.getPrimedVar(formula.getArgs()[0], context, false);
+        if (variable == null) {
+            return check(formula, context);
+        } else if (hasStep()) {
+            return joined(check(formula, context), Set.of(List.of(choice(variable, to.lookup(variable.getName())))));
+        }
+        Set<List<Choice>> ways = new LinkedHashSet<>();
+        ValueEnumeration each = ((Enumerable) tool.eval(formula.getArgs()[1], context, from)).elements();
+        for (Value element = each.nextElement(); element != null; element = each.nextElement()) {
+            ways.add(List.of(choice(variable, element)));
+        }
+        return ways.isEmpty() ? unknown() : ways;
+    }
+
+    /** Looks into a helper operator, or into an action that was passed to one. */
+    private Set<List<Choice>> definition(OpApplNode application, Context context) {
+        Object found = tool.lookup(application.getOperator(), context, false);
+        if (found instanceof LazyValue argument) {
+            return ways(argument.expr, argument.con);
+        } else if (found instanceof OpLambdaValue lambda) {
+            Context inside = lambda.con;
+            for (int i = 0; i < application.getArgs().length; i++) {
+                inside = inside.cons(
+                        lambda.opDef.getParams()[i], tool.getVal(application.getArgs()[i], context, false));
+            }
+            return ways(lambda.opDef.getBody(), inside);
+        } else if (found instanceof OpDefNode definition
+                && definition.getBody() != null
+                // Without its guards, a recursion need not end.
+                && (hasStep() || !definition.getInRecursive())) {
+            return ways(definition.getBody(), tool.getOpContext(definition, application.getArgs(), context, false));
+        }
+        return check(application, context);
+    }
+
+    /** Whether a formula has primes. The parser cannot know that for the parameters of an operator. */
+    private boolean isAction(SemanticNode formula, Context context) {
+        LevelNode node = (LevelNode) formula;
+        return node.getLevel() >= LevelConstants.ActionLevel
+                || node.getLevelParams().stream().map(context::lookup).anyMatch(this::isAction);
+    }
+
+    private boolean isAction(Object argument) {
+        return argument instanceof OpLambdaValue lambda
+                ? isAction(lambda.opDef.getBody(), lambda.con)
+                : argument instanceof LazyValue lazy && isAction(lazy.expr, lazy.con);
+    }
+
+    private boolean isTrue(SemanticNode formula, Context context) {
+        return ((BoolValue) tool.eval(formula, context, from, to, EvalControl.Clear)).val;
+    }
+
+    private static Choice choice(SymbolNode name, Object value) {
+        return new Choice(name.getName().toString(), TlcValues.toValue(TlcMaker.whole(value, null)));
+    }
+
+    /** Each of the first ways, followed by each of the second. */
+    private static Set<List<Choice>> joined(Set<List<Choice>> first, Set<List<Choice>> second) {
+        Set<List<Choice>> ways = new LinkedHashSet<>();
+        first.forEach(start -> second.forEach(
+                end -> ways.add(Stream.concat(start.stream(), end.stream()).toList())));
+        return ways;
+    }
+}

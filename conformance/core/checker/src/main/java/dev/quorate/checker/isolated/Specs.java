@@ -1,0 +1,78 @@
+package dev.quorate.checker.isolated;
+
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Folders;
+import dev.quorate.checker.model.Library;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.source.ModuleTexts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import tlc2.tool.impl.FastTool;
+import tlc2.tool.impl.Tool;
+import util.ToolIO;
+
+/** Reads specs with TLC's own parser, one after the other in one JVM. */
+public final class Specs {
+    private Specs() {}
+
+    /**
+     * Reads a model and all modules that it uses.
+     *
+     * @param library the folders and jars in which modules are looked up
+     * @throws RuntimeException if TLC rejects them
+     */
+    public static Tool read(Model model, List<Path> library) {
+        if (model.configuration().derived().isEmpty()) {
+            return read(model.module(), model.file(), library);
+        }
+        try {
+            Path file = Files.createTempFile("quorate-", ".cfg");
+            try {
+                return read(model.module(), Files.writeString(file, model.text()), library);
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("no temporary file for the configuration of " + model, e);
+        }
+    }
+
+    /**
+     * Reads a spec and all modules that it uses.
+     *
+     * @param root the file of the root module
+     * @param file the configuration file
+     * @param library the folders and jars in which modules are looked up
+     * @throws RuntimeException if TLC rejects them
+     */
+    public static Tool read(Path root, Path file, List<Path> library) {
+        // Keep TLC from printing. The engine reports the results itself.
+        ToolIO.setMode(ToolIO.TOOL);
+        ToolIO.reset();
+        TlcNames.reset();
+        List<Path> overriding = Library.withOwnOverrides(library);
+        if (!overriding.isEmpty()) {
+            // This copy of TLC may have loaded our class of that name. Without theirs, placeholders would be evaluated.
+            throw new BadInputException(overriding.get(0) + ": its class TLCOverrides works only with `quorate check`");
+        }
+        String module = root.getFileName().toString().replaceFirst("\\.tla$", "");
+        try {
+            Path copies = Files.createTempDirectory("quorate-modules-");
+            try {
+                Path model = new ModuleTexts(root, library).write(copies, file);
+                String configuration = model.toAbsolutePath().toString().replaceFirst("\\.cfg$", "");
+                return new FastTool(
+                        module,
+                        configuration,
+                        new SpecResolver(copies, root.toAbsolutePath().getParent(), library));
+            } finally {
+                Folders.delete(copies);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("no temporary folder for the modules of " + root, e);
+        }
+    }
+}

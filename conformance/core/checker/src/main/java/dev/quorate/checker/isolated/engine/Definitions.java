@@ -1,0 +1,160 @@
+package dev.quorate.checker.isolated.engine;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tla2sany.semantic.AtNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
+import tla2sany.semantic.ThmOrAssumpDefNode;
+import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.impl.EvaluatingValue;
+import tlc2.value.impl.MethodValue;
+
+/** Follows the definitions that expressions use, also through instances and the overrides of the configuration. */
+final class Definitions {
+    /** TLC's Java code that notices hidden values. */
+    private static final Set<String> TRANSPARENT = Set.of(
+            "tlc2.module.Bags",
+            "tlc2.module.Naturals",
+            "tlc2.module.Integers",
+            "tlc2.module.Sequences",
+            "tlc2.module.FiniteSets",
+            "tlc2.module.Strings",
+            "tlc2.module.TLC",
+            "tlc2.additions.CollectionOperators",
+            "tlc2.additions.GraphOperators");
+
+    /** The operators among them whose value depends on more than their arguments. */
+    private static final Set<String> IMPURE = Set.of("TLCGet", "TLCSet", "RandomElement", "JavaTime");
+
+    private Definitions() {}
+
+    /** The expressions that a search evaluates, but for the initial predicate. */
+    static List<SemanticNode> ofSteps(Tool tool) {
+        List<SemanticNode> roots = new ArrayList<>();
+        Stream.of(
+                        tool.getActions(),
+                        tool.getInvariants(),
+                        tool.getImpliedInits(),
+                        tool.getImpliedActions(),
+                        tool.getTemporals(),
+                        tool.getImpliedTemporals())
+                .flatMap(Arrays::stream)
+                .forEach(action -> roots.add(action.pred));
+        Stream.of(tool.getModelConstraints(), tool.getActionConstraints(), tool.getAssumptions())
+                .forEach(expressions -> Collections.addAll(roots, expressions));
+        roots.add(tool.getNextStateSpec().pred);
+        return roots;
+    }
+
+    /** Refuses a model that uses Java code which the engine does not know to be a pure function. */
+    static void refuseWhatIsNotPure(Tool tool) {
+        refuseOthers(tool, ofSteps(tool), Definitions::isPure);
+        // The initial states are evaluated only once, so they may be random.
+        List<SemanticNode> initial = new ArrayList<>();
+        for (int i = 0; i < tool.getInitStateSpec().size(); i++) {
+            initial.add(tool.getInitStateSpec().elementAt(i).pred);
+        }
+        refuseOthers(tool, initial, method -> isPure(method) || isRandom(method));
+    }
+
+    private static void refuseOthers(Tool tool, List<SemanticNode> expressions, Predicate<Method> isAllowed) {
+        for (SymbolNode symbol : usedBy(tool, expressions)) {
+            Object meaning = tool.lookup(symbol, Context.Empty, false);
+            if (meaning instanceof EvaluatingValue
+                    || (meaning instanceof MethodValue java && !isAllowed.test(methodOf(java)))) {
+                throw new EngineRefusal("it uses " + symbol.getName() + ", which is written in Java");
+            } else if (symbol.getName().equals("\\cdot")) {
+                throw new EngineRefusal("it composes actions");
+            }
+        }
+    }
+
+    private static boolean isPure(Method method) {
+        return TRANSPARENT.contains(method.getDeclaringClass().getName()) && !IMPURE.contains(method.getName());
+    }
+
+    private static boolean isRandom(Method method) {
+        return method.getDeclaringClass().getName().startsWith("tlc2.module.")
+                && method.getName().startsWith("Random");
+    }
+
+    private static Method methodOf(MethodValue operator) {
+        try {
+            Field field = MethodValue.class.getDeclaredField("md");
+            field.setAccessible(true);
+            return (Method) field.get(operator);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("unsupported version of TLC: cannot read its operators", e);
+        }
+    }
+
+    /** All operators, constants and variables that some expressions use, directly or not. */
+    static List<SymbolNode> usedBy(Tool tool, List<? extends SemanticNode> expressions) {
+        List<SymbolNode> used = new ArrayList<>();
+        visit(tool, expressions, node -> {
+            if (node instanceof SymbolNode symbol) {
+                used.add(symbol);
+            }
+        });
+        return used;
+    }
+
+    /** Visits all parts of some expressions, and of the definitions that they use. Each symbol is visited once. */
+    static void visit(Tool tool, List<? extends SemanticNode> expressions, Consumer<SemanticNode> visitor) {
+        Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        Deque<SemanticNode> todo = new ArrayDeque<>(expressions);
+        while (!todo.isEmpty()) {
+            SemanticNode node = todo.pop();
+            if (!(node instanceof SymbolNode symbol)) {
+                visitor.accept(node);
+                parts(node).filter(Objects::nonNull).forEach(todo::push);
+            } else if (seen.add(symbol)) {
+                visitor.accept(symbol);
+                meanings(tool, symbol).filter(Objects::nonNull).forEach(todo::push);
+            }
+        }
+    }
+
+    private static Stream<SemanticNode> parts(SemanticNode expression) {
+        if (expression instanceof OpArgNode argument) {
+            return Stream.of(argument.getOp());
+        } else if (expression instanceof AtNode) {
+            return Stream.of(ToolGlobals.EXCEPT_AT);
+        }
+        SemanticNode[] children = expression.getChildren();
+        return Stream.concat(
+                Stream.of(expression instanceof OpApplNode application ? application.getOperator() : null),
+                children == null ? Stream.empty() : Arrays.stream(children));
+    }
+
+    /** Includes the text of a constant definition that TLC has already evaluated. */
+    private static Stream<SemanticNode> meanings(Tool tool, SymbolNode symbol) {
+        Object meaning = tool.lookup(symbol, Context.Empty, false);
+        if (meaning instanceof MethodValue) {
+            return Stream.empty();
+        } else if (meaning instanceof SymbolNode override && !override.equals(symbol)) {
+            return Stream.of(override);
+        } else if (symbol instanceof ThmOrAssumpDefNode theorem) {
+            return Stream.of(theorem.getBody());
+        }
+        return Stream.of(symbol instanceof OpDefNode definition ? definition.getBody() : null);
+    }
+}

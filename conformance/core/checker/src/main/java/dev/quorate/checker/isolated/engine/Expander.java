@@ -1,0 +1,241 @@
+package dev.quorate.checker.isolated.engine;
+
+import dev.quorate.checker.engine.EngineError;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.Tool;
+
+/**
+ * Finds the steps from a state and checks them, for one worker. It changes nothing in the graph. It only reports what the
+ * search has to act on, in TLC's order ({@code tlc2.tool.Worker.addElement}).
+ */
+final class Expander {
+    private final Worker worker;
+    private final Graph graph;
+    private final Known known;
+    private final Tool tool;
+    private final Layout layout;
+    private final SelfCheck selfCheck;
+    private final boolean checksDeadlock;
+    private final StateRules invariants;
+    private final StateRules constraints;
+    private final StepRules stepConstraints;
+    private final StepRules properties;
+
+    /** The state that a step leads to. */
+    private final int[] next;
+
+    private final long[] sums;
+    private final long[] stepSums;
+    private final List<Move> moves = new ArrayList<>();
+
+    /** The steps since the last finding. */
+    private int generated;
+
+    /** The fingerprint of the state that is expanded, and its second half. */
+    private long from;
+
+    private long fromSecond;
+
+    /** Says whether a state was found before. It may say no if it does not know. */
+    interface Known {
+        /** The second half of the fingerprint is 0 unless fingerprints are wide. */
+        boolean has(long fingerprint, long second);
+    }
+
+    /**
+     * What all workers share.
+     *
+     * @param needsEveryStep whether steps to known states are findings, too
+     * @param recorder null unless the steps of a protocol are recorded. There is only one worker then.
+     * @param events null unless the steps of a state machine are recorded, also by one worker
+     */
+    record Graph(Relation relation, Rules rules, boolean needsEveryStep, Recorder recorder, EventRecorder events) {}
+
+    /**
+     * A step that may change the graph or the verdict; or with no step, the end of a state's steps.
+     *
+     * @param generated the steps since the last finding, including this one
+     * @param from the fingerprint of the state before; 0 for an initial state
+     * @param to the fingerprint of the next state; 0 if it is outside the model's constraints
+     * @param second the second half of that, if fingerprints are wide
+     * @param state the next state; null if it is known, and nothing is violated
+     * @param invariant the first one that the state violates, or null. It counts only if the state turns out to be new.
+     * @param property the first one that the step violates, or null
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Finding(int generated, long from, long to, long second, int[] state, String invariant, String property) {}
+
+    Expander(Worker worker, Graph graph, Known known) {
+        this.worker = worker;
+        this.known = known;
+        this.graph = graph;
+        tool = worker.expressions.tool();
+        layout = worker.expressions.layout();
+        selfCheck = worker.selfCheck;
+        checksDeadlock = tool.getModelConfig().getCheckDeadlock();
+        invariants = new StateRules(worker, graph.rules.invariants());
+        constraints = new StateRules(worker, graph.rules.constraints());
+        stepConstraints = new StepRules(worker, graph.rules.stepConstraints());
+        properties = new StepRules(worker, graph.rules.properties());
+        sums = new long[layout.symmetry.width()];
+        stepSums = new long[sums.length];
+        next = new int[layout.cells.length];
+    }
+
+    /** Checks an initial state. */
+    void begin(TLCState whole, Consumer<Finding> findings) {
+        int[] state = layout.numbers(whole);
+        identify(state);
+        boolean isIn = graph.rules.allow(worker, state);
+        boolean mayBeNew = !isIn || !known.has(from, fromSecond);
+        String violated = mayBeNew ? violatedAtFirst(state, whole) : null;
+        findings.accept(new Finding(1, 0, isIn ? from : 0, fromSecond, mayBeNew ? state : null, violated, null));
+    }
+
+    private String violatedAtFirst(int[] state, TLCState whole) {
+        OptionalInt violated = graph.rules.violatedBy(worker, state);
+        if (violated.isPresent() || selfCheck.isDue()) {
+            selfCheck.ofInvariants(state, violated);
+        }
+        if (violated.isPresent()) {
+            return tool.getInvNames()[violated.getAsInt()];
+        }
+        for (int i = 0; i < tool.getImpliedInits().length; i++) {
+            if (!tool.isValid(tool.getImpliedInits()[i], whole)) {
+                return tool.getImpliedInitNames()[i];
+            }
+        }
+        return null;
+    }
+
+    private void identify(int[] state) {
+        layout.fingerprints(state, sums);
+        int representative = layout.representative(state);
+        from = layout.fingerprint(sums, representative, 0);
+        fromSecond = secondHalf(sums, representative);
+    }
+
+    private long secondHalf(long[] of, int representative) {
+        return layout.symmetry.isWide ? layout.fingerprint(of, representative, 1) : 0;
+    }
+
+    /**
+     * Must come before {@link #expand} for a state that another process has found. A conjunct is skipped if a step changes
+     * no cell that it has read, and here it has not yet read this state.
+     */
+    void adopt(int[] state) {
+        if (!constraints.hold(state) || !invariants.hold(state)) {
+            throw new EngineError("Two processes differ in the invariants or constraints of " + layout.values(state));
+        }
+    }
+
+    void expand(int[] state, Consumer<Finding> findings) {
+        identify(state);
+        if (graph.recorder != null) {
+            graph.recorder.expand(state, from);
+        }
+        moves.clear();
+        graph.relation.steps(worker, state, moves);
+        if (graph.events != null) {
+            graph.events.record(state, from, moves);
+        }
+        boolean isDeadlock = checksDeadlock && moves.isEmpty();
+        boolean isSample = isDeadlock || selfCheck.isDue();
+        if (isSample) {
+            selfCheck.ofSteps(worker, state, moves);
+        }
+        for (Move move : moves) {
+            move.apply(worker, state, next);
+            step(state, move, isSample, findings);
+        }
+        if (generated > 0 || isDeadlock) {
+            findings.accept(new Finding(generated, from, 0, 0, null, null, isDeadlock ? "deadlock" : null));
+            generated = 0;
+        }
+    }
+
+    /**
+     * Handles a step to the state in {@link #next}.
+     *
+     * @param isSample whether TLC evaluates everything again. It always does so for a violation.
+     */
+    private void step(int[] state, Move move, boolean isSample, Consumer<Finding> findings) {
+        generated++;
+        long changes = Layout.changes(state, next);
+        boolean isIn = constraints.stillHold(next, changes)
+                && stepConstraints.violatedBy(state, next, changes).isEmpty();
+        if (isSample) {
+            selfCheck.ofConstraints(state, next, isIn);
+        }
+        long to = 0;
+        long second = 0;
+        if (isIn) {
+            layout.fingerprints(state, sums, next, stepSums);
+            int representative = layout.representative(next);
+            to = layout.fingerprint(stepSums, representative, 0);
+            second = secondHalf(stepSums, representative);
+            if (graph.recorder != null) {
+                graph.recorder.count(move);
+            }
+        }
+        boolean mayBeNew = !isIn || ((to != from || second != fromSecond) && !known.has(to, second));
+        String invariant = mayBeNew ? violatedInvariant(changes, isSample) : null;
+        if (invariant != null || (isIn && (mayBeNew || graph.needsEveryStep))) {
+            // Before the properties, because TLC does not evaluate them after a violation, and they may fail.
+            findings.accept(
+                    new Finding(generated, from, to, second, mayBeNew ? layout.settled(next) : null, invariant, null));
+            generated = 0;
+        }
+        OptionalInt violated = properties.violatedBy(state, next, changes);
+        if (isSample || violated.isPresent()) {
+            selfCheck.ofProperties(state, next, violated);
+        }
+        if (violated.isPresent()) {
+            findings.accept(new Finding(
+                    generated, from, 0, 0, layout.settled(next), null, tool.getImpliedActNames()[violated.getAsInt()]));
+            generated = 0;
+        }
+    }
+
+    /** All invariants held in the state before. */
+    private String violatedInvariant(long changes, boolean isSample) {
+        OptionalInt violated =
+                invariants.stillHold(next, changes) ? OptionalInt.empty() : graph.rules.violatedBy(worker, next);
+        if (isSample || violated.isPresent()) {
+            selfCheck.ofInvariants(next, violated);
+        }
+        return violated.isPresent() ? tool.getInvNames()[violated.getAsInt()] : null;
+    }
+
+    /**
+     * The states with these fingerprints, from an initial state on. TLC stores only fingerprints, and rebuilds a trace
+     * from them. If several steps lead to the next fingerprint, it shows the first. This method does the same.
+     */
+    List<int[]> follow(StateVec initial, Collection<Long> fingerprints) {
+        List<int[]> path = new ArrayList<>();
+        for (long each : fingerprints) {
+            Stream<int[]> candidates = path.isEmpty()
+                    ? IntStream.range(0, initial.size()).mapToObj(i -> layout.numbers(initial.elementAt(i)))
+                    : successors(path.get(path.size() - 1));
+            path.add(candidates
+                    .filter(state -> layout.fingerprint(state) == each)
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException("the engine does not find its own path again")));
+        }
+        return path;
+    }
+
+    Stream<int[]> successors(int[] state) {
+        List<Move> all = new ArrayList<>();
+        graph.relation.steps(worker, state, all);
+        return all.stream().map(move -> move.after(worker, state));
+    }
+}

@@ -1,0 +1,205 @@
+package dev.quorate.checker.isolated.engine;
+
+import dev.quorate.checker.isolated.SpecActions;
+import dev.quorate.checker.isolated.TlcMaker;
+import dev.quorate.checker.isolated.TlcValues;
+import dev.quorate.checker.isolated.engine.Layout.Variable;
+import dev.quorate.checker.tlc.TimeLimit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDeclNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.Action;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.impl.Value;
+
+/** Analyses the expressions of a spec before they are evaluated on states. Thread-safe. */
+final class Expressions {
+    /** Increases whenever a conjunct of a {@link Formula} reads a cell for the first time. */
+    final AtomicInteger readings = new AtomicInteger();
+
+    private final Tool tool;
+    private final Layout layout;
+    private final Map<SemanticNode, Boolean> constants = new ConcurrentHashMap<>();
+    private volatile Filters filters;
+
+    Expressions(Tool tool, Layout layout) {
+        this.tool = tool;
+        this.layout = layout;
+    }
+
+    Tool tool() {
+        return tool;
+    }
+
+    Layout layout() {
+        return layout;
+    }
+
+    Filters filters() {
+        if (filters == null) {
+            // Two workers may each make one. That only costs some sharing.
+            filters = new Filters(tool);
+        }
+        return filters;
+    }
+
+    /** The name of an expression's outermost operator; empty if it has none. */
+    static String operatorOf(SemanticNode expression) {
+        return expression instanceof OpApplNode application
+                ? application.getOperator().getName().toString()
+                : "";
+    }
+
+    static boolean isConjunction(OpApplNode formula) {
+        return operatorOf(formula).equals("$ConjList") || operatorOf(formula).equals("\\land");
+    }
+
+    /** The names that a quantifier binds. */
+    static List<FormalParamNode> namesOf(OpApplNode quantifier) {
+        return Arrays.stream(quantifier.getBdedQuantSymbolLists())
+                .flatMap(Arrays::stream)
+                .toList();
+    }
+
+    static boolean hasOneName(OpApplNode quantifier) {
+        return namesOf(quantifier).size() == 1 && !quantifier.isBdedQuantATuple()[0];
+    }
+
+    /** Prepares a value for all workers. TLC would sort it in place when it first uses it. */
+    static Value shared(Object value) {
+        ((Value) value).deepNormalize();
+        return (Value) value;
+    }
+
+    /**
+     * Adds the values that a quantifier has bound on a hidden state to a context. They are computed in full, which fails if
+     * anything in them is hidden.
+     */
+    static Context lasting(OpApplNode quantifier, Context outside, Context bound) {
+        Context lasting = outside;
+        for (FormalParamNode name : namesOf(quantifier)) {
+            TlcValues.fingerprint(bound.lookup(name));
+            lasting = lasting.cons(name, shared(TlcMaker.whole(bound.lookup(name), null)));
+        }
+        return lasting;
+    }
+
+    static boolean isBuiltIn(OpDefNode definition) {
+        return tlc2.tool.BuiltInOPs.getOpCode(definition.getName()) != 0;
+    }
+
+    /** The parser's level is not enough: the configuration may replace a constant definition by an action. */
+    boolean isConstant(ExprOrOpArgNode... expressions) {
+        return Arrays.stream(expressions)
+                .allMatch(each -> each instanceof ExprNode
+                        && each.getLevel() == LevelConstants.ConstantLevel
+                        && constants.computeIfAbsent(each, this::usesNoVariable));
+    }
+
+    private boolean usesNoVariable(SemanticNode expression) {
+        return Definitions.usedBy(tool, List.of(expression)).stream()
+                .noneMatch(symbol -> symbol.getKind() == ASTConstants.VariableDeclKind);
+    }
+
+    /** The value of an operator's constant argument; null if it has none. TLC evaluates only arguments that it needs. */
+    Value value(SemanticNode constant, Context context) {
+        try {
+            return (Value) tool.eval(constant, context, TLCState.Empty);
+        } catch (RuntimeException e) {
+            TimeLimit.check();
+            return null;
+        }
+    }
+
+    /**
+     * How often TLC continues after a constant conjunct of an action: never if it is false, and perhaps several times if
+     * it is a disjunction.
+     */
+    int solutions(SemanticNode constant, Context context) {
+        return tool.getNextStates(new Action(constant, context), TLCState.Empty).size();
+    }
+
+    /** The cell whose elements a quantifier ranges over, or the arguments of whose function; otherwise null. */
+    Cell setOf(OpApplNode quantifier, Context context) {
+        if (!hasOneName(quantifier)) {
+            return null;
+        }
+        ExprNode bound = quantifier.getBdedQuantBounds()[0];
+        boolean isDomain = operatorOf(bound).equals("DOMAIN");
+        Variable variable = variableOf(isDomain ? ((OpApplNode) bound).getArgs()[0] : bound, context);
+        Cell cell = variable == null ? null : variable.cells().get(0);
+        return cell != null && cell.sets != null && isDomain == cell.sets instanceof FunctionTable ? cell : null;
+    }
+
+    /** The variable that an expression stands for, after all substitutions; null if it is something else. */
+    Variable variableOf(SemanticNode expression, Context context) {
+        SymbolNode declaration = tool.getVar(expression, context, false, tool.getId());
+        for (Variable variable : layout.variables) {
+            if (variable.declaration().equals(declaration)) {
+                return variable;
+            }
+        }
+        return null;
+    }
+
+    /** Whether an instance gives a variable or a constant in some expressions another meaning. */
+    boolean isSubstituted(List<? extends SemanticNode> expressions, Context context) {
+        return Definitions.usedBy(tool, expressions).stream()
+                .anyMatch(symbol -> symbol instanceof OpDeclNode && context.lookup(symbol) != null);
+    }
+
+    List<Context> contexts(OpApplNode quantifier, Context context, TLCState state) {
+        return SpecActions.contexts(tool, quantifier, context, state);
+    }
+
+    /** The definition behind an expression: replaces the name of an operator without arguments by its body. */
+    SemanticNode bodyOf(SemanticNode expression) {
+        SemanticNode body = expression;
+        while (body instanceof OpApplNode application
+                && application.getArgs().length == 0
+                && tool.lookup(application.getOperator(), Context.Empty, false) instanceof OpDefNode definition
+                && definition.getBody() != null) {
+            body = definition.getBody();
+        }
+        return body;
+    }
+
+    /** The cells of the variables in a tuple; none if the expression is not a tuple of variables. */
+    List<Cell> cellsOf(SemanticNode expression, Context context) {
+        Variable variable = variableOf(expression, context);
+        if (variable != null) {
+            return variable.cells();
+        }
+        List<Cell> cells = new ArrayList<>();
+        if (bodyOf(expression) instanceof OpApplNode tuple && operatorOf(tuple).equals("$Tuple")) {
+            for (ExprOrOpArgNode part : tuple.getArgs()) {
+                List<Cell> more = cellsOf(part, context);
+                if (more.isEmpty()) {
+                    return more;
+                }
+                cells.addAll(more);
+            }
+        }
+        return cells;
+    }
+
+    /** Whether an action is the complete next-state relation. */
+    boolean isNext(Action action) {
+        return bodyOf(action.pred).equals(bodyOf(tool.getNextStateSpec().pred));
+    }
+}

@@ -1,0 +1,182 @@
+package dev.quorate.checker.isolated.engine;
+
+import dev.quorate.checker.isolated.TlcValues;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.Action;
+import tlc2.tool.EvalControl;
+import tlc2.tool.TLCState;
+import tlc2.tool.coverage.CostModel;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
+
+/** Finds the {@link Filter} for a place where a spec goes through a set. Thread-safe. */
+final class Filters {
+    /** Filters with arguments that differ from state to state would only fill the memory. */
+    private static final int MOST_FILTERS = 1 << 14;
+
+    /** A key names each definition once for each way to it, so it may grow exponentially. */
+    private static final int LONGEST_KEY = 256;
+
+    private final Tool tool;
+
+    /** The expressions that go through a set, by the expression for that set. */
+    private final IdentityHashMap<SemanticNode, OpApplNode> users = new IdentityHashMap<>();
+
+    private final Map<SemanticNode, List<SymbolNode>> symbols = new ConcurrentHashMap<>();
+    private final Map<List<Object>, Filter> known = new ConcurrentHashMap<>();
+
+    Filters(Tool tool) {
+        this.tool = tool;
+        IdentityHashMap<SemanticNode, Integer> visits = new IdentityHashMap<>();
+        Definitions.visit(tool, Definitions.ofSteps(tool), node -> {
+            visits.merge(node, 1, Integer::sum);
+            if (node instanceof OpApplNode user) {
+                switch (Expressions.operatorOf(user)) {
+                    case "$BoundedExists", "$BoundedForall", "$BoundedChoose", "$SubsetOf" -> {
+                        if (Expressions.hasOneName(user)) {
+                            users.put(user.getBdedQuantBounds()[0], user);
+                        }
+                    }
+                    case "\\subseteq", "\\in" -> {
+                        if (supersetOf(user) != null) {
+                            users.put(user.getArgs()[0], user);
+                        }
+                    }
+                    default -> {}
+                }
+            }
+        });
+        // The name of a subexpression, such as TypeOK!1, leads to a set without its user.
+        users.keySet().removeIf(set -> visits.get(set) > visits.get(users.get(set)));
+    }
+
+    /** T, for {@code S \subseteq T} and {@code S \in SUBSET T}; otherwise null. */
+    private static SemanticNode supersetOf(OpApplNode user) {
+        return switch (Expressions.operatorOf(user)) {
+            case "\\subseteq" -> user.getArgs()[1];
+            case "\\in" ->
+                user.getArgs()[1] instanceof OpApplNode subsets
+                                && Expressions.operatorOf(subsets).equals("SUBSET")
+                        ? subsets.getArgs()[0]
+                        : null;
+            default -> null;
+        };
+    }
+
+    /** The filter for an expression that TLC has just evaluated to a hidden set; null if there is none. */
+    Filter of(SetTable sets, SemanticNode set, Context context) {
+        OpApplNode user = users.get(set);
+        if (user == null) {
+            return null;
+        }
+        SemanticNode superset = supersetOf(user);
+        SemanticNode text = superset != null ? superset : user.getArgs()[0];
+        List<Object> key = new ArrayList<>(List.of(sets, user.getUid()));
+        Context own = extract(text, context, key);
+        if (own == null) {
+            return null;
+        }
+        Filter.Test test = superset != null
+                ? (element, before, after) ->
+                        evaluate(superset, own, before, after).member(element)
+                : (element, before, after) ->
+                        ignores(user, own.cons(user.getBdedQuantSymbolLists()[0][0], element), before, after);
+        return known.size() < MOST_FILTERS
+                ? known.computeIfAbsent(key, unknown -> new Filter(sets, test))
+                : known.get(key);
+    }
+
+    private boolean ignores(OpApplNode quantifier, Context element, TLCState before, TLCState after) {
+        ExprOrOpArgNode body = quantifier.getArgs()[0];
+        boolean holds = ((BoolValue) evaluate(body, element, before, after)).val;
+        if (!Expressions.operatorOf(quantifier).equals("$BoundedForall")) {
+            return !holds;
+        }
+        return holds && holdsOnce(quantifier, element, before);
+    }
+
+    /** As a part of an action, TLC continues once for each way in which the body holds, and counts each step. */
+    private boolean holdsOnce(OpApplNode forAll, Context element, TLCState state) {
+        ExprOrOpArgNode body = forAll.getArgs()[0];
+        return body.getLevel() <= LevelConstants.VariableLevel
+                && tool.getNextStates(new Action(body, element), state).size() == 1;
+    }
+
+    private Value evaluate(SemanticNode expression, Context context, TLCState before, TLCState after) {
+        return tool.eval(expression, context, before, after, EvalControl.Clear, CostModel.DO_NOT_RECORD);
+    }
+
+    /**
+     * The part of a context that an expression uses, without anything that belongs to one state or thread.
+     *
+     * @param key receives what tells this part from others
+     * @return null if it cannot be told from others
+     */
+    private Context extract(SemanticNode expression, Context context, List<Object> key) {
+        boolean[] isInEnabled = new boolean[1];
+        context.lookupName(name -> isInEnabled[0] = name == null);
+        if (isInEnabled[0]) {
+            // Substitutions do not apply to primed variables there.
+            return null;
+        } else if (key.size() > LONGEST_KEY) {
+            return null;
+        }
+        Context own = Context.Empty;
+        for (SymbolNode symbol : symbols.computeIfAbsent(expression, each -> Definitions.usedBy(tool, List.of(each)))) {
+            Object meaning = context.lookup(symbol);
+            if (meaning instanceof LazyValue lazy) {
+                key.addAll(List.of(symbol.getUid(), lazy.expr.getUid(), "("));
+                Context inner = extract(lazy.expr, lazy.con, key);
+                if (inner == null) {
+                    return null;
+                }
+                key.add(")");
+                own = own.cons(symbol, new LazyValue(lazy.expr, inner, false, CostModel.DO_NOT_RECORD));
+            } else if (meaning instanceof Value value && isPlain(value)) {
+                key.addAll(List.of(symbol.getUid(), TlcValues.fingerprint(value)));
+                value.deepNormalize();
+                own = own.cons(symbol, value);
+            } else if (meaning != null) {
+                return null;
+            }
+        }
+        return own;
+    }
+
+    /** Whether a value is written out in full: not hidden, and with nothing that TLC has yet to compute. */
+    private static boolean isPlain(Object value) {
+        if (value instanceof SetEnumValue) {
+            return Arrays.stream(TlcValues.elements(value)).allMatch(Filters::isPlain);
+        } else if (value instanceof RecordValue record) {
+            return Arrays.stream(record.values).allMatch(Filters::isPlain);
+        } else if (value instanceof TupleValue || value instanceof FcnRcdValue) {
+            return Stream.concat(Arrays.stream(TlcValues.keys(value)), Arrays.stream(TlcValues.values(value)))
+                    .allMatch(Filters::isPlain);
+        }
+        return value instanceof IntValue
+                || value instanceof StringValue
+                || value instanceof ModelValue
+                || value instanceof BoolValue;
+    }
+}

@@ -1,0 +1,285 @@
+package dev.quorate.checker.isolated.engine;
+
+import dev.quorate.checker.engine.SpecGraph;
+import dev.quorate.checker.isolated.GraphState;
+import dev.quorate.checker.isolated.SpecActions;
+import dev.quorate.checker.isolated.SpecActions.Branch;
+import dev.quorate.checker.isolated.SpecChoices;
+import dev.quorate.checker.isolated.SpecChoices.Choice;
+import dev.quorate.checker.isolated.SpecEvaluator;
+import dev.quorate.checker.isolated.TlcMaker;
+import dev.quorate.checker.isolated.TlcValues;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.tlc.TlcLoader;
+import dev.quorate.checker.tlc.TlcMessages;
+import dev.quorate.checker.value.Fingerprint;
+import dev.quorate.checker.value.Value;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import tla2sany.semantic.OpDeclNode;
+import tla2sany.semantic.OpDefNode;
+import tlc2.tool.TLCState;
+import tlc2.util.IdThread;
+import tlc2.value.IValue;
+
+/** Finds the states of any spec, and the action and arguments of each step. */
+final class GraphEvaluator implements SpecGraph {
+    private final TlcLoader copy;
+    private final SpecEvaluator spec;
+    private final SpecActions actions;
+    private final Map<Long, State> states = new HashMap<>();
+
+    /** The values of each variable, by fingerprint. Most states share most of their values. */
+    private final List<Map<Long, Known>> values;
+
+    /** The answer to the last question, because the disabled actions are usually asked for next. */
+    private Found last;
+
+    /**
+     * What the spec allows in a state.
+     *
+     * @param formulas the formulas of each call. An action that is defined in a LET may have several
+     */
+    private record Found(
+            State state, List<Step> steps, List<List<Call>> disabled, Map<Call, List<SpecActions.Call>> formulas) {}
+
+    private record Known(Object tlc, Value value) {}
+
+    static final class Opener implements SpecGraph.Opener {
+        @Override
+        public SpecGraph open(Path module, Path configuration, List<Path> library, TlcLoader copy) {
+            SpecEvaluator spec;
+            try {
+                spec = SpecEvaluator.read(module, configuration, library);
+            } catch (BadInputException e) {
+                throw new BadInputException(
+                        "TLC does not accept %s with %s: %s"
+                                .formatted(module.getFileName(), configuration.getFileName(), e.getMessage()),
+                        e);
+            }
+            if (!evaluated(() -> "the assumptions", spec::assumptionsHold)) {
+                throw new BadInputException(
+                        configuration + ": an ASSUME of the spec does not hold for these constants");
+            }
+            return new GraphEvaluator(spec, copy);
+        }
+    }
+
+    private GraphEvaluator(SpecEvaluator spec, TlcLoader copy) {
+        this.spec = spec;
+        this.copy = copy;
+        actions = evaluated(() -> "the next-state relation", () -> spec.actions());
+        values = Stream.<Map<Long, Known>>generate(HashMap::new)
+                .limit(TLCState.Empty.getVars().length)
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        IdThread.resetCurrentState();
+        copy.release();
+    }
+
+    @Override
+    public List<String> constants() {
+        return spec.constants();
+    }
+
+    @Override
+    public Optional<Value> constant(String name) {
+        return spec.constant(name);
+    }
+
+    @Override
+    public List<State> initial() {
+        return evaluated(() -> "the initial states", () -> {
+            Set<State> initial = new LinkedHashSet<>();
+            spec.initialStates().forEach(state -> initial.add(stateOf(state, null)));
+            return List.copyOf(initial);
+        });
+    }
+
+    @Override
+    public List<Step> steps(State state) {
+        return found(state).steps;
+    }
+
+    @Override
+    public List<List<Call>> disabled(State state) {
+        return found(state).disabled;
+    }
+
+    private Found found(State state) {
+        if (last == null || last.state != state) {
+            last = find(state);
+        }
+        return last;
+    }
+
+    private Found find(State state) {
+        return evaluated(() -> "the steps from " + state.values(), () -> {
+            TLCState from = (TLCState) state.tlc();
+            // A constraint may limit TLCGet("level").
+            IdThread.setCurrentState(from);
+            Set<Step> steps = new LinkedHashSet<>();
+            Set<List<Call>> disabled = new LinkedHashSet<>();
+            GraphState before = new GraphState(from);
+            IdentityHashMap<SpecActions.Call, Call> known = new IdentityHashMap<>();
+            Map<Call, List<SpecActions.Call>> formulas = new HashMap<>();
+            Function<SpecActions.Call, Call> named = formula -> known.computeIfAbsent(formula, unknown -> {
+                Call call = call(formula);
+                formulas.computeIfAbsent(call, first -> new ArrayList<>()).add(formula);
+                return call;
+            });
+            Set<List<Call>> entered = new LinkedHashSet<>();
+            for (Branch branch : branches(before, named, entered)) {
+                List<Call> calls = branch.calls().stream().map(named).toList();
+                List<GraphState> successors = actions.successors(branch, before);
+                if (successors.isEmpty()) {
+                    disabled.add(calls);
+                }
+                for (GraphState to : successors) {
+                    State after = stateOf(to, from);
+                    steps.add(new Step(calls, after, spec.isWithinModel(before, new GraphState(after.tlc()))));
+                }
+            }
+            steps.forEach(step -> disabled.remove(step.calls()));
+            entered.removeIf(calls ->
+                    steps.stream().anyMatch(step -> step.calls().contains(calls.get(calls.size() - 1))));
+            disabled.addAll(entered);
+            return new Found(state, List.copyOf(steps), List.copyOf(disabled), formulas);
+        });
+    }
+
+    /**
+     * The branches in a state.
+     *
+     * @param entered receives the actions that may have no branch, because a guard is false or a set is empty
+     */
+    private List<Branch> branches(GraphState state, Function<SpecActions.Call, Call> named, Set<List<Call>> entered) {
+        List<Branch> found = new ArrayList<>();
+        for (Branch open : actions.branches()) {
+            Set<SpecActions.Call> unused = Collections.newSetFromMap(new IdentityHashMap<>());
+            List<SpecActions.Call> inner = new ArrayList<>();
+            List<Branch> branches = actions.branches(open, state, inner::add);
+            unused.addAll(inner);
+            branches.forEach(branch -> branch.calls().forEach(unused::remove));
+            if (branches.isEmpty() && open.calls().size() > 1) {
+                entered.add(open.calls().stream().map(named).toList());
+            }
+            inner.stream()
+                    .filter(unused::contains)
+                    .forEach(call -> entered.add(Stream.concat(open.calls().stream(), Stream.of(call))
+                            .map(named)
+                            .toList()));
+            found.addAll(branches);
+        }
+        return found;
+    }
+
+    @Override
+    public List<Call> choices(State from, Call call, Optional<State> to) {
+        SpecChoices choices = spec.choices(new GraphState(from.tlc()), to.map(state -> new GraphState(state.tlc())));
+        List<SpecActions.Call> formulas = found(from).formulas.get(call);
+        return evaluated(
+                () -> "the choices of " + call,
+                () -> formulas.stream()
+                        .flatMap(formula -> choices.of(formula).stream())
+                        .distinct()
+                        .map(way -> with(call, way))
+                        .toList());
+    }
+
+    private static Call with(Call call, List<Choice> choices) {
+        List<String> parameters = new ArrayList<>(call.action().parameters());
+        List<Value> arguments = new ArrayList<>(call.arguments());
+        for (Choice choice : choices) {
+            parameters.add(choice.name());
+            arguments.add(choice.value());
+        }
+        return new Call(new SpecGraph.Action(call.action().name(), parameters), arguments);
+    }
+
+    @Override
+    public List<String> actions() {
+        return actions.innermost();
+    }
+
+    @Override
+    public Optional<Integer> arity(String definition) {
+        return Optional.ofNullable(spec.root().getOpDef(definition)).map(OpDefNode::getArity);
+    }
+
+    @Override
+    public Value value(String definition, List<Value> arguments, State from, State to) {
+        List<Object> values = arguments.stream().map(TlcMaker::of).toList();
+        return evaluated(
+                () -> definition + " in " + from.values(),
+                () -> TlcValues.toValue(spec.definition(definition)
+                        .value(new GraphState(from.tlc()), new GraphState(to.tlc()), values)));
+    }
+
+    private static Call call(SpecActions.Call call) {
+        return new Call(
+                new SpecGraph.Action(call.name(), call.parameters()),
+                call.arguments().stream().map(TlcValues::toValue).toList());
+    }
+
+    /**
+     * The one object for a state.
+     *
+     * @param before the state before it; null for an initial state
+     */
+    private State stateOf(GraphState found, TLCState before) {
+        TLCState state = (TLCState) found.state();
+        OpDeclNode[] variables = state.getVars();
+        Known[] known = new Known[variables.length];
+        long fingerprint = 0;
+        for (int i = 0; i < variables.length; i++) {
+            Object value = state.lookup(variables[i].getName());
+            long of = TlcValues.fingerprint(value);
+            known[i] = values.get(i).computeIfAbsent(of, unknown -> {
+                Object whole = TlcMaker.whole(value, null);
+                return new Known(whole, TlcValues.toValue(whole));
+            });
+            fingerprint += Fingerprint.pair(Fingerprint.ofInt(i), of);
+        }
+        return states.computeIfAbsent(fingerprint, unknown -> {
+            TLCState settled = state.createEmpty();
+            if (before != null) {
+                settled.setPredecessor(before);
+            }
+            Map<String, Value> named = new LinkedHashMap<>();
+            for (int i = 0; i < variables.length; i++) {
+                settled.bind(variables[i].getName(), (IValue) known[i].tlc);
+                named.put(variables[i].getName().toString(), known[i].value);
+            }
+            return new State(settled, Collections.unmodifiableMap(named));
+        });
+    }
+
+    private static <T> T evaluated(Supplier<String> what, Supplier<T> question) {
+        try {
+            return question.get();
+        } catch (BadInputException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError e) {
+            throw new BadInputException(
+                    "TLC cannot evaluate " + what.get() + ": "
+                            + TlcMessages.of(e).replace('\n', ' '),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package dev.quorate.checker.model;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+
+/** Writes a file under another name, and then renames it. So nobody sees a file that is half written. */
+public final class AtomicFile {
+    private AtomicFile() {}
+
+    /** Writes a file, and creates its folder. If this fails, the file does not exist or keeps its old content. */
+    public static void write(Path file, String text) {
+        try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            Files.writeString(partial(file), text);
+            if (Files.exists(file) && Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {
+                Files.setPosixFilePermissions(partial(file), Files.getPosixFilePermissions(file));
+            }
+            commit(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(file + ": cannot write the file: " + e.getMessage(), e);
+        }
+    }
+
+    /** Where to write the content of a file, until {@link #commit}. */
+    public static Path partial(Path file) {
+        return file.resolveSibling(file.getFileName() + ".partial");
+    }
+
+    /** Replaces a file by its {@link #partial} content. */
+    public static void commit(Path file) throws IOException {
+        Files.move(partial(file), file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+    }
+}

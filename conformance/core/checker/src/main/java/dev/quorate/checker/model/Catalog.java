@@ -1,0 +1,206 @@
+package dev.quorate.checker.model;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * All specs and models in a folder. A spec is {@code FOLDER/MODULE.tla}; its models are
+ * {@code FOLDER/models/MODEL.cfg}, and the entries of {@code FOLDER/models/faults.yaml}. Modules that only models need may be in
+ * that folder, too. The configurations of trace specs and of walks, such as {@code TraceRaft.cfg} and
+ * {@code WalkRaftComplete.cfg}, are not models.
+ *
+ * @param root the folder that contains the folders of the specs
+ * @param models all models, sorted by spec, size and name
+ * @param added more folders and jars with modules
+ */
+public record Catalog(Path root, List<Model> models, List<Path> added) {
+    private static final String MODELS = "models";
+
+    /** Models that need no library. */
+    public Catalog(Path root, List<Model> models) {
+        this(root, models, List.of());
+    }
+
+    /**
+     * Reads all models.
+     *
+     * @throws BadInputException if the folder does not exist or has no models, if a model is invalid, or if two different
+     *     modules have the same name
+     */
+    public static Catalog read(Path root) {
+        return read(root, List.of());
+    }
+
+    /** The same with a library, which comes before that of the specs' {@link Project}. */
+    public static Catalog read(Path root, List<Path> library) {
+        if (!Files.isDirectory(root)) {
+            throw new BadInputException(
+                    root + ": there is no such folder of specs; --home names the folder that contains it");
+        }
+        List<Model> models = new ArrayList<>();
+        List<Path> added = Project.around(root).under(library, Map.of()).library();
+        ModuleWords modules = new ModuleWords(added);
+        for (Path folder : folders(root)) {
+            Path files = folder.resolve(MODELS);
+            if (Files.isDirectory(files)) {
+                List<Model> plain = list(files).stream()
+                        .filter(Catalog::isModel)
+                        .map(file -> ModelFile.read(file, modules))
+                        .toList();
+                models.addAll(plain);
+                if (Files.exists(files.resolve(FaultsFile.NAME))) {
+                    models.addAll(FaultsFile.read(files.resolve(FaultsFile.NAME), plain, modules));
+                }
+            }
+        }
+        if (models.isEmpty()) {
+            throw new BadInputException(root + ": there are no models here; a model is a file FOLDER/models/NAME.cfg."
+                    + " To check a folder of specs as it is, run  quorate check " + root);
+        }
+        models.sort(Comparator.comparing(Model::spec).thenComparing(Model::size).thenComparing(Model::name));
+        Map<String, Model> byId = new LinkedHashMap<>();
+        for (Model model : models) {
+            Model other = byId.put(model.id(), model);
+            if (other != null) {
+                throw new BadInputException(
+                        "two models are called " + model.id() + ": " + other.file() + " and " + model.file());
+            }
+        }
+        Catalog catalog = new Catalog(root, List.copyOf(models), added);
+        catalog.refuseEqualNames();
+        return catalog;
+    }
+
+    private static boolean isModel(Path file) {
+        String name = file.getFileName().toString();
+        return name.endsWith(".cfg")
+                && !isSecondName(file)
+                && (!name.matches("Trace.*|Walk.*Complete.cfg")
+                        || ModelFile.readText(file).contains("@expect"));
+    }
+
+    /** Editors look for a configuration with the name of its module. A link gives that name to a model beside it. */
+    private static boolean isSecondName(Path file) {
+        return Files.isSymbolicLink(file)
+                && list(file.getParent()).stream()
+                        .anyMatch(other -> !Files.isSymbolicLink(other) && isSame(file, other));
+    }
+
+    private static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException e) {
+            throw new BadInputException(one + ": cannot read the file; is it a link that leads nowhere?");
+        }
+    }
+
+    /** TLC takes the first module of a name that it finds. So a model could check another spec than its own. */
+    private void refuseEqualNames() {
+        Map<Path, Path> modules = new HashMap<>();
+        ownFolders()
+                .flatMap(folder -> list(folder).stream())
+                .filter(file -> file.toString().endsWith(".tla"))
+                .forEach(file -> {
+                    Path other = modules.put(file.getFileName(), file);
+                    if (other != null && !ModelFile.readText(file).equals(ModelFile.readText(other))) {
+                        throw new BadInputException(
+                                "two modules have the same name, and TLC would take one for the other: " + other
+                                        + " and " + file + "; rename one of them");
+                    }
+                });
+    }
+
+    /** The folders and jars in which TLC looks for modules. */
+    public List<Path> library() {
+        return Stream.concat(ownFolders(), added.stream()).toList();
+    }
+
+    private Stream<Path> ownFolders() {
+        return folders(root).stream()
+                .flatMap(folder -> Stream.of(folder, folder.resolve(MODELS)))
+                .filter(Files::isDirectory);
+    }
+
+    /** The folder of the spec that a module belongs to. The module is in it, or in its folder {@code models}. */
+    public static Path folderOf(Path module) {
+        Path folder = module.toAbsolutePath().getParent();
+        return folder.endsWith(MODELS) ? folder.getParent() : folder;
+    }
+
+    /** The modules of the spec that a module belongs to, by their names. Those beside the module come first. */
+    public static Map<String, Path> modulesAround(Path module) {
+        Map<String, Path> modules = new LinkedHashMap<>();
+        Stream.of(module.toAbsolutePath().getParent(), folderOf(module))
+                .distinct()
+                .flatMap(folder -> list(folder).stream())
+                .filter(file -> file.toString().endsWith(".tla"))
+                .forEach(file ->
+                        modules.putIfAbsent(file.getFileName().toString().replace(".tla", ""), file));
+        return modules;
+    }
+
+    /** The names of all specs. */
+    public Set<String> specs() {
+        return models.stream().map(Model::spec).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /**
+     * Selects models.
+     *
+     * <p>{@code SPEC/MODEL} selects one model of any size. {@code SPEC} selects the models of that spec up to
+     * {@code size}, and those of the specs that build on it, which are called {@code SPEC-...}. Without selectors, all
+     * specs are selected.
+     *
+     * @throws BadInputException if a selector matches nothing
+     */
+    public List<Model> select(List<String> selectors, Size size) {
+        if (selectors.isEmpty()) {
+            return models.stream()
+                    .filter(model -> model.size().compareTo(size) <= 0)
+                    .toList();
+        }
+        Set<Model> selected = new LinkedHashSet<>();
+        for (String selector : selectors) {
+            List<Model> named = models.stream()
+                    .filter(model -> model.id().equals(selector)
+                            || (isOf(selector, model) && model.size().compareTo(size) <= 0))
+                    .toList();
+            if (named.isEmpty()) {
+                Set<String> names = specs();
+                models.forEach(model -> names.add(model.id()));
+                throw new BadInputException("there is no spec or model \"" + selector + "\" in " + root
+                        + Similar.to(selector, names) + "; `quorate show` shows all");
+            }
+            selected.addAll(named);
+        }
+        return List.copyOf(selected);
+    }
+
+    private static boolean isOf(String spec, Model model) {
+        return model.spec().equals(spec) || model.spec().startsWith(spec + "-");
+    }
+
+    private static List<Path> folders(Path root) {
+        return list(root).stream().filter(Files::isDirectory).toList();
+    }
+
+    public static List<Path> list(Path folder) {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.sorted().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(folder + ": cannot list the folder", e);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.quorate.checker.model;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The expected result of a model. Any other result fails the check, including a smaller number of states.
+ *
+ * @param violates the property that must be violated; empty if no property may be
+ * @param distinct the exact number of distinct states
+ * @param generated the exact number of generated states, including duplicates
+ * @param length the exact number of states of the shortest counterexample
+ * @param depth the exact depth of the search, which only a search with one worker determines
+ * @param unreached the exact list of the code's actions and messages that this model cannot reach, because it is too
+ *     small
+ */
+public record Expectation(
+        Optional<String> violates,
+        OptionalLong distinct,
+        OptionalLong generated,
+        OptionalLong length,
+        OptionalLong depth,
+        List<String> unreached) {
+    /** No violation, with any number of states. */
+    public static final Expectation VERIFIED = new Expectation(
+            Optional.empty(),
+            OptionalLong.empty(),
+            OptionalLong.empty(),
+            OptionalLong.empty(),
+            OptionalLong.empty(),
+            List.of());
+
+    private static final long QUICK_STATES = 32_000;
+
+    public Expectation {
+        unreached = List.copyOf(unreached);
+    }
+
+    /** Whether so few states are expected that starting TLC takes longer than the search. */
+    public boolean isQuick() {
+        return distinct.orElse(Long.MAX_VALUE) <= QUICK_STATES;
+    }
+
+    @Override
+    public String toString() {
+        return violates.map(property -> "violates " + property).orElse("verified");
+    }
+}

@@ -1,0 +1,130 @@
+package dev.quorate.checker.model;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** Reads library paths. A library path is a list of folders and jars that contain TLA+ modules. */
+public final class Library {
+    /** The files at the top of a jar. A name with a separator could lead out of the folder. */
+    private static final Pattern UNPACKED = Pattern.compile("[\\w$]+\\.(tla|class)");
+
+    /** The folder for each version of a jar. */
+    private static final Map<String, Path> FOLDERS = new ConcurrentHashMap<>();
+
+    private Library() {}
+
+    /** The entries of a list that is written like a class path. */
+    public static List<Path> split(String list) {
+        return Stream.of(list.split(Pattern.quote(File.pathSeparator)))
+                .filter(entry -> !entry.isEmpty())
+                .map(Path::of)
+                .toList();
+    }
+
+    /** Writes entries like a class path, with absolute paths. */
+    public static String join(Stream<Path> entries) {
+        return entries.map(entry -> entry.toAbsolutePath().toString()).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /**
+     * Checks an entry that a user has given.
+     *
+     * @param source where the user has given it, such as {@code --library}
+     * @return its absolute path
+     * @throws BadInputException if it is neither a folder nor a jar
+     */
+    public static Path checked(String source, Path entry) {
+        if (!Files.exists(entry)) {
+            throw new BadInputException(source + " " + entry + ": there is no such folder or jar");
+        }
+        Path absolute = entry.toAbsolutePath().normalize();
+        folderOf(absolute);
+        return absolute;
+    }
+
+    /** The first file of this name in a library. */
+    public static Optional<Path> find(List<Path> library, String name) {
+        return library.stream()
+                .map(entry -> folderOf(entry).resolve(name))
+                .filter(Files::exists)
+                .findFirst();
+    }
+
+    /**
+     * The entries that register Java overrides with TLC by a class {@code TLCOverrides}. The CommunityModules do not
+     * count: their classes need a newer TLC, and the bundled one has its own code for them.
+     */
+    public static List<Path> withOwnOverrides(List<Path> library) {
+        return library.stream()
+                .filter(entry -> has(entry, "tlc2/overrides/TLCOverrides.class"))
+                .filter(entry -> !has(entry, "tlc2/overrides/IOUtils.class"))
+                .toList();
+    }
+
+    /** The classes beside the modules of an entry. TLC takes one with the name of a module for its Java overrides. */
+    public static List<Path> classesIn(Path entry) {
+        try (Stream<Path> files = Files.list(folderOf(entry))) {
+            return files.filter(file -> file.toString().endsWith(".class"))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new BadInputException(entry + ": cannot list the folder: " + e.getMessage(), e);
+        }
+    }
+
+    private static boolean has(Path entry, String file) {
+        if (!Files.isRegularFile(entry)) {
+            return Files.exists(entry.resolve(file));
+        }
+        try (ZipFile jar = new ZipFile(entry.toFile())) {
+            return jar.getEntry(file) != null;
+        } catch (IOException e) {
+            throw new BadInputException(entry + ": cannot read the jar: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * The folder with the modules of an entry. Those of a jar are unpacked, because TLC reads only files.
+     *
+     * @throws BadInputException if the entry is a file, but no jar
+     */
+    public static Path folderOf(Path entry) {
+        File file = entry.toAbsolutePath().toFile();
+        return file.isFile()
+                ? FOLDERS.computeIfAbsent(file + " " + file.lastModified() + " " + file.length(), key -> unpack(file))
+                : file.toPath();
+    }
+
+    private static Path unpack(File file) {
+        try (ZipFile jar = new ZipFile(file)) {
+            Path folder = Files.createTempDirectory("quorate-library-");
+            folder.toFile().deleteOnExit();
+            for (ZipEntry entry : Collections.list(jar.entries())) {
+                if (UNPACKED.matcher(entry.getName()).matches()) {
+                    Path copy = folder.resolve(entry.getName());
+                    copy.toFile().deleteOnExit();
+                    try (InputStream content = jar.getInputStream(entry)) {
+                        Files.copy(content, copy);
+                    }
+                }
+            }
+            return folder;
+        } catch (IOException e) {
+            throw new BadInputException(
+                    file + ": expected a folder or a jar with modules, but cannot unpack it: " + e.getMessage(), e);
+        }
+    }
+}

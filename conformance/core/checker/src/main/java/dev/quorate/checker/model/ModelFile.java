@@ -1,0 +1,447 @@
+package dev.quorate.checker.model;
+
+import dev.quorate.checker.value.Value;
+import dev.quorate.checker.value.ValueParser;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads a model: a TLC configuration file with {@link Tags} in its comments.
+ *
+ * <p>Source of the format: L. Lamport, "Specifying Systems" (2002), section 14.7.1.
+ */
+public final class ModelFile {
+    /** What can begin or end a comment or a string. Here and below, the lookahead only makes the search faster. */
+    private static final Pattern MARK = Pattern.compile("(?=[\\\\(*\"])(?:\\\\\\*|\\(\\*|\\*\\)|\")");
+
+    private static final Pattern LINE_END = Pattern.compile("[\r\n]");
+    private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
+    private static final Pattern ALIAS = Pattern.compile("\\bALIAS\\b\\s*(\\w*)\\s*(\\S*)");
+    private static final Pattern NEWER = Pattern.compile("\\b_(PERIODIC|POSSIBLE|RL_REWARD)\\b");
+
+    /** The words that begin a section, in any version of TLC. */
+    public static final List<String> KEYWORDS =
+            List.of(("CONSTANT CONSTANTS INIT NEXT SPECIFICATION INVARIANT INVARIANTS PROPERTY"
+                            + " PROPERTIES CONSTRAINT CONSTRAINTS ACTION_CONSTRAINT ACTION_CONSTRAINTS SYMMETRY VIEW CHECK_DEADLOCK ALIAS"
+                            + " POSTCONDITION POSTCONDITIONS TYPE TYPE_CONSTRAINT _PERIODIC _POSSIBLE _RL_REWARD")
+                    .split(" "));
+
+    private static final Pattern SECTION = Pattern.compile("(?=[A-Z_])\\b(" + String.join("|", KEYWORDS) + ")\\b");
+
+    /** With a name in brackets, a constant gets the value only in that module. */
+    private static final Pattern ASSIGNMENT = Pattern.compile("(\\w+)\\s*(=|<-)\\s*(?:\\[\\s*\\w+\\s*])?\\s*");
+
+    private final Path file;
+
+    /** Whether the configuration was written for plain TLC. */
+    private final boolean isPlain;
+
+    private final Map<String, String> sections = new TreeMap<>();
+
+    /** Empty if the model is the whole file. */
+    private Optional<Entry> entry = Optional.empty();
+
+    private record Entry(String id, String text) {}
+
+    private ModelFile(Path file, boolean isPlain) {
+        this.file = file;
+        this.isPlain = isPlain;
+    }
+
+    /**
+     * Reads a model.
+     *
+     * @throws BadInputException if the file cannot be read, lacks the expected result, or has an invalid tag or value
+     */
+    public static Model read(Path file) {
+        return read(file, new ModuleWords(List.of()));
+    }
+
+    static Model read(Path file, ModuleWords modules) {
+        return new ModelFile(file, false).model(readText(file), modules);
+    }
+
+    /** Reads the configuration that an entry of a {@link FaultsFile} stands for. */
+    static Model read(Path file, String id, String text, ModuleWords modules) {
+        ModelFile reader = new ModelFile(file, false);
+        reader.entry = Optional.of(new Entry(id, text));
+        return reader.model(text, modules);
+    }
+
+    /** The text of each section of a configuration, without comments. */
+    static Map<String, String> sections(Path file, String text) {
+        ModelFile reader = new ModelFile(file, false);
+        reader.readSections(text);
+        return reader.sections;
+    }
+
+    /** The assignments of the section CONSTANT, by the name of their constant. */
+    static Map<String, String> assignments(String body) {
+        Map<String, String> assignments = new LinkedHashMap<>();
+        List<MatchResult> starts =
+                ASSIGNMENT.matcher(withoutStrings(body)).results().toList();
+        for (int i = 0; i < starts.size(); i++) {
+            int end = i + 1 < starts.size() ? starts.get(i + 1).start() : body.length();
+            assignments.merge(
+                    starts.get(i).group(1),
+                    body.substring(starts.get(i).start(), end).strip(),
+                    (one, other) -> one + " " + other);
+        }
+        return assignments;
+    }
+
+    /**
+     * Reads a configuration that was written for plain TLC.
+     *
+     * @param spec the name of the spec, and the first part of the model's name on the command line
+     * @param module the root module
+     * @throws BadInputException if the file cannot be read
+     */
+    public static Model readPlain(Path file, String spec, Path module, Expectation expectation) {
+        ModelFile reader = new ModelFile(file, true);
+        reader.readSections(readText(file));
+        return new Model(
+                spec,
+                file.getFileName().toString().replaceFirst("\\.cfg$", ""),
+                "",
+                module,
+                file,
+                Size.SMALL,
+                0,
+                expectation,
+                Optional.empty(),
+                false,
+                reader.configuration(reader.constants(), List.of()));
+    }
+
+    /** The text of a configuration with other values for those of these constants that have a line of their own. */
+    public static String withValues(String configuration, Map<String, Value> constants) {
+        return Pattern.compile("(?m)^ +(\\w+) (=|<-) .*")
+                .matcher(configuration)
+                .replaceAll(line -> Matcher.quoteReplacement(
+                        constants.containsKey(line.group(1))
+                                ? line.group(1) + " = " + constants.get(line.group(1))
+                                : line.group()));
+    }
+
+    /** Says which constant gets a value although no module declares it. TLC ignores such a constant. */
+    public static Optional<String> unknownConstant(Path file, Path module, List<Path> library) {
+        ModelFile reader = new ModelFile(file, true);
+        reader.readSections(readText(file));
+        return reader.unknownConstant(module, new ModuleWords(library)).map(problem -> file + ": " + problem);
+    }
+
+    /**
+     * The text of a configuration without its comments, and with some sections replaced.
+     *
+     * @param changes the new text for a section such as {@code PROPERTY}; empty to leave it out
+     */
+    public static String changed(Path file, Map<String, String> changes) {
+        ModelFile reader = new ModelFile(file, true);
+        reader.readSections(readText(file));
+        reader.sections.putAll(changes);
+        return reader.sections.entrySet().stream()
+                .filter(section -> !section.getValue().isBlank())
+                .map(section -> section.getKey() + " " + section.getValue().strip() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    public static String readText(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new BadInputException(file + ": cannot read the file: " + e, e);
+        }
+    }
+
+    /** Reads a module. Old ones have comments in other encodings than UTF-8, which TLC accepts. */
+    public static String readModule(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new BadInputException(file + ": cannot read the file: " + e, e);
+        }
+    }
+
+    /** Replaces comments and strings by spaces. Everything else keeps its place. */
+    public static String code(String text) {
+        return withoutStrings(withoutComments(text));
+    }
+
+    /** Replaces comments, which may be nested, by spaces. Everything else keeps its place. */
+    public static String withoutComments(String text) {
+        StringBuilder code = new StringBuilder(text);
+        comments(text).forEach(comment -> blank(code, comment.start(), comment.end()));
+        return code.toString();
+    }
+
+    /** Where a comment is, from its first character to the one after its last. */
+    public record Comment(int start, int end) {}
+
+    /** The outermost comments of both kinds, in their order. */
+    public static List<Comment> comments(String text) {
+        List<Comment> comments = new ArrayList<>();
+        Matcher mark = MARK.matcher(text);
+        int depth = 0;
+        int start = 0;
+        int at = 0;
+        while (mark.find(at)) {
+            at = mark.end();
+            if (mark.group().equals("(*")) {
+                start = depth++ == 0 ? mark.start() : start;
+            } else if (depth > 0) {
+                if (mark.group().equals("*)") && --depth == 0) {
+                    comments.add(new Comment(start, at));
+                } else if (mark.group().equals("\\*")) {
+                    // The star may begin the end of the comment.
+                    at--;
+                }
+            } else if (mark.group().equals("\\*")) {
+                Matcher end = LINE_END.matcher(text);
+                at = end.find(at) ? end.start() : text.length();
+                comments.add(new Comment(mark.start(), at));
+            } else {
+                Matcher string = STRING.matcher(text).region(mark.start(), text.length());
+                at = string.lookingAt() ? string.end() : at;
+            }
+        }
+        return comments;
+    }
+
+    private static void blank(StringBuilder text, int from, int to) {
+        for (int i = from; i < to; i++) {
+            text.setCharAt(i, text.charAt(i) == '\n' ? '\n' : ' ');
+        }
+    }
+
+    /** Replaces strings by spaces, because they may contain keywords. */
+    private static String withoutStrings(String code) {
+        return STRING.matcher(code)
+                .replaceAll(string -> " ".repeat(string.group().length()));
+    }
+
+    /**
+     * The name after ALIAS in a configuration for the bundled TLC.
+     *
+     * @throws BadInputException if anything but a keyword follows that name, or if only a newer TLC knows a keyword
+     */
+    public static Optional<String> alias(Path file) {
+        String code = withoutStrings(withoutComments(readText(file)));
+        Matcher newer = NEWER.matcher(code);
+        if (newer.find()) {
+            throw wrongAt(file, code, newer, newer.group() + " needs a newer TLC; choose it with --tla2tools");
+        }
+        Matcher alias = ALIAS.matcher(code);
+        if (!alias.find()) {
+            return Optional.empty();
+        }
+        String next = alias.group(2);
+        if (alias.group(1).isEmpty() || KEYWORDS.contains(alias.group(1))) {
+            throw wrongAt(file, code, alias, "expected a name after ALIAS");
+        } else if (!next.isEmpty() && !SECTION.matcher(next).lookingAt()) {
+            throw wrongAt(file, code, alias, "expected a keyword, found " + next + Similar.to(next, KEYWORDS));
+        }
+        return Optional.of(alias.group(1));
+    }
+
+    private static BadInputException wrongAt(Path file, String code, MatchResult place, String problem) {
+        long line = code.substring(0, place.end()).lines().count();
+        return new BadInputException("%s:%d: %s".formatted(file, line, problem));
+    }
+
+    private void readSections(String text) {
+        String code = withoutComments(text);
+        Matcher section = SECTION.matcher(withoutStrings(code));
+        String name = null;
+        int start = 0;
+        while (section.find()) {
+            addSection(name, code.substring(start, section.start()));
+            name = section.group(1);
+            start = section.end();
+        }
+        addSection(name, code.substring(start));
+    }
+
+    private void addSection(String name, String body) {
+        if (name == null) {
+            if (!body.isBlank()) {
+                refuse("expected a TLC configuration, found \""
+                        + body.strip().lines().findFirst().orElse("") + "\"");
+            }
+            return;
+        }
+        String singular = name.endsWith("TS") || name.endsWith("NS") ? name.substring(0, name.length() - 1) : name;
+        String key = name.equals("PROPERTIES") ? "PROPERTY" : singular;
+        sections.merge(key, body, (one, other) -> one + " " + other);
+    }
+
+    private Model model(String text, ModuleWords modules) {
+        Tags tags = new Tags(place(), text, false);
+        readSections(text);
+        if (tags.get("module").isEmpty() && tags.get("expect").isEmpty()) {
+            throw wrong("this configuration does not say what to expect. To check it as it is, run  quorate check "
+                    + file.toAbsolutePath().getParent() + "  or add comment lines such as  \\* @module MCRaft  and"
+                    + "  \\* @expect verified");
+        }
+        String module = tags.required("module", "@module MCRaft");
+        Path folder = file.toAbsolutePath().getParent().getParent();
+        Path beside = file.toAbsolutePath().resolveSibling(module + ".tla");
+        Path modulePath = Files.exists(beside) ? beside : folder.resolve(module + ".tla");
+        if (!Files.isReadable(modulePath)) {
+            throw wrong("@module " + module + ": cannot read " + modulePath);
+        }
+        String spec = tags.get("spec").orElse(folder.getFileName().toString());
+        String name = file.getFileName().toString().replaceFirst("\\.cfg$", "");
+        if (entry.isPresent()) {
+            name = entry.get().id().substring(spec.length() + 1);
+        } else if (name.startsWith(spec + "-")) {
+            name = name.substring(spec.length() + 1);
+        }
+        Expectation expectation = tags.expectation();
+        boolean oneWorker =
+                expectation.violates().isPresent() || expectation.depth().isPresent();
+        int workers = Math.toIntExact(tags.number("workers").orElse(oneWorker || expectation.isQuick() ? 1 : 0));
+        if (oneWorker && workers != 1) {
+            throw wrong("@workers " + workers
+                    + ": only 1 worker gives an exact depth, and an exact state count for a violation");
+        }
+        unknownConstant(modulePath, modules).ifPresent(problem -> {
+            throw wrong(problem);
+        });
+        Map<String, Value> constants = constants();
+        List<String> properties = names("PROPERTY");
+        List<String> invariants = names("INVARIANT");
+        expectation.violates().ifPresent(property -> {
+            if (!properties.contains(property) && !invariants.contains(property)) {
+                throw wrong("@expect violates " + property + ", which is not under INVARIANT or PROPERTY");
+            }
+        });
+        return new Model(
+                spec,
+                name,
+                tags.description(),
+                modulePath,
+                file,
+                size(tags),
+                workers,
+                expectation,
+                tags.get("trace"),
+                conformable(tags, expectation),
+                configuration(constants, symmetric(tags, constants)));
+    }
+
+    private Model.Configuration configuration(Map<String, Value> constants, List<String> symmetric) {
+        return new Model.Configuration(
+                constants,
+                symmetric,
+                names("PROPERTY"),
+                names("INVARIANT"),
+                Stream.of("CONSTRAINT", "ACTION_CONSTRAINT")
+                        .flatMap(section -> names(section).stream())
+                        .toList(),
+                sections.containsKey("VIEW") || sections.containsKey("SYMMETRY"),
+                entry.map(Entry::text));
+    }
+
+    private boolean conformable(Tags tags, Expectation expectation) {
+        String text = tags.get("conform").orElse("yes");
+        if (!text.equals("yes") && !text.equals("no")) {
+            throw wrong("@conform " + text + ": expected yes or no");
+        }
+        return text.equals("yes") && expectation.violates().isEmpty();
+    }
+
+    private List<String> symmetric(Tags tags, Map<String, Value> constants) {
+        if (!sections.containsKey("SYMMETRY")) {
+            if (tags.get("symmetry").isPresent()) {
+                throw wrong("@symmetry " + tags.get("symmetry").get() + ": the model has no SYMMETRY");
+            }
+            return List.of();
+        }
+        List<String> names = List.of(tags.get("symmetry").orElse("Node").split("[\\s,]+"));
+        for (String name : names) {
+            if (!(constants.get(name) instanceof Value.SetValue)) {
+                throw wrong("SYMMETRY: the constant " + name + " is not a set"
+                        + "; name the permuted constants with @symmetry");
+            }
+        }
+        return names;
+    }
+
+    private Size size(Tags tags) {
+        String text = tags.get("size").orElse("small");
+        try {
+            return Size.valueOf(text.toUpperCase(Locale.ROOT));
+        } catch (IllegalArgumentException e) {
+            throw wrong("@size " + text + ": expected small, medium or large");
+        }
+    }
+
+    private Map<String, Value> constants() {
+        String body = sections.getOrDefault("CONSTANT", "");
+        Map<String, Value> constants = new LinkedHashMap<>();
+        Matcher assignment = ASSIGNMENT.matcher(body);
+        boolean found = assignment.find();
+        while (found) {
+            String name = assignment.group(1);
+            boolean isValue = assignment.group(2).equals("=");
+            int start = assignment.end();
+            found = assignment.find();
+            String text = body.substring(start, found ? assignment.start() : body.length());
+            if (isValue) {
+                try {
+                    constants.put(name, ValueParser.parse(text.strip()));
+                } catch (IllegalArgumentException e) {
+                    refuse("constant " + name + ": " + e.getMessage());
+                }
+            }
+        }
+        return constants;
+    }
+
+    /** TLC 1.7.3 ignores constants that no module declares, so it would not notice a misspelled name. */
+    private Optional<String> unknownConstant(Path module, ModuleWords modules) {
+        Set<String> names = assignments(sections.getOrDefault("CONSTANT", "")).entrySet().stream()
+                // Many authors announce a model value as n1 = n1, which needs no declaration.
+                .filter(assignment -> !assignment.getValue().matches("(\\w+)\\s*=\\s*\\1"))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        return modules.firstMissing(names, module);
+    }
+
+    private List<String> names(String section) {
+        String body = sections.getOrDefault(section, "").strip();
+        return body.isEmpty() ? List.of() : List.of(body.split("[\\s,]+"));
+    }
+
+    /** Reports what only TLC may understand. With a configuration for plain TLC, leaves that to TLC. */
+    private void refuse(String problem) {
+        if (!isPlain) {
+            throw wrong(problem);
+        }
+    }
+
+    private BadInputException wrong(String problem) {
+        return new BadInputException(place() + ": " + problem);
+    }
+
+    private String place() {
+        return file + entry.map(each -> ": " + each.id()).orElse("");
+    }
+}

@@ -1,0 +1,167 @@
+package dev.quorate.checker.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * What specs need besides their own folder. It is written in a file {@code quorate.yaml}:
+ *
+ * <pre>{@code
+ * library:
+ *   - lib/CommunityModules.jar
+ * properties:
+ *   tlc2.tool.impl.Tool.cdot: true
+ * }</pre>
+ *
+ * @param library the folders and jars with more modules
+ * @param properties the properties of the JVM in which TLC runs
+ */
+public record Project(List<Path> library, Map<String, String> properties) {
+    private static final String FILE = "quorate.yaml";
+    private static final List<String> KEYS = List.of("library", "properties");
+
+    /**
+     * The names that TLC and the JVM read. With some of them, TLC leaves out states or stops early, and yet reports no
+     * error. Others load classes, write files or open ports.
+     */
+    private static final Pattern RESERVED = Pattern.compile("(tlc2|tla2sany|pcal|util|result|quorate|TLA|TLC"
+            + "|java|javax|jdk|sun|com\\.sun|user|os|file|line|path|native|std(in|out|err))[._-].*");
+
+    private static final Set<String> HARMLESS = Set.of(
+            "file.encoding",
+            "tlc2.TLC.ide",
+            "tlc2.tool.fp.FPSet.impl",
+            "tlc2.tool.impl.Tool.cdot",
+            "tlc2.tool.queue.IStateQueue",
+            "tlc2.value.Values.width");
+
+    /**
+     * Reads the nearest {@code quorate.yaml} in a folder or above it. The search ends at the root of a Git repository,
+     * because a file further up may be somebody else's.
+     *
+     * @return an empty project if there is no such file
+     * @throws BadInputException if the file is invalid
+     */
+    public static Project around(Path folder) {
+        for (Path at = folder.toAbsolutePath().normalize(); at != null; at = at.getParent()) {
+            if (Files.exists(at.resolve(FILE))) {
+                return read(at.resolve(FILE));
+            } else if (Files.exists(at.resolve(".git"))) {
+                break;
+            }
+        }
+        return new Project(List.of(), Map.of());
+    }
+
+    private static Project read(Path file) {
+        JsonNode root = Mappers.yaml(file);
+        expect(root.isObject() || isAbsent(root), file + ": expected the keys library and properties");
+        root.fieldNames().forEachRemaining(key -> {
+            expect(
+                    !key.endsWith(".cfg"),
+                    file + ": results are now recorded in the configurations; delete this file, and run the check"
+                            + " with --record");
+            expect(
+                    KEYS.contains(key),
+                    file + ": unknown key " + key + "; expected library or properties" + Similar.to(key, KEYS));
+        });
+        return new Project(library(file, root.path("library")), properties(file, root.path("properties")));
+    }
+
+    private static List<Path> library(Path file, JsonNode list) {
+        String problem = file + ": library: expected a list of folders and jars";
+        expect(list.isArray() || list.isTextual() || isAbsent(list), problem);
+        List<Path> library = new ArrayList<>();
+        for (JsonNode entry : list.isTextual() ? List.of(list) : list) {
+            expect(entry.isTextual(), problem);
+            try {
+                library.add(Library.checked(file + ": library", file.resolveSibling(entry.asText())));
+            } catch (InvalidPathException e) {
+                throw new BadInputException(problem, e);
+            }
+        }
+        return library;
+    }
+
+    private static Map<String, String> properties(Path file, JsonNode map) {
+        expect(map.isObject() || isAbsent(map), file + ": properties: expected lines of the form  NAME: VALUE");
+        Map<String, String> properties = new TreeMap<>();
+        map.fieldNames().forEachRemaining(name -> {
+            JsonNode value = map.get(name);
+            // YAML would turn 1.10 into 1.1.
+            expect(
+                    value.isTextual() || value.isBoolean() || value.isIntegralNumber(),
+                    file + ": properties: " + name + ": expected a value in quotes");
+            properties.put(name, value.asText());
+        });
+        return checked(file + ": properties: ", properties);
+    }
+
+    /**
+     * Checks properties that a user has given.
+     *
+     * @param source begins the message, before the name
+     * @throws BadInputException if one of them could make a check unsound, or would change the JVM itself
+     */
+    public static Map<String, String> checked(String source, Map<String, String> properties) {
+        properties.forEach((name, value) -> {
+            expect(name.matches("[\\w.$-]+") && value.indexOf(0) < 0, source + name + ": not a valid property");
+            expect(
+                    HARMLESS.contains(name) || !RESERVED.matcher(name).matches(),
+                    source + name + " is not allowed. Of the properties of TLC and the JVM, only these cannot spoil a"
+                            + " check: "
+                            + String.join(", ", HARMLESS.stream().sorted().toList()));
+        });
+        return properties;
+    }
+
+    /**
+     * Makes sure that properties are not ignored where TLC runs in this JVM.
+     *
+     * @throws BadInputException if this JVM was not started with them
+     */
+    public static void requireInThisJvm(Map<String, String> properties) {
+        properties.forEach((name, value) -> expect(
+                value.equals(System.getProperty(name)),
+                "cannot set the property %s, because TLC runs inside this JVM here. Start the JVM with it, as with  JAVA_TOOL_OPTIONS=-D%s=%s"
+                        .formatted(name, name, value)));
+    }
+
+    /**
+     * The library for reading a module with TLC in this JVM: the given entries, then those of its project.
+     *
+     * @throws BadInputException if the project is invalid, or has properties that this JVM lacks
+     */
+    public static List<Path> libraryInThisJvm(Path module, List<Path> given) {
+        Project project = around(module.toAbsolutePath().getParent());
+        requireInThisJvm(project.properties);
+        return project.under(given, Map.of()).library;
+    }
+
+    /** This project with a library and properties that take precedence, such as those of the command line. */
+    public Project under(List<Path> first, Map<String, String> given) {
+        List<Path> entries = new ArrayList<>(first);
+        library.stream().filter(entry -> !first.contains(entry)).forEach(entries::add);
+        Map<String, String> all = new TreeMap<>(properties);
+        all.putAll(given);
+        return new Project(entries, all);
+    }
+
+    private static boolean isAbsent(JsonNode node) {
+        return node.isMissingNode() || node.isNull();
+    }
+
+    private static void expect(boolean condition, String problem) {
+        if (!condition) {
+            throw new BadInputException(problem);
+        }
+    }
+}

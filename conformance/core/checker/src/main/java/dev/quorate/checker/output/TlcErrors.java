@@ -1,0 +1,228 @@
+package dev.quorate.checker.output;
+
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.source.ModuleText;
+import dev.quorate.checker.source.ModuleTexts;
+import dev.quorate.checker.tlc.SourceLine;
+import dev.quorate.checker.tlc.TlcMessages;
+import dev.quorate.checker.tlc.TlcResult.Verdict;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tlc2.tool.ErrorReplay;
+
+/**
+ * The errors that TLC has printed, and what they mean. The first one decides. TLC's exit status cannot: it is 255 for
+ * {@code Head(<<>>)} and for a full disk, and 10 for a false assumption and for one that cannot be evaluated.
+ */
+final class TlcErrors {
+    private static final int NESTED_EXPRESSIONS = 2103;
+    private static final int FALSE_ASSUMPTION = 2104;
+    private static final int FAILED_ASSUMPTION = 2105;
+    private static final int INCOMPLETE_STEP = 2109;
+    private static final int DEADLOCK = 2114;
+
+    /** The messages that only accompany an error: the two headings of a trace, and the two kinds of call stack. */
+    private static final Set<Integer> ACCOMPANYING = Set.of(2121, 2264, NESTED_EXPRESSIONS, 2147);
+
+    /** After an invariant or an action property, TLC's own replay may go on and print the stack of another error. */
+    private static final Set<Integer> WITHOUT_STACK = Set.of(2111, 2113);
+
+    /** Initial states without an action, and temporal formulas that TLC does not support. */
+    private static final Set<Integer> UNSUPPORTED = Set.of(2115, 2213, 2214, 2249, 2253);
+
+    /** The same for operators: the spec may be right. */
+    private static final Pattern MISSING = Pattern.compile(
+            "The bundled TLC cannot evaluate|does not support action composition|only with --workers 1");
+
+    /** Memory, the disk, and bugs of TLC. */
+    private static final Set<Integer> SYSTEM =
+            Set.of(1001, 1002, 1003, 2125, 2126, 2127, 2128, 2129, 2161, 2162, 2163, 2167, 2174, 2175, 2254);
+
+    private static final Pattern RESOURCES = Pattern.compile(
+            "OutOfMemoryError|Java heap space|GC overhead|ran out of memory|No space left|exception was a java\\.n?io");
+    private static final Pattern EVALUATION = Pattern.compile("Attempted to|In evaluation|Overflow|StackOverflowError");
+    private static final String ASSERT = "The first argument of Assert evaluated to FALSE";
+    private static final Pattern NAMED = Pattern.compile(
+            "^(?:Invariant|Postcondition|(?:Action p|Temporal p|P)ropert(?:y|ies)) (?!line \\d)(.+?) (?:is|was|were|at) ");
+
+    private record Printed(int code, String text) {}
+
+    private record Place(String module, int line, int column) {}
+
+    /** An error that {@link ErrorReplay} has found, with its call stack and perhaps a state. */
+    private record Replayed(String message, StringBuilder calls, StringBuilder state) {}
+
+    private final List<Printed> printed = new ArrayList<>();
+    private final List<Replayed> replayed = new ArrayList<>();
+
+    void add(int code, String text) {
+        switch (code) {
+            case ErrorReplay.ERROR -> replayed.add(new Replayed(text, new StringBuilder(), new StringBuilder()));
+            case ErrorReplay.CALLS -> replayed.get(replayed.size() - 1).calls.append(text);
+            case ErrorReplay.STATE -> replayed.get(replayed.size() - 1).state.append(text);
+            default -> printed.add(new Printed(code, text));
+        }
+    }
+
+    boolean isEmpty() {
+        return printed.isEmpty();
+    }
+
+    private Printed first() {
+        return printed.stream()
+                .filter(error -> !ACCOMPANYING.contains(error.code))
+                .findFirst()
+                .orElse(printed.get(0));
+    }
+
+    /**
+     * The verdict, if there is an error.
+     *
+     * @param hasStarted whether TLC had begun to compute states
+     */
+    Verdict verdict(int exitStatus, boolean hasStarted) {
+        Printed first = first();
+        if (TlcMessages.isViolation(first.code)) {
+            return Verdict.VIOLATED;
+        } else if (exitStatus == 150
+                || exitStatus == 151
+                || UNSUPPORTED.contains(first.code)
+                || MISSING.matcher(first.text).find()) {
+            return Verdict.INVALID;
+        } else if (first.text.contains(ASSERT)) {
+            return Verdict.VIOLATED;
+        } else if (SYSTEM.contains(first.code) || RESOURCES.matcher(first.text).find()) {
+            return Verdict.UNDECIDED;
+        }
+        boolean isEvaluation = hasStarted
+                || first.code == FAILED_ASSUMPTION
+                || EVALUATION.matcher(first.text).find();
+        return isEvaluation ? Verdict.ERROR : Verdict.INVALID;
+    }
+
+    /**
+     * The name of the violated property. If TLC names several, it is the one that the model expects, or else the first.
+     * TLC 1.7.3 does not name temporal properties, so this works only if the model has just one.
+     */
+    String property(Model model) {
+        Printed first = first();
+        if (first.code == FALSE_ASSUMPTION) {
+            return "assumption";
+        } else if (first.code == DEADLOCK) {
+            return "deadlock";
+        } else if (!TlcMessages.isViolation(first.code)) {
+            return "assertion";
+        }
+        Matcher named = NAMED.matcher(first.text);
+        if (named.find()) {
+            List<String> names = List.of(named.group(1).split(",? and |, ", -1));
+            return model.expectation().violates().filter(names::contains).orElse(names.get(0));
+        }
+        List<String> properties = model.configuration().properties();
+        return properties.size() == 1
+                ? properties.get(0)
+                : "one of " + String.join(", ", properties)
+                        + " (TLC does not say which; put them in separate models to find out)";
+    }
+
+    /** The whole text of the first error. An assumption gets its name. */
+    String message(ModuleTexts modules) {
+        Printed first = first();
+        String message = TlcMessages.whole(first.text);
+        if (first.code != FALSE_ASSUMPTION && first.code != FAILED_ASSUMPTION) {
+            return message;
+        }
+        String name = placesIn(first.text)
+                .findFirst()
+                .flatMap(place ->
+                        modules.own(place.module).flatMap(module -> module.nameOfAssumption(place.line, place.column)))
+                .map(found -> found + " ")
+                .orElse("");
+        return message.replaceFirst("ssumption ", "ssumption " + name + "at ");
+    }
+
+    /** The whole texts of all errors. */
+    String messages() {
+        return printed.stream()
+                .filter(error -> !ACCOMPANYING.contains(error.code))
+                .map(error -> TlcMessages.whole(error.text))
+                .distinct()
+                .collect(Collectors.joining("\n"));
+    }
+
+    /**
+     * The lines of the first error, as in {@link TlcResult.Details}; none for a violated property.
+     *
+     * @param lastStep TLC's heading of the last state of the trace, which has the place of the action
+     */
+    List<SourceLine> lines(ModuleTexts modules, String lastStep) {
+        List<SourceLine> lines = new ArrayList<>();
+        for (Place place : places(lastStep)) {
+            Optional<ModuleText> module = modules.own(place.module);
+            boolean isBesideRoot = module.filter(modules::isBesideRoot).isPresent();
+            if (isBesideRoot || (module.isPresent() && lines.isEmpty())) {
+                lines.add(module.orElseThrow().lineAt(place.line, place.column));
+            }
+            if (isBesideRoot) {
+                break;
+            }
+        }
+        return lines;
+    }
+
+    /** The places of the first error, the innermost first. */
+    private List<Place> places(String lastStep) {
+        Printed first = first();
+        if (first.code == FALSE_ASSUMPTION || first.code == INCOMPLETE_STEP) {
+            return placesIn(first.text + lastStep).toList();
+        } else if (TlcMessages.isViolation(first.code)) {
+            return List.of();
+        }
+        Stream<String> own = printed.stream()
+                .filter(error -> error.code == NESTED_EXPRESSIONS && !WITHOUT_STACK.contains(first.code))
+                .map(Printed::text);
+        List<Place> places = new ArrayList<>();
+        replay().map(found -> Stream.of(found.calls.toString()))
+                .orElse(own)
+                .flatMap(TlcErrors::placesIn)
+                .forEach(places::add);
+        Collections.reverse(places);
+        printed.stream()
+                .filter(error -> error.code != NESTED_EXPRESSIONS)
+                .forEach(error -> placesIn(error.text).forEach(places::add));
+        return places;
+    }
+
+    /** The heading and the text of the state in which the first error happens. TLC's trace may end before it. */
+    Optional<String> state() {
+        return replay().map(found -> found.state.toString()).filter(state -> !state.isEmpty());
+    }
+
+    /** The replay of the first error. A value may look different the second time, but the first line has none. */
+    private Optional<Replayed> replay() {
+        String message = TlcMessages.whole(first().text);
+        Predicate<Replayed> beginsAlike =
+                found -> found.message.lines().limit(1).anyMatch(message::contains);
+        return replayed.stream()
+                .filter(found -> message.contains(found.message))
+                .findFirst()
+                .or(() -> replayed.stream().filter(beginsAlike).findFirst());
+    }
+
+    private static Stream<Place> placesIn(String text) {
+        return TlcMessages.PLACE
+                .matcher(text)
+                .results()
+                .map(found ->
+                        new Place(found.group(3), Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2))))
+                .filter(place -> place.line > 0);
+    }
+}

@@ -1,0 +1,2 @@
+/** Reads what TLC prints. Start at {@code TlcOutput}. */
+package dev.quorate.checker.output;

@@ -1,0 +1,340 @@
+package dev.quorate.checker.process;
+
+import dev.quorate.checker.isolated.GraphVisitor;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Folders;
+import dev.quorate.checker.model.Library;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.output.TlcOutput;
+import dev.quorate.checker.source.ModuleTexts;
+import dev.quorate.checker.tlc.TimeLimit;
+import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.tlc.TlcPatches;
+import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.value.Value;
+import dev.quorate.checker.value.ValueParser;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+
+/**
+ * Runs TLC on a model, in a separate JVM. TLC writes only to a temporary folder, which is deleted at the end. The JVM
+ * never outlives the current one.
+ */
+public final class TlcRun {
+    private static final String TLC_CLASS = "tlc2/TLC.class";
+
+    /**
+     * Saves half of the processor time for ten thousand states. For fifty thousand states, it would take a fifth more.
+     */
+    private static final List<String> QUICK = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+
+    private static final long WATCH_NANOS = 50_000_000;
+
+    private final Model model;
+    private final List<Path> library;
+    private final TlcOptions options;
+    private Consumer<String> progress = line -> {};
+    private Consumer<String> printed = line -> {};
+    private boolean isShort;
+
+    /** TLC's options for random choices. */
+    private List<String> random = List.of("-seed", "0");
+
+    /**
+     * Prepares a run.
+     *
+     * @param library the folders and jars in which TLC looks for modules
+     */
+    public TlcRun(Model model, List<Path> library, TlcOptions options) {
+        this.model = model;
+        this.library = library;
+        this.options = options;
+    }
+
+    /** Sets the listener for TLC's progress messages, which receives one line at a time. */
+    public TlcRun reporting(Consumer<String> listener) {
+        progress = listener;
+        return this;
+    }
+
+    /** Sets the listener for the lines that the spec prints, and for TLC's warnings. */
+    public TlcRun printing(Consumer<String> listener) {
+        printed = listener;
+        return this;
+    }
+
+    /** Sets whether to use JVM options for a short run, whatever the model expects. */
+    public TlcRun expectingShortRun(boolean value) {
+        isShort = value;
+        return this;
+    }
+
+    /**
+     * The result of a run with a visitor.
+     *
+     * @param result the result from TLC
+     * @param report the report of the visitor; empty if it did not write one
+     */
+    public record Visited<R>(TlcResult result, Optional<R> report) {}
+
+    /**
+     * Runs TLC with a visitor for the state graph.
+     *
+     * @param type the type of the visitor's report
+     */
+    public <R> Visited<R> visit(GraphVisitor.Job<R> job, Class<R> type) {
+        try (Workspace workspace = new Workspace()) {
+            Reports.write(job, workspace.folder.resolve(TlcProcess.JOB));
+            TlcResult result = run(workspace, job.getClass().getName());
+            Optional<Path> report =
+                    Optional.of(workspace.folder.resolve(TlcProcess.REPORT)).filter(Files::exists);
+            return new Visited<>(result, report.map(file -> Reports.read(file, type)));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot run TLC: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Runs TLC until it ends.
+     *
+     * @throws BadInputException if the jar in the options is not TLC
+     */
+    public TlcResult run() {
+        try (Workspace workspace = new Workspace()) {
+            return run(workspace, "-");
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot run TLC: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Runs TLC in its simulation mode, which samples behaviours. So a result without a violation verifies nothing.
+     *
+     * @param depth the number of states in each behaviour
+     * @param each receives the states of each behaviour that TLC has completed
+     */
+    public TlcResult simulate(long seed, int behaviours, int depth, Consumer<List<Map<String, Value>>> each) {
+        try (Workspace workspace = new Workspace()) {
+            Path folder = Files.createDirectory(workspace.folder.resolve("behaviours"));
+            random = List.of(
+                    "-simulate",
+                    "file=" + folder.resolve("Behaviour") + ",num=" + behaviours,
+                    "-depth",
+                    Integer.toString(depth),
+                    "-seed",
+                    Long.toString(seed));
+            TlcResult result = run(workspace, "-");
+            for (Path file : Catalog.list(folder)) {
+                // Each file is a module with a definition for each state.
+                each.accept(Arrays.stream(Files.readString(file)
+                                .replaceFirst("(?m)^====+", "")
+                                .split("STATE_\\d+ ==", -1))
+                        .skip(1)
+                        .map(state -> ValueParser.parseState(state.strip()))
+                        .toList());
+            }
+            return result;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot run TLC: " + e.getMessage(), e);
+        }
+    }
+
+    private TlcResult run(Workspace workspace, String job) throws IOException {
+        long start = System.nanoTime();
+        ModuleTexts modules = new ModuleTexts(model.module(), library);
+        Process process = workspace.start(command(workspace.folder, job, modules), home());
+        TlcOutput output = new TlcOutput(progress, printed);
+        AtomicBoolean timedOut = new AtomicBoolean();
+        watch(process, start, timedOut);
+        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                output.line(line);
+            }
+        }
+        int status = process.onExit().join().exitValue();
+        Duration time = Duration.ofNanos(System.nanoTime() - start);
+        return timedOut.get()
+                ? output.stopped(TimeLimit.message(options.timeout()), time)
+                : output.result(model, modules, status, time);
+    }
+
+    private List<String> command(Path folder, String job, ModuleTexts modules) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        options.memory().ifPresent(memory -> command.add("-Xmx" + memory));
+        command.addAll(flags());
+        if (Runtime.version().feature() >= 23) {
+            // TLC keeps fingerprints in off-heap memory. Newer JDKs would print a warning about that.
+            command.add("--sun-misc-unsafe-memory-access=allow");
+        }
+        options.properties().forEach((name, value) -> command.add("-D" + name + "=" + value));
+        command.add("-D" + TlcOptions.STARTED_IN + "=" + Path.of("").toAbsolutePath());
+        command.add("-Djava.io.tmpdir=" + folder);
+        command.add("-XX:ErrorFile=" + folder.resolve("crash.log"));
+        command.add("-Dtlc2.TLC.progressInterval=2000");
+        command.add("-D" + TlcProcess.PATH + "=" + Library.join(Stream.concat(Stream.of(home()), library.stream())));
+        command.addAll(List.of("-cp", classpath(folder), TlcProcess.class.getName(), job));
+        OptionalInt workers = workers();
+        command.addAll(List.of("-tool", "-metadir", folder.resolve("states").toString(), "-workers"));
+        command.add(workers.isPresent() ? Integer.toString(workers.getAsInt()) : "auto");
+        Path configuration = model.configuration().derived().isPresent()
+                ? Files.writeString(folder.resolve(model.name() + ".cfg"), model.text())
+                : model.file();
+        Path copies = Files.createDirectory(folder.resolve(TlcProcess.COPIES));
+        Path completed = modules.write(copies, configuration);
+        command.addAll(List.of("-config", completed.toAbsolutePath().toString()));
+        // Without these, TLC chooses a random polynomial and random states, and the counterexample to a liveness
+        // property varies.
+        command.addAll(List.of("-fp", "0"));
+        command.addAll(random);
+        // Check liveness only once, on the complete graph. With intermediate checks, the result would depend on timing.
+        command.addAll(List.of("-lncheck", "final"));
+        command.add(model.module().getFileName().toString().replaceFirst("\\.tla$", ""));
+        return command;
+    }
+
+    /** The folder of the spec. TLC is started there, so that the spec can name files by relative paths. */
+    private Path home() {
+        return model.module().toAbsolutePath().getParent();
+    }
+
+    /** The number of workers; empty for one per core. */
+    private OptionalInt workers() {
+        return model.workers() > 0 ? OptionalInt.of(model.workers()) : options.workers();
+    }
+
+    /** The fastest JVM options. With only one worker, a parallel garbage collector does not pay off. */
+    private List<String> flags() {
+        if (isShort || model.expectation().isQuick()) {
+            return QUICK;
+        }
+        return List.of(workers().equals(OptionalInt.of(1)) ? "-XX:+UseSerialGC" : "-XX:+UseParallelGC");
+    }
+
+    /**
+     * The classpath of this JVM, with the chosen version of TLC. Only the bundled version is patched. TLC takes the
+     * first class {@code TLCOverrides} that it finds, so that of a library comes before ours.
+     */
+    private String classpath(Path folder) throws IOException {
+        // Surefire runs tests from a jar that refers to the classpath. This property has the real one.
+        String own = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        if (options.jars().isEmpty()) {
+            Path patched = folder.resolve("patched");
+            TlcPatches.write(patched);
+            return Library.join(
+                    Stream.of(List.of(patched), Library.withOwnOverrides(library), Library.split(own), library)
+                            .flatMap(List::stream));
+        }
+        checkJars(options.jars());
+        List<Path> ours =
+                Library.split(own).stream().filter(entry -> !isTlc(entry)).toList();
+        return Library.join(Stream.of(options.jars(), library, ours).flatMap(List::stream));
+    }
+
+    /** Refuses a list of jars whose first one is not TLC. */
+    private static void checkJars(List<Path> jars) {
+        Path jar = jars.get(0).toAbsolutePath();
+        if (!isTlc(jar)) {
+            throw new BadInputException(jar + ": not a tla2tools.jar; expected a jar that contains " + TLC_CLASS);
+        }
+    }
+
+    private static boolean isTlc(Path entry) {
+        if (!Files.isRegularFile(entry)) {
+            return false;
+        }
+        try (ZipFile jar = new ZipFile(entry.toFile())) {
+            return jar.getEntry(TLC_CLASS) != null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Ends TLC when the time is over, or when this thread is interrupted. It cannot notice that while it reads. */
+    private void watch(Process process, long start, AtomicBoolean timedOut) {
+        Thread owner = Thread.currentThread();
+        Duration limit = options.timeout().orElse(Duration.ofDays(10_000));
+        Thread watch = new Thread(
+                () -> {
+                    while (process.isAlive()) {
+                        if (owner.isInterrupted()
+                                || Duration.ofNanos(System.nanoTime() - start).compareTo(limit) > 0) {
+                            timedOut.set(true);
+                            // Leaves the output open, which the owner is reading.
+                            process.toHandle().destroyForcibly();
+                        }
+                        LockSupport.parkNanos(WATCH_NANOS);
+                    }
+                },
+                "TLC timer");
+        watch.setDaemon(true);
+        watch.start();
+    }
+
+    /** The temporary folder and the process of one run. Both are removed when this JVM ends, even after Ctrl-C. */
+    private static final class Workspace implements AutoCloseable {
+        final Path folder;
+        private final Thread atExit = new Thread(this::clear, "stop TLC");
+        private Process process;
+
+        Workspace() throws IOException {
+            folder = Files.createTempDirectory("quorate-tlc-").toAbsolutePath();
+            try {
+                Runtime.getRuntime().addShutdownHook(atExit);
+            } catch (IllegalStateException ending) {
+                // The JVM is already shutting down, for example after Ctrl-C. Do not start another run; just wait for
+                // the end.
+                Files.delete(folder);
+                while (true) {
+                    LockSupport.park(ending);
+                }
+            }
+        }
+
+        synchronized Process start(List<String> command, Path home) throws IOException {
+            process = new ProcessBuilder(command)
+                    .directory(home.toFile())
+                    .redirectErrorStream(true)
+                    .start();
+            return process;
+        }
+
+        @Override
+        public void close() {
+            clear();
+            try {
+                Runtime.getRuntime().removeShutdownHook(atExit);
+            } catch (IllegalStateException e) {
+                // The JVM is already shutting down and has run the hook.
+            }
+        }
+
+        private synchronized void clear() {
+            if (process != null) {
+                process.destroyForcibly().onExit().join();
+            }
+            try {
+                Folders.delete(folder);
+            } catch (IOException | UncheckedIOException e) {
+                // Another process still uses a file. The operating system will clean up the temporary folder.
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.quorate.checker.tlc;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * Limits the time of any work. The work runs on a thread of its own, which is interrupted when the time is over. The
+ * caller does not rely on the work to notice that, so the limit holds in every phase.
+ */
+public final class TimeLimit {
+    /** The time that interrupted work gets to say how far it has come. A garbage collection may be in the way. */
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    private TimeLimit() {}
+
+    /** Ends interrupted work. It is an error, so that TLC does not take it for a problem of the spec. */
+    public static final class Over extends Error {
+        private static final long serialVersionUID = 1L;
+
+        private Over() {
+            super("the time is over");
+        }
+    }
+
+    /** Throws {@link Over} if this thread was interrupted. */
+    public static void check() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new Over();
+        }
+    }
+
+    /** Says why work was interrupted. */
+    public static String message(Optional<Duration> limit) {
+        return limit.map(time -> "the time limit of %d s is over".formatted(time.toSeconds()))
+                .orElse("the check was interrupted");
+    }
+
+    /**
+     * Does some work.
+     *
+     * @param otherwise the result if the work has none in time
+     */
+    public static <T> T within(Optional<Duration> limit, Supplier<T> work, Supplier<T> otherwise) {
+        if (limit.isEmpty()) {
+            return work.get();
+        }
+        FutureTask<T> task = new FutureTask<>(work::get);
+        Thread thread = new Thread(task, "work with a time limit");
+        thread.setDaemon(true);
+        thread.start();
+        try {
+            return task.get(limit.get().toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            return interrupt(thread, task).orElseGet(otherwise);
+        } catch (InterruptedException e) {
+            Optional<T> result = interrupt(thread, task);
+            Thread.currentThread().interrupt();
+            return result.orElseGet(otherwise);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw (RuntimeException) e.getCause();
+        }
+    }
+
+    private static <T> Optional<T> interrupt(Thread thread, FutureTask<T> task) {
+        thread.interrupt();
+        try {
+            return Optional.of(task.get(GRACE.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        } catch (ExecutionException | TimeoutException e) {
+            // Interrupted work may fail in any way.
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package dev.quorate.checker.tlc;
+
+import static dev.quorate.checker.tlc.Patch.before;
+import static dev.quorate.checker.tlc.Patch.body;
+import static dev.quorate.checker.tlc.Patch.call;
+import static dev.quorate.checker.tlc.Patch.instanceOf;
+import static dev.quorate.checker.tlc.Patch.result;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * All changes to the bundled TLC. {@link TlcLoader} loads the patched classes, and {@code TlcRun} puts them on the
+ * classpath of TLC's process. The helpers explain each bug, and this module's README lists them.
+ */
+public final class TlcPatches {
+    // Class names have slashes, because that is how the result cache finds the helpers in this class's constant pool.
+    private static final String ARGUMENTS = "tlc2/corrections/LazyArguments.";
+    private static final String CLOSURES = "tlc2/corrections/Closures.";
+    private static final String FUNCTIONS = "tlc2/corrections/Functions.";
+    private static final String INTERVALS = "tlc2/corrections/Intervals.";
+    private static final String SETS = "tlc2/corrections/EmptySets.";
+    private static final String LIVENESS = "tlc2/tool/liveness/LivenessCorrections.";
+    private static final String TREES = "tla2sany/parser/SyntaxTrees.";
+    private static final String SAVINGS = "tlc2/tool/impl/Savings.";
+    private static final String KEYWORDS = "tlc2/additions/NewKeywords.";
+    private static final String COMPOSITION = "tlc2/tool/impl/ActionComposition.";
+    private static final String ERRORS = "tlc2/tool/ErrorReplay.";
+
+    private static final String VALUE = "tlc2/value/impl/";
+    private static final String TOOL = "tlc2/tool/impl/Tool.";
+    private static final String CONFIGURATION = "tlc2/tool/impl/ModelConfig.";
+    private static final String PROCESSOR = "tlc2/tool/impl/SpecProcessor.";
+    private static final String SEARCH = "tlc2/tool/ModelChecker.";
+    private static final String LIVE = "tlc2/tool/liveness/";
+    private static final String LAZY = VALUE + "LazyValue.";
+    private static final String LAMBDA = VALUE + "FcnLambdaValue";
+    private static final String INTERVAL = VALUE + "IntervalValue.";
+    private static final String EVERY_EVALUATION = TOOL + "evalImpl(";
+    private static final String EVAL = "tlc2/tool/ITool.eval";
+
+    /** The numbers are those of the issues of tlaplus/tlaplus. */
+    private static final List<Patch> ALL = List.of(
+            // 798
+            call(TOOL + "evalApplImpl(", LAZY + "setValue", ARGUMENTS + "remember", "s0", "s1"),
+            call(TOOL + "evalApplImpl(", LAZY + "getValue", ARGUMENTS + "recall", "s0", "s1"),
+            call(TOOL + "getNextStatesApplImpl(", LAZY + "getValue", ARGUMENTS + "recallAsAction", "s0", "s1"),
+            call(TOOL + "getInitStatesAppl(", LAZY + "getValue", ARGUMENTS + "recallInInit", "ps"),
+            // 725
+            call(VALUE + "OpLambdaValue.apply(", EVAL, CLOSURES + "evaluate"),
+            call(LAMBDA + ".apply(", EVAL, CLOSURES + "evaluate"),
+            call(TOOL + "evalApplImpl(", "tlc2/util/Context.branch", CLOSURES + "enterEnabled"),
+            call(
+                    "tlc2/tool/impl/SymbolNodeValueLookupProvider.getVal(",
+                    "tlc2/util/Context.lookup",
+                    CLOSURES + "lookUpArgument"),
+            // 1145, 1302 and 726
+            body(LAMBDA + ".toTuple(", FUNCTIONS + "toTuple", "this"),
+            before(LAMBDA + ".toFcnRcd(", FUNCTIONS + "applyExcepts", "this"),
+            instanceOf(TOOL + "getInitStatesAppl(", LAMBDA, FUNCTIONS + "isBodyIn", "ps"),
+            instanceOf(TOOL + "getNextStatesApplSwitch(", LAMBDA, FUNCTIONS + "isBodyIn", "s0"),
+            instanceOf(TOOL + "enabledApplImpl(", LAMBDA, FUNCTIONS + "isBodyIn", "s0"),
+            instanceOf(LIVE + "Liveness.astToLiveAppl(", "tlc2/value/IFcnLambdaValue", FUNCTIONS + "isBody"),
+            before(VALUE + "FcnRcdValue.deepCopy(", FUNCTIONS + "sort", "this"),
+            // 1407
+            result(VALUE + "SetOfFcnsValue.equals(", SETS + "areEqual", "this", "obj"),
+            result(VALUE + "SetOfFcnsValue.isFinite(", SETS + "areFunctionsFinite", "this"),
+            result(VALUE + "SetOfRcdsValue.isFinite(", SETS + "isProductFinite", "this"),
+            result(VALUE + "SetOfTuplesValue.isFinite(", SETS + "isProductFinite", "this"),
+            result("tlc2/module/Sequences.isFinite(", SETS + "areSequencesFinite", "this.range"),
+            // SUBSET {} has one enumerator for everybody.
+            result(VALUE + "SubsetValue.elementsNormalized(", SETS + "subsets", "this"),
+            // 1433
+            result(INTERVAL + "elements()", INTERVALS + "elements", "this"),
+            body(INTERVAL + "diff(", INTERVALS + "difference", "this", "val"),
+            body(INTERVAL + "cap(", INTERVALS + "intersection", "this", "val"),
+            body(INTERVAL + "cup(", INTERVALS + "union", "this", "set"),
+            body(INTERVAL + "fingerPrint(", INTERVALS + "fingerprint", "this", "fp"),
+            result(VALUE + "FcnRcdValue.compareToInterval(", INTERVALS + "compareDomains", "this", "fcn"),
+            result(VALUE + "FcnRcdValue.compareOtherInterval(", INTERVALS + "compareDomains", "this", "fcn"),
+            // Naturals rounds -1 \div 2 to 0. Integers has the right code.
+            body("tlc2/module/Naturals.Divide(", "tlc2/module/Integers.Divide", "x", "y"),
+            // 742, 604 and 971
+            before(LIVE + "LNConj.toDNF(", LIVENESS + "refuseTooManyCases", "this"),
+            result(LIVE + "TBPar.isLocallyConsistent(", LIVENESS + "isConsistent", "this"),
+            call(LIVE + "TableauDiskGraph.recordNode(", LIVE + "TableauNodePtrTable.put", LIVENESS + "record"),
+            // No bugs: what newer versions have.
+            call(
+                    PROCESSOR + "processSpec(",
+                    "tlc2/tool/impl/TLAClass.loadClass",
+                    "tlc2/additions/Overrides.loadClass",
+                    "this.moduleTbl",
+                    "this.defns",
+                    "this.toolId",
+                    "this.resolver"),
+            before(CONFIGURATION + "parse(", KEYWORDS + "forget"),
+            call(
+                    CONFIGURATION + "getNextToken(",
+                    "tla2sany/parser/TLAplusParserTokenManager.getNextToken",
+                    KEYWORDS + "nextToken"),
+            before(PROCESSOR + "processConfig(", KEYWORDS + "checkNames", "this.defns"),
+            result(SEARCH + "modelCheckImpl(", KEYWORDS + "checkPostconditions", "this"),
+            call(
+                    "tlc2/tool/impl/FastTool.getNextStatesAppl(",
+                    "tlc2/tool/impl/FastTool.getNextStatesApplImpl",
+                    COMPOSITION + "getNextStates"),
+            call(
+                    "tlc2/tool/impl/CallStackTool.getNextStatesAppl(",
+                    "tlc2/tool/impl/CallStackTool.getNextStatesApplImpl",
+                    COMPOSITION + "getNextStates"),
+            result(SEARCH + "getStatesGenerated(", COMPOSITION + "generated"),
+            // No wrong results: an error gets its trace and its place.
+            call("tlc2/tool/Worker.run(", "tlc2/output/MP.printError", ERRORS + "printWithTrace", "curState"),
+            before("tlc2/tool/FingerprintException.getNewHead(", ERRORS + "keepCalls"),
+            // No bugs: what the engine needs, and the time limit. Nearly every long evaluation creates values.
+            call(
+                    TOOL + "getNextStatesImpl(",
+                    TOOL + "getNextStates",
+                    "tlc2/tool/impl/EngineMode.getNextStates",
+                    "pred"),
+            before("tlc2/module/TLC.ToString(", "tlc2/tool/impl/EngineMode.checkToString", "v"),
+            before(VALUE + "Value.<init>(", "dev/quorate/checker/tlc/TimeLimit.check"),
+            // No bugs: these only save time.
+            call(
+                    "tla2sany/modanalyzer/ParseUnit.parseFile(",
+                    "tla2sany/st/ParseTree.parse",
+                    TREES + "parse",
+                    "this.nis"),
+            before("util/InternTable.put(Ljava/lang/String;", TREES + "note", "str"),
+            call(VALUE + "MethodValue.<init>(", "java/lang/invoke/MethodHandle.asSpreader", SAVINGS + "spreader", "md"),
+            call(VALUE + "MethodValue.apply([", "java/lang/Throwable.getMessage", SAVINGS + "message"),
+            body("util/TLAFlightRecorder.message(", SAVINGS + "unrecorded", "message"),
+            // No bug: the check of a log does not list the values of a quantifier.
+            call(TOOL + "getActionsAppl(", TOOL + "contexts", "tlc2/tool/impl/ActionSplitting.contexts"),
+            // No bugs: this class would not notice the engine's hidden values.
+            result(VALUE + "ModelValue.equals(", "tlc2/value/impl/Hidden.equalsModelValue", "this", "obj"),
+            result(VALUE + "ModelValue.compareTo(", "tlc2/value/impl/Hidden.compareToModelValue", "this", "obj"),
+            // No bugs: the engine follows its hidden values, and can do more with them than TLC.
+            result(EVERY_EVALUATION, "tlc2/value/impl/HiddenValue.evaluated", "expr", "c"),
+            call(
+                    VALUE + "MethodValue.apply([",
+                    "java/lang/invoke/MethodHandle.invoke",
+                    "tlc2/value/impl/HiddenValue.call",
+                    "this.md"),
+            instanceOf(TOOL + "evalApplImpl(", VALUE + "FcnRcdValue", "tlc2/value/impl/HiddenFunction.isTable"),
+            call(TOOL + "evalApplImpl(", LAMBDA + ".toFcnRcd", "tlc2/value/impl/HiddenFunction.tabulate"));
+
+    private static final Map<String, List<Patch>> BY_CLASS = ALL.stream().collect(Collectors.groupingBy(Patch::type));
+    private static final Map<String, byte[]> PATCHED = new ConcurrentHashMap<>();
+
+    private TlcPatches() {}
+
+    /** The patched code of a class, whose name has slashes; empty if it has no patches. */
+    static Optional<byte[]> code(String type) {
+        return Optional.ofNullable(BY_CLASS.get(type))
+                .map(patches -> PATCHED.computeIfAbsent(type, each -> Patch.apply(each, patches)));
+    }
+
+    /** Writes all patched classes to a folder, which must come before TLC on a classpath. */
+    public static void write(Path folder) throws IOException {
+        for (String type : BY_CLASS.keySet()) {
+            Path file = folder.resolve(type + ".class");
+            Files.createDirectories(file.getParent());
+            Files.write(file, code(type).orElseThrow());
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package dev.quorate.checker.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.quorate.checker.Repository;
+import dev.quorate.checker.check.Checks;
+import dev.quorate.checker.check.ModelOutcome;
+import dev.quorate.checker.graph.SpecSteps;
+import dev.quorate.checker.isolated.engine.EngineBugs;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.Size;
+import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.value.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Compares the engine with TLC, and checks that bugs planted in the engine are noticed. */
+class EngineTest {
+    private static final String COUNTERS =
+            Repository.ROOT.resolve("conformance/core/checker/src/test/resources/specs/counters/models") + "/";
+
+    /** The largest number of states for which TLC checks each step separately. */
+    private static final long MOST_STATES = 150;
+
+    @TempDir
+    private Path classes;
+
+    /** Compares the engine with TLC in every state and every step of the smallest models. */
+    @TestFactory
+    Stream<DynamicTest> evaluatesEachStepAsTlcDoes() {
+        return Repository.CATALOG.select(List.of(), Size.SMALL).stream()
+                .filter(model -> states(model) <= MOST_STATES)
+                .map(model -> dynamicTest(
+                        model.id(),
+                        () -> StepEngine.compare(new StepEngine.Task(
+                                model, Repository.CATALOG.library(), Optional.empty(), Optional.empty(), line -> {}))));
+    }
+
+    private static long states(Model model) {
+        return model.expectation().distinct().orElse(Long.MAX_VALUE);
+    }
+
+    @Test
+    void checksASpecThatIsNotAProtocol() {
+        assertEquals("VERIFIED Optional.empty 14", find(COUNTERS + "small.cfg"));
+    }
+
+    /** Here, a node uses the highest term of all nodes. The Java code sees only its own node, so it cannot do that. */
+    @Test
+    void refusesAStepThatLooksAtAnotherNode() throws IOException {
+        Path models = Files.createDirectories(classes.resolve("models"));
+        for (String module : List.of("Raft.tla", "models/MCRaft.tla")) {
+            String spec = Files.readString(Repository.ROOT.resolve("specs/raft").resolve(module));
+            Files.writeString(
+                    classes.resolve(module),
+                    spec.replace("!.currentTerm = s.currentTerm + 1", "!.currentTerm = 1 + Highest")
+                            .replace(
+                                    "Timeout(n) ==",
+                                    "Highest == CHOOSE t \\in {nodes[p].currentTerm : p \\in Node} :"
+                                            + " \\A p \\in Node : t >= nodes[p].currentTerm\nTimeout(n) =="));
+        }
+        Path cfg = models.resolve("two-nodes.cfg");
+        Files.copy(Repository.ROOT.resolve("specs/raft/models/two-nodes.cfg"), cfg);
+        Model model = ModelFile.read(cfg);
+        List<Path> library = new ArrayList<>(Repository.CATALOG.library());
+        library.add(0, classes);
+        StepEngine.Answer answer = StepEngine.check(new StepEngine.Task(
+                model, library, Optional.of(SpecSteps.Kind.PROTOCOL), Optional.empty(), line -> {}));
+        assertTrue(
+                answer.refusal()
+                        .startsWith(
+                                "what a node does depends on more than its own state and the event, at MCRaft.tla:"),
+                answer.refusal());
+    }
+
+    /** A bug in the engine changes the result of a model. So the model's expected result reveals the bug. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "lostStep, Relation, steps, atomic-register/small",
+        "firstEntry, Memo, on, atomic-register/small",
+        "oneRenaming, Symmetry, rename, raft/split-vote",
+        "uncheckedInvariant, StateRules, stillHold, atomic-register/stale-state",
+        "uncheckedStep, Formula$Steps, holds, fast-paxos/own-value",
+        "unassignedVariable, Relation, move, conformance/core/checker/src/test/resources/specs/counters/models/forgetful.cfg"
+    })
+    void aPlantedBugIsNoticed(String bug, String type, String method, String model) {
+        String cfg = model.endsWith(".cfg") ? Repository.ROOT.resolve(model).toString() : model;
+        Object found =
+                EngineBugs.plant(type, method, bug).call("dev.quorate.", Value.class, EngineTest.class, "find", cfg);
+        assertNotEquals(find(cfg), found);
+    }
+
+    /** Without the check, this model would be verified with one state. */
+    @Test
+    void aRunNoticesThatItsEngineIsWrong() {
+        String cfg = Repository.model("raft/two-nodes").file().toString();
+        Object found = EngineBugs.plant("Relation", "steps", "noSteps")
+                .call("dev.quorate.", Value.class, EngineTest.class, "problemsOf", cfg);
+        assertTrue(
+                found.toString().startsWith("ENGINE_ERROR [The engine and TLC differ in the steps."), found::toString);
+    }
+
+    /** Checks a model and returns its status and its problems. */
+    public static String problemsOf(String cfg) {
+        ModelOutcome outcome = Repository.checks(TlcOptions.DEFAULT).check(ModelFile.read(Path.of(cfg)), line -> {});
+        return outcome.status() + " " + outcome.problems();
+    }
+
+    /** Checks a model and returns the result. It is given by its file or its name. */
+    public static String find(String cfg) {
+        Model model = cfg.endsWith(".cfg") ? ModelFile.read(Path.of(cfg)) : Repository.model(cfg);
+        List<Path> library = new ArrayList<>(Repository.CATALOG.library());
+        library.add(model.module().getParent());
+        ModelOutcome outcome =
+                new Checks(library, TlcOptions.DEFAULT.withWorkers(1), Path.of("target")).check(model, line -> {});
+        return outcome.result().verdict() + " " + outcome.result().property() + " "
+                + outcome.result().distinct();
+    }
+}

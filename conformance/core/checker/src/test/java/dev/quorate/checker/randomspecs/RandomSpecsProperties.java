@@ -1,0 +1,68 @@
+package dev.quorate.checker.randomspecs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
+import net.jqwik.api.lifecycle.AfterProperty;
+import net.jqwik.api.lifecycle.BeforeProperty;
+import net.jqwik.api.statistics.Statistics;
+
+/** The engine and TLC must agree on the verdict, the numbers of states and the counterexample. */
+class RandomSpecsProperties {
+    private Path folder;
+
+    @BeforeProperty
+    void createFolder() throws IOException {
+        folder = Files.createTempDirectory("quorate-random-");
+    }
+
+    @AfterProperty
+    void deleteFolder() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.toList()) {
+                Files.delete(file);
+            }
+        }
+        Files.delete(folder);
+    }
+
+    @Property(tries = 350, shrinking = ShrinkingMode.FULL)
+    void theEngineAgreesWithTlc(@ForAll("specs") RandomSpec spec) {
+        RandomSpec.Comparison found = spec.compare(folder);
+        assertEquals("", found.difference());
+        // An engine that refuses everything would agree, too. The usual shares are at least twice these.
+        Statistics.collect(found.kind());
+        Statistics.coverage(kinds -> {
+            kinds.check("verified").percentage(share -> share > 15);
+            kinds.check("violates safety").percentage(share -> share > 10);
+            kinds.check("violates liveness").percentage(share -> share > 1);
+        });
+        Statistics.label("at least 20 states")
+                .collect(found.states() >= 20)
+                .coverage(sizes -> sizes.check(true).percentage(share -> share > 12));
+        Statistics.label(spec.theme().name()).collect(found.kind()).coverage(kinds -> {
+            kinds.check("invalid").percentage(share -> share < 60);
+            kinds.check("refused").percentage(share -> share < 60);
+        });
+    }
+
+    @Tag("full")
+    @Property(tries = 35_000, shrinking = ShrinkingMode.FULL)
+    void theEngineAgreesWithTlcOnManySpecs(@ForAll("specs") RandomSpec spec) {
+        theEngineAgreesWithTlc(spec);
+    }
+
+    @Provide
+    Arbitrary<RandomSpec> specs() {
+        return RandomSpec.all();
+    }
+}

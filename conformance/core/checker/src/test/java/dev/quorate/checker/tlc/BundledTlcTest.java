@@ -1,0 +1,316 @@
+package dev.quorate.checker.tlc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.model.Expectation;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.process.TlcRun;
+import dev.quorate.checker.tlc.TlcResult.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tlc2.TLC;
+
+/** The known bugs of the bundled TLC, in the engine and in TLC's own process. The numbers are TLC's issues. */
+public class BundledTlcTest {
+    private static final Path CASES = Path.of("src/test/resources/bundled-tlc").toAbsolutePath();
+
+    @Nested
+    class InTheEngine extends Bugs {
+        @Override
+        TlcResult check(Model model) {
+            StepEngine.Answer answer = StepEngine.check(
+                    new StepEngine.Task(model, List.of(folder, CASES), Optional.empty(), Optional.empty(), line -> {}));
+            return answer.result().orElseGet(() -> TlcResult.invalid(answer.refusal()));
+        }
+
+        /** The engine finds the violation before it evaluates the temporal property. */
+        @Test
+        void theViolationBehindAnErrorIsFound1440() {
+            assertEquals(Verdict.VIOLATED, check(model(CASES, "Bug1440Tlc")).verdict());
+        }
+    }
+
+    @Nested
+    @Tag("long")
+    @Execution(ExecutionMode.CONCURRENT)
+    class InTlcAlone extends Bugs {
+        @Override
+        TlcResult check(Model model) {
+            return run(model, TlcOptions.DEFAULT.withWorkers(4));
+        }
+
+        /** The engine leaves a model that prints to TLC. */
+        @Test
+        void printingAFunctionLeavesItAlone726() throws IOException {
+            assertFacts("TRUE = LET f == (2 :> x) @@ (1 :> 7) IN PrintT(f) /\\ f[1] = 7");
+        }
+
+        @Test
+        void anErrorWithExitStatusZeroIsNoSuccess1440() {
+            assertEquals(Verdict.ERROR, check(model(CASES, "Bug1440Tlc")).verdict());
+        }
+
+        @Test
+        void anotherJarIsNotPatchedButItsErrorsCount() throws Exception {
+            Path jar = Path.of(TLC.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
+            TlcOptions other = new TlcOptions(List.of(jar), Optional.empty(), Optional.empty(), OptionalInt.of(1));
+            assertEquals(Verdict.VERIFIED, run(model(CASES, "Bug1145"), other).verdict());
+            TlcResult failed = run(model(CASES, "Bug1440Tlc"), other);
+            assertEquals(Verdict.ERROR, failed.verdict());
+            assertNotEquals(0, failed.exitStatus());
+        }
+
+        private TlcResult run(Model model, TlcOptions options) {
+            return new TlcRun(model, List.of(folder, CASES), options)
+                    .expectingShortRun(true)
+                    .run();
+        }
+    }
+
+    abstract static class Bugs {
+        @TempDir
+        Path folder;
+
+        abstract TlcResult check(Model model);
+
+        @ParameterizedTest
+        @CsvSource({
+            "Bug604, VERIFIED",
+            "Bug725, VIOLATED",
+            "Bug798, VIOLATED",
+            "Bug1145, VIOLATED",
+            "Bug1407, VIOLATED",
+            "Bug1433, VIOLATED"
+        })
+        void aReportedCaseGetsItsVerdict(String name, Verdict expected) {
+            assertVerdict(expected, check(model(CASES, name)));
+        }
+
+        @Test
+        void tooManyStrongFairnessConditionsAreRefused742() {
+            TlcResult result = check(model(CASES, "Bug742"));
+            assertTrue(Set.of(Verdict.INVALID, Verdict.UNDECIDED).contains(result.verdict()));
+            assertTrue(result.message().contains("Each SF doubles"), result.message());
+        }
+
+        @Test
+        void anErrorInATemporalPropertyIsNoSuccess1440() throws IOException {
+            TlcResult result = temporal("<>(<<TRUE>>[x])");
+            assertTrue(Set.of(Verdict.INVALID, Verdict.ERROR).contains(result.verdict()));
+            assertTrue(result.message().contains("out of domain"), result.message());
+        }
+
+        @ParameterizedTest
+        @CsvSource({
+            "<>TRUE, VERIFIED",
+            "(x = 1) ~> TRUE, VERIFIED",
+            "[](FALSE ~> (x = 2)), VERIFIED",
+            "TRUE ~> (x = 2), VIOLATED",
+            "(x = 1) ~> FALSE, VIOLATED"
+        })
+        void constantsCountInTemporalProperties604(String property, Verdict expected) throws IOException {
+            assertVerdict(expected, temporal(property));
+        }
+
+        /** {@code TlcPatchesTest} has the order of events in which the workers lose this violation. */
+        @Test
+        void aViolationThatNeedsSeveralTableauNodesIsFound971() throws IOException {
+            assertVerdict(Verdict.VIOLATED, temporal("[](x = 1 => [](x = 0 => [](x = 0)))"));
+        }
+
+        /** Each step can lead from (0, 0) to (1, 1) and to (2, 2). */
+        @ParameterizedTest
+        @ValueSource(
+                strings = {
+                    "Pass(x', y')",
+                    "Through(Pick, x', y')",
+                    "LET Twice(u, v) == LET a == u IN Pass(a, v) IN Twice(x', y')",
+                    "Guarded(x') /\\ y' = x'",
+                    "Changes(x, x' \\in 0..2) /\\ y' = x'",
+                    "ENABLED (Pass(x', y') /\\ y' = 2) /\\ x' \\in 1..2 /\\ y' = x'"
+                })
+        void anArgumentIsEvaluatedAgainInAnotherState798(String step) throws IOException {
+            assertStates(3, "x = 0 /\\ y = 0", "x = 0 /\\ (%s) /\\ x' = y'".formatted(step));
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"Pass(x, y)", "Through(Pick, x, y)", "Guarded(x) /\\ y = x"})
+        void anArgumentIsEvaluatedAgainInAnotherInitialState798(String initial) throws IOException {
+            assertStates(2, initial + " /\\ x = y", "UNCHANGED <<x, y>>");
+        }
+
+        @Test
+        void aLazyFunctionAsAGuardKeepsItsExceptsAndItsState1145() throws IOException {
+            assertStates(3, "x = 0 /\\ [[i \\in Nat |-> FALSE] EXCEPT ![1] = TRUE][1] /\\ y = 0", """
+                    /\\ [[i \\in 0..2 |-> FALSE] EXCEPT ![0] = TRUE][x] /\\ x' \\in 1..2
+                    /\\ [i \\in 0..2 |-> x > i]'[0] /\\ y' = y""");
+        }
+
+        @Test
+        void enabledBindsPrimedVariablesEverywhere725() throws IOException {
+            assertFacts("""
+                    I!InLambda
+                    I!InPrimedLambda
+                    I!InSort
+                    I!InPrimedFunction
+                    I!InArgument""");
+        }
+
+        @Test
+        void aLazyFunctionKeepsItsExcepts1145And1302() throws IOException {
+            assertFacts("""
+                    SubSeq([Lazy EXCEPT ![1] = 7], 1, 2)[1] = 7
+                    Append([Lazy EXCEPT ![1] = 7], 1) = <<7, 0, 1>>
+                    [Lazy EXCEPT ![1] = 7] \\o <<>> = <<7, 0>>
+                    Head([Lazy EXCEPT ![1] = 7]) = 7 /\\ Tail([Lazy EXCEPT ![2] = 7]) = <<7>>
+                    <<7, 0>> = [Lazy EXCEPT ![1] = 7]
+                    [Lazy EXCEPT ![1] = 7] \\in {7} \\X {0}
+                    [Lazy EXCEPT ![1] = 7] \\notin Seq({0})
+                    Cardinality({<<7, 0>>, [Lazy EXCEPT ![1] = 7]}) = 1
+                    Head([[i \\in {1, 2} |-> x] EXCEPT ![1] = <<3>>]) = <<3>>
+                    TRUE = LET f == [Lazy EXCEPT ![1] = 7] IN [f EXCEPT ![2] = 8] = <<7, 8>> /\\ <<7, 0>> = f
+                    TRUE = LET f == [Lazy EXCEPT ![1] = 7] IN [f EXCEPT ![2] = 8] # <<>> /\\ f = <<7, 0>>
+                    \\A g \\in {[Nested EXCEPT ![1][1] = 7]} : g[1] = <<7, 0>> /\\ g[2] = <<0, 0>>
+                    TRUE = LET f == [Nested EXCEPT ![1][1] = 7] IN [f EXCEPT ![2] = 8] # <<>> /\\ f[1] = <<7, 0>>
+                    ENABLED ([[i \\in 0..1 |-> FALSE] EXCEPT ![0] = TRUE][x] /\\ x' = 1)
+                    <<>> = [i \\in {j \\in Nat : FALSE} \\cap {} |-> x] /\\ Len(None) = 0""");
+        }
+
+        @Test
+        void theSubsetsOfAnEmptySetCanBeEnumeratedTwiceAtOnce() throws IOException {
+            assertFacts("""
+                    TRUE = \\E a, b \\in SUBSET {} : a = b
+                    FALSE = \\A a, b \\in SUBSET {} : FALSE
+                    Cardinality({<<a, b>> : a, b \\in SUBSET {}}) = 1""");
+        }
+
+        @Test
+        void emptyPartsDecideAboutSets1407() throws IOException {
+            assertFacts("""
+                    [1..x -> {1}] = [1..x -> {2}]
+                    [1..x -> {1}] = [{} -> {}] /\\ [1..x -> Seq({1})] = [{} -> Seq({2})]
+                    [{1} -> 1..x] = [{2} -> {}]
+                    [{} -> 1..x] # [{1} -> 1..x] /\\ [{1} -> 1..x] # [{} -> 1..x]
+                    [{x} -> Nat \\ {0}] # [{1} -> Nat] /\\ [{x} -> {1}] # [{x} -> {2}]
+                    [{1} -> [a : 1..x]] = [{2} -> Nat \\X {}]
+                    [a : [1..x -> {1}]] = [a : [1..x -> {2}]]
+                    [1..x -> {1}] \\X {1} = [1..x -> {2}] \\X {1}
+                    SUBSET [1..x -> {1}] = SUBSET [1..x -> {2}]
+                    [a : 1..x] = [b : {}] /\\ (1..x) \\X {1} = {2} \\X {}
+                    IsFiniteSet([1..x -> Nat]) /\\ IsFiniteSet([Nat -> 1..x]) /\\ IsFiniteSet([Nat -> {x}])
+                    IsFiniteSet([a : Nat, b : 1..x]) /\\ IsFiniteSet(Nat \\X (1..x)) /\\ IsFiniteSet(Seq(1..x))
+                    ~IsFiniteSet([{x} -> Nat]) /\\ ~IsFiniteSet(Nat \\X {x}) /\\ ~IsFiniteSet(Seq({x}))""");
+        }
+
+        @Test
+        void intervalsEndAtTheEndsOfTheIntegers1433() throws IOException {
+            assertFacts("""
+                    Top \\subseteq {Max - 1, Max} /\\ Top \\in SUBSET Nat
+                    (\\A i \\in Top : i > 0) /\\ ~(\\E i \\in Top : i < 0)
+                    {i \\in Top : TRUE} = {Max - 1, Max} /\\ {i - 1 : i \\in Top} = {Max - 2, Max - 1}
+                    Top \\ {Max} = {Max - 1} /\\ Top \\cap {Max} = {Max} /\\ Top \\cup {1} = {1, Max - 1, Max}
+                    [i \\in Top |-> 0] = (Max :> 0) @@ ((Max - 1) :> 0)
+                    Cardinality({u \\in Top \\X Top : TRUE}) = 4 /\\ Cardinality(UNION {Top, Min..Min}) = 3
+                    Cardinality({<<x>>, Min :> 0, (-1) :> 0, <<x>>, 5 :> 0, Min :> 0}) = 4
+                    {<<x>>, Min :> 0, (-1) :> 0} = {(-1) :> 0, Min :> 0, <<x>>}
+                    (x - 1) \\div 2 = -1""");
+            assertStates(
+                    3,
+                    "x = 0 /\\ y \\in {{Max}, {Max - 1, Max}}",
+                    "x' = 0 /\\ \\E i \\in (Max - 1)..Max : y' \\in {i..Max, i..i}");
+        }
+
+        @Test
+        void divisionRoundsDownWithoutTheModuleIntegers() throws IOException {
+            String spec = "EXTENDS Naturals VARIABLE x Init == x = 0 Next == x' = x Inv == (x - 1) \\div 2 = x - 1";
+            assertVerdict(Verdict.VERIFIED, check(spec, "INIT Init NEXT Next INVARIANT Inv"));
+        }
+
+        private TlcResult temporal(String property) throws IOException {
+            return check(
+                    "VARIABLE x Spec == x = 0 /\\ [][x' \\in {0, 1}]_x Property == " + property,
+                    "SPECIFICATION Spec PROPERTY Property");
+        }
+
+        private void assertStates(int distinct, String initial, String next) throws IOException {
+            String spec = """
+                    EXTENDS Integers
+                    VARIABLES x, y
+                    Max == 2147483647
+                    Pick(u, v) == u \\in {1, 2} /\\ v \\in {1, 2} /\\ u = v
+                    Pass(u, v) == LET w == u IN Pick(w, v)
+                    Through(Op(_, _), u, v) == LET w == u IN Op(w, v)
+                    Tries(u, isSmall) == u \\in {3, 1, 2, 0} /\\ (IF isSmall THEN TRUE ELSE FALSE) /\\ isSmall
+                    Guarded(u) == Tries(u, u \\in 1..2)
+                    Changes(v, step) == v + 0 = 0 /\\ <<step>>_v
+                    Init == %s
+                    Next ==
+                    %s""";
+            TlcResult result = check(spec.formatted(initial, next), "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
+            assertVerdict(Verdict.VERIFIED, result);
+            assertEquals(distinct, result.distinct());
+        }
+
+        /** Each line is true. It mentions x, which is 0, so that TLC evaluates it during the search. */
+        void assertFacts(String facts) throws IOException {
+            StringBuilder spec = new StringBuilder("""
+                    EXTENDS Integers, Sequences, FiniteSets, TLC
+                    VARIABLES x, r, t
+                    I == INSTANCE Inner WITH p <- r, r <- t
+                    Init == x = 0 /\\ r = 0 /\\ t = 0
+                    Next == UNCHANGED <<x, r, t>>
+                    Max == 2147483647
+                    Min == -Max - 1
+                    Top == (Max - 1 + x)..Max
+                    \\* Recursive functions stay lazy.
+                    Lazy[i \\in 1..2] == IF i = 1 THEN x ELSE Lazy[1]
+                    Nested[i \\in 1..2] == IF i = 1 THEN <<x, x>> ELSE Nested[1]
+                    None[i \\in 2..x] == None[i]
+                    """);
+            StringBuilder configuration = new StringBuilder("INIT Init NEXT Next");
+            List<String> lines = facts.lines().toList();
+            for (int i = 0; i < lines.size(); i++) {
+                spec.append("Line%d == %s\n".formatted(i + 1, lines.get(i)));
+                configuration.append(" INVARIANT Line").append(i + 1);
+            }
+            assertVerdict(Verdict.VERIFIED, check(spec.toString(), configuration.toString()));
+        }
+
+        private TlcResult check(String spec, String configuration) throws IOException {
+            Files.writeString(folder.resolve("Case.tla"), "---- MODULE Case ----\n" + spec + "\n====\n");
+            Files.writeString(folder.resolve("Case.cfg"), configuration + "\n");
+            return check(model(folder, "Case"));
+        }
+
+        private static void assertVerdict(Verdict expected, TlcResult result) {
+            assertEquals(expected, result.verdict(), result.message());
+        }
+    }
+
+    public static Model model(Path folder, String name) {
+        Expectation none = Expectation.VERIFIED;
+        return ModelFile.readPlain(folder.resolve(name + ".cfg"), name, folder.resolve(name + ".tla"), none);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.quorate.harness.check;
+
+import dev.quorate.checker.check.Checks;
+import dev.quorate.checker.check.ModelOutcome;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.trace.Traces;
+import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.binding.Binding;
+import dev.quorate.harness.transition.ConformanceReport;
+import dev.quorate.harness.transition.StepChecker;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A model of a spec that a protocol is compared with. The protocol is a pure function, so the model may have millions of
+ * states. Create it with {@code Quorate.model}.
+ */
+public final class ProtocolModel {
+    /** Where the trace of a failed check is saved. */
+    private static final Path OUTPUT = Path.of("target");
+
+    private final Model model;
+
+    private ProtocolModel(Model model) {
+        this.model = model;
+    }
+
+    /** The model in a configuration file, such as {@code specs/relay/models/plain.cfg}. */
+    public static ProtocolModel of(Path configuration) {
+        return new ProtocolModel(ModelFile.read(configuration));
+    }
+
+    /**
+     * Checks every step of the protocol.
+     *
+     * @return what was checked
+     * @throws AssertionError if the protocol does something else than the spec, or the spec violates a property
+     */
+    public ConformanceReport isFollowedBy(Binding<?, ?, ?> protocol) {
+        // The spec may use those in the folders beside its own. They must not hide its own modules.
+        Path own = Catalog.folderOf(model.module());
+        List<Path> library =
+                new ArrayList<>(List.of(model.module().toAbsolutePath().getParent(), own));
+        library.addAll(new Catalog(own.getParent(), List.of()).library());
+        CodeChecks checks = new CodeChecks(new Checks(library, TlcOptions.DEFAULT, OUTPUT), new Traces(OUTPUT));
+        ModelOutcome outcome = checks.conform(model, new StepChecker(protocol, model), progress -> {});
+        if (outcome.status() != Status.OK) {
+            throw new AssertionError("\n" + String.join("\n", outcome.problems()));
+        }
+        return outcome.report(ConformanceReport.class).orElseThrow();
+    }
+}

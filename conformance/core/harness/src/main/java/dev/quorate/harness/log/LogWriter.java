@@ -1,0 +1,95 @@
+package dev.quorate.harness.log;
+
+import dev.quorate.checker.model.AtomicFile;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.core.NodeId;
+import dev.quorate.harness.binding.Binding;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * Writes a log file. Until the writer is closed, the log is in {@code FILE.partial}.
+ *
+ * @param <S> the state of one node
+ * @param <E> the events at a node
+ * @param <M> the messages
+ */
+public final class LogWriter<S, E, M> implements AutoCloseable {
+    private final Path file;
+    private final Writer out;
+    private final LogLines<S, E, M> lines;
+    private final Set<NodeId> started = new HashSet<>();
+
+    private LogWriter(Binding<S, E, M> binding, Path file, Writer out) {
+        this.file = file;
+        this.out = out;
+        lines = new LogLines<>(binding, 0);
+    }
+
+    /**
+     * Creates a log.
+     *
+     * @throws BadInputException if the file cannot be written
+     */
+    public static <S, E, M> LogWriter<S, E, M> open(Binding<S, E, M> binding, List<NodeId> nodes, Path file) {
+        try {
+            LogWriter<S, E, M> writer =
+                    new LogWriter<>(binding, file, Files.newBufferedWriter(AtomicFile.partial(file)));
+            writer.write(writer.lines.header(new LogHeader(binding.spec(), nodes, Map.of())));
+            return writer;
+        } catch (IOException e) {
+            throw new BadInputException(file + ": cannot write the log: " + e, e);
+        }
+    }
+
+    /** A cluster starts. After the first call, this begins a new run in the same log. */
+    public void init(Map<NodeId, S> initial) {
+        started.clear();
+        started.addAll(initial.keySet());
+        write(lines.init(initial));
+    }
+
+    /**
+     * An event has happened at a node.
+     *
+     * @param after the node's new state
+     * @param sent the messages that the node sends
+     * @param clock the vector clock of the event; may be empty in the log of a single process
+     */
+    public void event(NodeId node, E event, S after, Set<M> sent, Map<NodeId, Long> clock) {
+        if (!started.contains(node)) {
+            throw new IllegalStateException(node + " has an event before its initial state");
+        }
+        write(lines.event(node, event, after, sent, clock, OptionalLong.empty()));
+    }
+
+    @Override
+    public void close() {
+        try {
+            out.close();
+            AtomicFile.commit(file);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private void write(CharSequence line) {
+        try {
+            out.append(line);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private UncheckedIOException failure(IOException e) {
+        return new UncheckedIOException(file + ": cannot write the log: " + e.getMessage(), e);
+    }
+}

@@ -1,0 +1,84 @@
+package dev.quorate.harness.validation;
+
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.tlc.TlcLoader;
+import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.value.Value;
+import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.log.LogReader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Whether a log is a behaviour of its spec.
+ *
+ * @param status OK if the spec explains every line; UNDECIDED if too many states agree with the log, or time or memory
+ *     ran out
+ * @param files the log
+ * @param lines the number of lines in the log, without the header
+ * @param explained how many events from the start are a behaviour of the spec
+ * @param nodes the number of nodes in the cluster; 0 if the log does not say
+ * @param events the number of explained events for each action
+ * @param story why the next event is not explained, as a {@link dev.quorate.checker.verdict.Failure}, or why there is
+ *     no verdict; empty if all events are explained
+ * @param isDisabled whether the spec does not allow the next event at all, whatever comes of it
+ * @param time the wall-clock time
+ * @param cpu the processor time
+ */
+public record Validation(
+        Status status,
+        List<Path> files,
+        long lines,
+        long explained,
+        int nodes,
+        Map<String, Long> events,
+        List<String> story,
+        boolean isDisabled,
+        Duration time,
+        Duration cpu) {
+
+    /** The reason in a story if the spec allows no such event at all. */
+    public static final String DISABLED = "the spec does not enable this event here";
+
+    /** The arguments of {@link #of}, for a copy of TLC. */
+    public record Job(
+            List<Path> files, Map<String, Value> constants, List<Path> library, ValidationProgress progress) {}
+
+    /**
+     * Validates a log.
+     *
+     * @param files one file, or one for each process
+     * @param library the folders of the specs
+     * @throws BadInputException if the log is invalid or belongs to another spec, or if TLC cannot evaluate the trace
+     *     spec
+     */
+    public static Validation of(
+            String spec, List<Path> files, List<Path> library, TlcOptions options, Consumer<String> progress) {
+        return of(spec, Map.of(), files, library, options, progress);
+    }
+
+    /** The same with other values for some constants of the trace spec. */
+    public static Validation of(
+            String spec,
+            Map<String, Value> constants,
+            List<Path> files,
+            List<Path> library,
+            TlcOptions options,
+            Consumer<String> progress) {
+        try (LogReader first = LogReader.open(files.get(0), false)) {
+            if (!first.header().spec().equals(spec)) {
+                throw new BadInputException("%s:1: spec: expected \"%s\", found \"%s\""
+                        .formatted(files.get(0), spec, first.header().spec()));
+            }
+        }
+        ValidationProgress run = new ValidationProgress(files, progress);
+        return TlcLoader.run(
+                "dev.quorate.harness.isolated.TracedLog$Check",
+                new Job(files, constants, library, run),
+                options,
+                run::result);
+    }
+}

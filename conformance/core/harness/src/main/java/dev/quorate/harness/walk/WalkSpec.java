@@ -1,0 +1,78 @@
+package dev.quorate.harness.walk;
+
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Expectation;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.process.TlcRun;
+import dev.quorate.checker.tlc.TlcLoader;
+import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.trace.Trace;
+import dev.quorate.checker.verdict.Failure;
+import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.binding.Binding;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A spec without bounds, such as {@code WalkRaftComplete.tla}. It connects free walks and TLC in both directions. Unlike
+ * the trace spec for a log, it keeps the ghost variables and all guards, so TLC can check the spec's own properties.
+ *
+ * @param library the folders of the specs
+ */
+public record WalkSpec(Model model, List<Path> library) {
+    /** The walk spec of a protocol, if there is one. */
+    public static Optional<WalkSpec> of(Binding<?, ?, ?> binding, List<Path> library) {
+        String name = "Walk" + binding.module();
+        return library.stream()
+                .map(folder -> folder.resolve(name + ".cfg"))
+                .filter(Files::exists)
+                .findFirst()
+                .map(file -> ModelFile.readPlain(
+                        file, binding.spec(), file.resolveSibling(name + ".tla"), Expectation.VERIFIED))
+                .map(model -> new WalkSpec(model, library));
+    }
+
+    /**
+     * What TLC says about a walk.
+     *
+     * @param violated the spec's properties that a step violates. If there are any, the spec allows all steps up to it
+     * @param problem why the walk is not a safe behaviour of the spec, or why there is no verdict
+     */
+    public record Answer(Status status, List<String> violated, Optional<Failure> problem) {}
+
+    /** The arguments of {@link #follow}, for a copy of TLC. */
+    public record Job(String module, String configuration, List<Path> library, Trace trace) {}
+
+    /**
+     * Lets TLC take the steps of a walk, compare each state, and check each property.
+     *
+     * @throws BadInputException if TLC cannot read the spec
+     */
+    public Answer follow(Walk<?, ?, ?> walk) {
+        Trace trace = walk.trace();
+        String text = ModelFile.withValues(model.text(), trace.header().constants());
+        return TlcLoader.run(
+                "dev.quorate.harness.isolated.WalkCheck",
+                new Job(model.name(), text, library, trace),
+                TlcOptions.DEFAULT,
+                why -> new Answer(Status.UNDECIDED, List.of(), Optional.of(Failure.error(why))));
+    }
+
+    /**
+     * Runs TLC's own simulation mode, which checks each property in each state.
+     *
+     * @param depth the number of states in each behaviour
+     * @param each receives the behaviours that TLC has completed
+     * @return a violation, if TLC stops early because of one. Samples verify nothing, so otherwise it is undecided
+     */
+    public TlcResult simulate(long seed, int behaviours, int depth, Consumer<Trace> each) {
+        return new TlcRun(model, library, TlcOptions.DEFAULT.withWorkers(1))
+                .simulate(
+                        seed, behaviours, depth, states -> each.accept(Trace.of(model, "A random behaviour", states)));
+    }
+}

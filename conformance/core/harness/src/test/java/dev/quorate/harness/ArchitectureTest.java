@@ -1,0 +1,25 @@
+package dev.quorate.harness;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+
+/** The harness reaches TLC only through the checker. */
+@AnalyzeClasses(packages = "dev.quorate.harness", importOptions = ImportOption.DoNotIncludeTests.class)
+class ArchitectureTest {
+    @ArchTest
+    static final ArchRule NOTHING_USES_TLC =
+            noClasses().should().dependOnClassesThat().resideInAnyPackage("tlc2..", "tla2sany..", "util..");
+
+    /** Any other class would get the JVM's own TLC, without our corrections. */
+    @ArchTest
+    static final ArchRule ONLY_ISOLATED_CLASSES_USE_ISOLATED_ONES = noClasses()
+            .that()
+            .resideOutsideOfPackage("..isolated..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("..isolated..");
+}

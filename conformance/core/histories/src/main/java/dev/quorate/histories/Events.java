@@ -1,0 +1,77 @@
+package dev.quorate.histories;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Collects the events that a file reader finds, and builds the history from them. */
+final class Events {
+    private final String name;
+    private final History.Builder builder;
+    private int skipped;
+    private boolean any;
+
+    Events(String name) {
+        this.name = name;
+        builder = new History.Builder(name);
+    }
+
+    /** One event. The value is nil if the event has none, or if its value does not matter. */
+    record Event(long process, String type, String function, Optional<Datum> key, Datum value, OptionalLong version) {}
+
+    /** Whether the value of such an event matters. In a failure it is only the reason. */
+    static boolean hasValue(String type) {
+        return type.equals("invoke") || type.equals("ok");
+    }
+
+    void add(int line, Event event) {
+        any = true;
+        builder.at(line);
+        if (event.type.equals("invoke")) {
+            builder.invoke(event.process, event.function, event.key, event.value);
+            return;
+        }
+        builder.openFunction(event.process)
+                .filter(called -> !called.equals(event.function))
+                .ifPresent(called -> {
+                    throw wrong(
+                            line,
+                            "expected a response to the " + called + " of process " + event.process
+                                    + ", found a response to " + event.function);
+                });
+        builder.end(
+                event.process,
+                switch (event.type) {
+                    case "ok" -> Outcome.OK;
+                    case "fail" -> Outcome.FAIL;
+                    case "info" -> Outcome.INFO;
+                    default -> throw wrong(line, "expected invoke, ok, fail or info, found " + event.type);
+                },
+                event.value,
+                event.version);
+    }
+
+    /** Notes an event of a process that is not a client. It is usually a fault that Jepsen's nemesis has caused. */
+    void fault(int line, String function, Object value) {
+        skipped++;
+        builder.at(line).fault(function, value == null ? "" : shortened(value));
+    }
+
+    History history() {
+        if (!any) {
+            throw new InvalidHistoryException(
+                    name + ": expected operations of clients (processes with a numeric id), found "
+                            + (skipped == 0 ? "none" : "only %,d events of other processes".formatted(skipped)));
+        }
+        return builder.build();
+    }
+
+    InvalidHistoryException wrong(int line, String what) {
+        return new InvalidHistoryException(name + ":" + line + ": " + what);
+    }
+
+    /** The beginning of a value, short enough for a message. */
+    static String shortened(Object found) {
+        String text = String.valueOf(found);
+        return text.length() > 60 ? text.substring(0, 60) + "…" : text;
+    }
+}

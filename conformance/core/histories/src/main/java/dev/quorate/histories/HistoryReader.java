@@ -1,0 +1,80 @@
+package dev.quorate.histories;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Reads histories from files. It reads one event at a time and keeps only the operations, so large files are fine. */
+public final class HistoryReader {
+    // The first event may follow a long preamble of blank lines, but not one longer than this.
+    private static final int BEGINNING = 8192;
+
+    private HistoryReader() {}
+
+    /**
+     * Reads a history.
+     *
+     * @param format the file format; if empty, it is detected from the beginning of the file
+     * @throws InvalidHistoryException if the file is not a valid history; the message has the line and what was
+     *     expected there
+     */
+    public static History read(Path file, Optional<Format> format) {
+        if (!Files.isRegularFile(file)) {
+            throw new InvalidHistoryException(file + ": there is no such file");
+        }
+        try (BufferedReader reader = Files.newBufferedReader(file)) {
+            return read(reader, file.toString(), format);
+        } catch (CharacterCodingException e) {
+            throw new InvalidHistoryException(file + ": expected text in UTF-8, found invalid bytes", e);
+        } catch (IOException e) {
+            throw new InvalidHistoryException(file + ": cannot read the file: " + e.getMessage(), e);
+        }
+    }
+
+    /** Reads a history from a text. Messages call it {@code name}. */
+    public static History parse(String text, String name, Optional<Format> format) {
+        try {
+            return read(new BufferedReader(new StringReader(text)), name, format);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static History read(BufferedReader reader, String name, Optional<Format> given) throws IOException {
+        String beginning = beginning(reader);
+        if (beginning.isBlank()) {
+            throw new InvalidHistoryException(name + ": expected a history, found an empty file");
+        }
+        Events events = new Events(name);
+        switch (given.orElseGet(() -> Format.of(beginning))) {
+            case EDN -> new EdnEvents(reader, events).read();
+            case LOG -> new LogEvents(reader, events).read();
+            case JSON -> {
+                JsonEvents json = new JsonEvents(reader, events);
+                if (beginning.stripLeading().startsWith("[")) {
+                    json.readArray();
+                } else {
+                    json.readLines();
+                }
+            }
+        }
+        return events.history();
+    }
+
+    private static String beginning(Reader reader) throws IOException {
+        char[] buffer = new char[BEGINNING];
+        reader.mark(BEGINNING);
+        int length = 0;
+        for (int read = 0; read >= 0 && length < BEGINNING; length += Math.max(read, 0)) {
+            read = reader.read(buffer, length, BEGINNING - length);
+        }
+        reader.reset();
+        return new String(buffer, 0, length);
+    }
+}

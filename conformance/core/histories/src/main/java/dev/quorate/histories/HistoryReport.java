@@ -1,0 +1,32 @@
+package dev.quorate.histories;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The result of checking a history.
+ *
+ * @param history the history
+ * @param model the model that it was checked against
+ * @param objects the result for each object
+ * @param time how long the check took
+ */
+public record HistoryReport(History history, ObjectModel<?> model, List<ObjectReport> objects, Duration time) {
+    public HistoryReport {
+        objects = List.copyOf(objects);
+    }
+
+    /** The objects that do not pass, or may not. Proven violations come first. */
+    public List<ObjectReport> wrong() {
+        return objects.stream()
+                .filter(object -> object.verdict() != Verdict.YES)
+                .sorted(Comparator.comparing(ObjectReport::verdict))
+                .toList();
+    }
+
+    /** The verdict for the whole history, which passes only if every object does. */
+    public Verdict verdict() {
+        return objects.stream().map(ObjectReport::verdict).reduce(Verdict.YES, Verdict::and);
+    }
+}

@@ -1,0 +1,17 @@
+package dev.quorate.histories;
+
+/** Whether a history passes the check. */
+public enum Verdict {
+    YES,
+    NO,
+    /** A limit was reached before there was an answer. */
+    UNKNOWN;
+
+    /** The verdict for two parts together: NO if one part fails. */
+    Verdict and(Verdict other) {
+        if (this == NO || other == NO) {
+            return NO;
+        }
+        return this == UNKNOWN || other == UNKNOWN ? UNKNOWN : YES;
+    }
+}

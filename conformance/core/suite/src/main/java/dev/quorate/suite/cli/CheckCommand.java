@@ -1,0 +1,108 @@
+package dev.quorate.suite.cli;
+
+import dev.quorate.checker.check.ModelOutcome;
+import dev.quorate.checker.check.ParallelTasks;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.tlc.TlcResult.Verdict;
+import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.check.CodeChecks;
+import dev.quorate.suite.report.Results;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Model-checks specs. */
+@Command(
+        name = "check",
+        mixinStandardHelpOptions = true,
+        description = "Compare a spec with its properties, in every state of a bounded model.",
+        footer = {
+            "",
+            "`quorate check DIR` checks all TLC configurations in a folder of your own",
+            "specs, `quorate check SPEC.tla ...` those of some modules, and",
+            "`quorate check FILE.cfg ...` single ones. Exit status: 0 if all results are as",
+            "recorded, or if nothing is recorded and no property is violated; 1 otherwise,",
+            "also for an error in evaluating a spec; 2 bad input, such as a spec that does",
+            "not parse; 3 undecided, because time or memory ran out."
+        })
+final class CheckCommand implements Callable<Integer>, ClaimDecider {
+    @Mixin
+    private Inputs inputs;
+
+    @ArgGroup(exclusive = false, heading = "%nFor DIR, a folder of specs that were written for plain TLC:%n")
+    private FolderOptions folder = new FolderOptions();
+
+    @Mixin
+    private ReportOption report;
+
+    @Option(names = "--write-traces", description = "Update the committed traces after a change of a spec.")
+    private boolean writeTraces;
+
+    @Mixin
+    private SparkSearches spark;
+
+    @Spec
+    private CommandSpec command;
+
+    private String extent = "";
+
+    @Override
+    public Integer call() {
+        inputs.json().check();
+        report.check();
+        spark.check(command);
+        if (!inputs.files().isEmpty()) {
+            UnusedOptions.refuse(command, "on a folder of specs", "--size", "--write-traces");
+            return spark.with(inputs, folder.isFresh(), () -> folder.check(inputs, report, spark));
+        }
+        folder.checkNotGiven(spark.isGiven());
+        Catalog catalog = inputs.catalog();
+        if (writeTraces) {
+            UnusedOptions.refuse(
+                    command, "with --write-traces", "--engine", "--json", "--output", "--report", "--shard", "--spark");
+            return new TraceWriter(inputs).run(catalog).exitStatus();
+        }
+        Console console = new Console();
+        List<Model> models = inputs.shard().of(inputs.models(catalog), console);
+        CodeChecks checks = new CodeChecks(spark.in(inputs.checks(catalog).together(models.size())), inputs.traces());
+        Results results = spark.with(
+                inputs,
+                folder.isFresh(),
+                () -> new ModelTasks(models, spark.noted(checks::check), console)
+                        .run(spark.isGiven() ? 1 : ParallelTasks.CORES));
+        inputs.json().write("check", results);
+        report.write(results, List.of(), Inputs.home(), inputs, console);
+        console.line("check: %s, %.1f s", results.asExpected("models"), results.seconds());
+        return results.status().exitStatus();
+    }
+
+    @Override
+    public String find(Consumer<String> progress) {
+        Catalog catalog = inputs.catalog();
+        List<Model> models = inputs.models(catalog);
+        if (models.size() != 1) {
+            throw new BadInputException("a claim must check exactly one model, found " + models.size());
+        }
+        ModelOutcome outcome = new CodeChecks(inputs.checks(catalog), inputs.traces()).check(models.get(0), progress);
+        if (outcome.result().verdict() == Verdict.VERIFIED) {
+            extent = String.format(Locale.ROOT, "%,d states", outcome.result().distinct());
+        }
+        return outcome.status() == Status.OK
+                ? models.get(0).expectation().toString()
+                : String.join("\n", outcome.problems());
+    }
+
+    @Override
+    public String extent() {
+        return extent;
+    }
+}

@@ -1,0 +1,131 @@
+package dev.quorate.suite.cli;
+
+import dev.quorate.checker.check.ParallelTasks;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.trace.Traces;
+import dev.quorate.checker.verdict.Result;
+import dev.quorate.harness.binding.Binding;
+import dev.quorate.harness.binding.MachineBinding;
+import dev.quorate.harness.check.CodeChecks;
+import dev.quorate.harness.transition.StepChecker;
+import dev.quorate.suite.report.ResultOf;
+import dev.quorate.suite.report.Results;
+import dev.quorate.suite.report.TextReport;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Checks Java code against every transition of its spec or against traces, or a log against its spec. */
+@Command(
+        name = "conform",
+        mixinStandardHelpOptions = true,
+        customSynopsis = {
+            "quorate conform [OPTIONS] [SPEC[/MODEL]...]",
+            "       quorate conform [--json FILE] TRACE...",
+            "       quorate conform [OPTIONS] SPEC LOG..."
+        },
+        description = "Compare Java code with its spec, step by step; or a log with its spec.",
+        footer = {
+            "",
+            "With specs or models: compares the Java code with every transition of the spec.",
+            "With traces, or folders of traces: checks that the Java code follows them.",
+            "With logs: checks that a running system has behaved as SPEC allows. Several",
+            "logs, one per process, are merged by their vector clocks.",
+            "Logs are always checked by the bundled TLC, not by that of --tla2tools."
+        })
+final class ConformCommand implements Callable<Integer> {
+    @Mixin
+    private Inputs inputs;
+
+    @Spec
+    private CommandSpec command;
+
+    @Override
+    public Integer call() {
+        inputs.json().check();
+        List<String> names = inputs.selectors();
+        List<Path> paths = names.stream().map(Path::of).toList();
+        if (names.size() > 1 && isName(names.get(0)) && !isName(names.get(1))) {
+            UnusedOptions.refuse(command, "with logs", "--size", "--output", "--workers", "--engine", "--shard");
+            UnusedOptions.refuse(
+                    command,
+                    "with logs, which only the bundled TLC can check. For more modules, use --library",
+                    "--tla2tools");
+            return Logs.check(names.get(0), paths.subList(1, paths.size()), inputs.run());
+        } else if (!names.isEmpty() && !isName(names.get(0))) {
+            UnusedOptions.allowOnly(command, "with traces", "--json");
+            return traces(paths);
+        }
+        return models();
+    }
+
+    /** Whether an argument names a spec or a model, and not a file. A spec goes before a folder of the same name. */
+    private boolean isName(String argument) {
+        return Files.exists(Path.of(argument))
+                ? Files.isDirectory(Path.of(argument))
+                        && inputs.catalog().specs().contains(argument)
+                : argument.matches("[\\w-]+(/[\\w-]+)?");
+    }
+
+    private int traces(List<Path> paths) {
+        Console console = new Console();
+        Results results = new Results();
+        for (Path file :
+                paths.stream().flatMap(path -> Traces.files(path).stream()).toList()) {
+            Result result = ResultOf.replay(file);
+            results.add(result);
+            console.print(result, 0);
+        }
+        inputs.json().write("conform", results);
+        console.line("conform: %s, %,d steps executed", results.asExpected("traces"), results.sum("steps"));
+        return results.status().exitStatus();
+    }
+
+    private int models() {
+        Catalog catalog = inputs.catalog();
+        List<Model> selected = inputs.models(catalog);
+        List<Model> models = selected.stream().filter(CodeChecks::canConform).toList();
+        if (models.isEmpty()) {
+            throw new BadInputException(reason(selected.get(0)));
+        }
+        Console console = new Console();
+        console.text("""
+                Comparing the Java code with each edge of the spec's state graph. Many edges share a local transition:
+                one event in one state of one node. At a disabled event, which the spec forbids, the code must do nothing.""");
+        CodeChecks checks = new CodeChecks(inputs.checks(catalog).together(models.size()), inputs.traces());
+        Results results =
+                new ModelTasks(inputs.shard().of(models, console), checks::conform, console).run(ParallelTasks.CORES);
+        inputs.json().write("conform", results);
+        console.line(
+                "conform: %d models, %s, %,d divergences, %.1f s",
+                results.where(result -> result.counts().containsKey("edges")).size(),
+                TextReport.transitions(results.sum("steps"), results.sum("edges"), results.sum("checkedEdges")),
+                results.sum("divergences"),
+                results.seconds());
+        return results.status().exitStatus();
+    }
+
+    /** Why code cannot be checked against a model. */
+    private static String reason(Model model) {
+        return StepChecker.bindingOf(model.spec()).isPresent()
+                ? model + ": code can only be checked against a model that expects no violation and is not marked"
+                        + " with @conform no; `quorate show` marks these with *"
+                : "there is no Java code for the spec \"%s\": no binding on the class path has this name. QUORATE_CLASSPATH"
+                                .formatted(model.spec())
+                        + " adds your classes to it, and META-INF/services/" + Binding.class.getName()
+                        + " must name your binding. The bindings found are for "
+                        + Stream.concat(
+                                        Binding.specs().stream(),
+                                        MachineBinding.all().stream().map(MachineBinding::spec))
+                                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,72 @@
+package dev.quorate.suite.cli;
+
+import dev.quorate.checker.verdict.Result;
+import dev.quorate.suite.report.TextReport;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/**
+ * Prints results and progress. On a terminal, progress is a single line that is overwritten. Elsewhere, it appears at
+ * most every 15 seconds.
+ */
+public final class Console {
+    private static final long PLAIN_INTERVAL_NANOS = 15_000_000_000L;
+
+    private static final String CLEAR = "\r\u001b[K";
+
+    // Set by the launcher, because java.io.Console detects terminals differently in each version of Java.
+    private static final boolean TERMINAL = Boolean.getBoolean("quorate.terminal");
+
+    private final PrintStream out = System.out;
+    private long lastPlain = System.nanoTime();
+    private boolean progressShown;
+
+    public synchronized void line(String format, Object... arguments) {
+        clear();
+        out.println(arguments.length == 0 ? format : String.format(Locale.ROOT, format, arguments));
+    }
+
+    /** Prints a line without formatting it. */
+    public synchronized void text(String text) {
+        line("%s", text);
+    }
+
+    /** Prints a result, with its name in a column of this width. */
+    public synchronized void print(Result result, int width) {
+        TextReport.lines(result, width).forEach(this::text);
+    }
+
+    /** The width of a column for the names of these things. */
+    public static <T> int width(List<T> things, Function<T, String> name) {
+        return things.stream().map(name).mapToInt(String::length).max().orElse(0);
+    }
+
+    public synchronized void progress(String text) {
+        if (TERMINAL) {
+            out.print(CLEAR + text);
+            out.flush();
+            progressShown = true;
+        } else if (System.nanoTime() - lastPlain > PLAIN_INTERVAL_NANOS) {
+            out.println("  " + text);
+            lastPlain = System.nanoTime();
+        }
+    }
+
+    /** Removes a progress line, so that an error message does not follow it. */
+    static void clearProgress() {
+        if (TERMINAL) {
+            System.out.print(CLEAR);
+            System.out.flush();
+        }
+    }
+
+    private void clear() {
+        if (progressShown) {
+            out.print(CLEAR);
+            progressShown = false;
+        }
+        lastPlain = System.nanoTime();
+    }
+}

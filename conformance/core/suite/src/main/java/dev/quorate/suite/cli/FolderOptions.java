@@ -1,0 +1,86 @@
+package dev.quorate.suite.cli;
+
+import dev.quorate.checker.check.Checks;
+import dev.quorate.checker.check.Engine;
+import dev.quorate.checker.check.ParallelTasks;
+import dev.quorate.checker.check.ResultCache;
+import dev.quorate.checker.folder.FolderChecks;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.verdict.Result;
+import dev.quorate.checker.verdict.Status;
+import dev.quorate.suite.report.Results;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options of {@code quorate check DIR}, which checks specs that were written for plain TLC. */
+final class FolderOptions {
+    @Option(names = "--recursive", description = "Also check the folders below.")
+    private boolean recursive;
+
+    @Option(
+            names = "--record",
+            description = "Write each result into its configuration, as comments. Later runs must find the same.")
+    private boolean record;
+
+    @Option(
+            names = "--fresh",
+            description = "Check all models again, even if nothing has changed since the last time."
+                    + " With --spark, discard checkpoints.")
+    private boolean fresh;
+
+    @Option(
+            names = "--tlc-exit",
+            hidden = true,
+            description = "Exit with the highest status that TLC has for any of the models: 0 verified, 10 assumption,"
+                    + " 11 deadlock, 12 safety, 13 liveness, 14 Assert, 75 or more other errors.")
+    private boolean tlcExit;
+
+    boolean isFresh() {
+        return fresh;
+    }
+
+    /** Reports these options if there is no folder. Quorate's own models state their results in comments. */
+    void checkNotGiven(boolean hasCheckpoints) {
+        if (recursive || record || (fresh && !hasCheckpoints) || tlcExit) {
+            throw new BadInputException("--recursive, --record, --fresh and --tlc-exit need a folder of specs, such as"
+                    + "  quorate check --record specs");
+        }
+    }
+
+    /** Checks a folder, prints the results, and returns the exit status. */
+    int check(Inputs inputs, ReportOption report, SparkSearches spark) {
+        Console console = new Console();
+        Checks given = spark.in(inputs.checks(inputs.run().home().library(), inputs.tlc()));
+        // With --engine tlc, one model after the other gets all cores. Otherwise each gets one worker, which finds the
+        // shortest counterexample.
+        boolean isShared = given.engine() == Engine.TLC;
+        Checks checks = isShared ? given : given.withOneWorker();
+        boolean isCacheUsed = !fresh && !tlcExit && !spark.isGiven() && checks.engine() == Engine.STEPS;
+        Path cached = inputs.output().resolve("checked");
+        FolderChecks specs = new FolderChecks(
+                inputs.files(), recursive, record, checks, own -> new ResultCache(cached, isCacheUsed, own));
+        Results results = new ModelTasks(inputs.shard().of(specs.models(), console), spark.noted(specs::check), console)
+                .run(isShared || spark.isGiven() ? 1 : ParallelTasks.CORES);
+        specs.skipped().forEach((name, why) -> console.line("%s is skipped: %s", name, why));
+        if (record) {
+            console.line("recorded in the configuration of each model that has a verdict");
+        }
+        inputs.json().write("check", results);
+        report.write(results, List.of(), Path.of(""), inputs, console);
+        console.line("check: %s, %.1f s", results.asExpected("models"), results.seconds());
+        return tlcExit
+                ? results.list().stream()
+                        .mapToInt(FolderOptions::tlcExitStatus)
+                        .max()
+                        .orElse(0)
+                : results.status().exitStatus();
+    }
+
+    /** TLC has no status for a time limit. */
+    private static int tlcExitStatus(Result result) {
+        return result.status() == Status.UNDECIDED || result.status() == Status.ENGINE_ERROR
+                ? result.status().exitStatus()
+                : Integer.parseInt(result.fact("tlcExitStatus"));
+    }
+}

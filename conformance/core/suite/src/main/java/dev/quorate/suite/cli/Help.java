@@ -1,0 +1,58 @@
+package dev.quorate.suite.cli;
+
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.ModelFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The list of all commands. It comes from the file {@code commands} of each module, so that the help need not build them.
+ *
+ * <p>A line of such a file has a group, a command and its description. A line that begins with {@code when} is only for
+ * the launcher: a regular expression for other command lines that need the module.
+ */
+public final class Help {
+    /** What a person wants to do. */
+    private static final List<String> GROUPS = List.of("Learn", "Check", "Run", "Develop");
+
+    private Help() {}
+
+    /** A command in the list. */
+    public record Entry(String group, String name, String description) {}
+
+    /** The commands of one module. */
+    public static List<Entry> of(Path module) {
+        Path file = module.resolve("commands");
+        return !Files.isRegularFile(file)
+                ? List.of()
+                : ModelFile.readText(file)
+                        .lines()
+                        .map(line -> line.split(" +", 3))
+                        .filter(words -> GROUPS.contains(words[0]))
+                        .map(words -> new Entry(words[0], words[1], words[2]))
+                        .toList();
+    }
+
+    /** The commands of a module and of those below it. */
+    static Stream<Entry> below(Path module) {
+        return !Files.exists(module.resolve("pom.xml"))
+                ? Stream.empty()
+                : Stream.concat(
+                        of(module).stream(), Catalog.list(module).stream().flatMap(Help::below));
+    }
+
+    static String text(List<Entry> entries) {
+        StringBuilder text = new StringBuilder();
+        for (String group : GROUPS) {
+            String lines = entries.stream()
+                    .filter(entry -> entry.group.equals(group))
+                    .map(entry -> "  %-10s%s%n".formatted(entry.name, entry.description))
+                    .collect(Collectors.joining());
+            text.append(lines.isEmpty() ? "" : "%n%s:%n%s".formatted(group, lines));
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,278 @@
+package dev.quorate.suite.cli;
+
+import dev.quorate.checker.model.AtomicFile;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.verdict.Result;
+import dev.quorate.checker.verdict.Result.Kind;
+import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.check.HistoryVerdicts;
+import dev.quorate.histories.Checker;
+import dev.quorate.histories.Consistency;
+import dev.quorate.histories.Datum;
+import dev.quorate.histories.Format;
+import dev.quorate.histories.History;
+import dev.quorate.histories.HistoryPage;
+import dev.quorate.histories.HistoryReader;
+import dev.quorate.histories.HistoryReport;
+import dev.quorate.histories.HistoryWriter;
+import dev.quorate.histories.InvalidHistoryException;
+import dev.quorate.histories.Models;
+import dev.quorate.histories.ObjectModel;
+import dev.quorate.histories.ObjectReport;
+import dev.quorate.histories.SearchLimits;
+import dev.quorate.histories.Verdict;
+import dev.quorate.suite.report.ResultOf;
+import dev.quorate.suite.report.Results;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Checks recorded histories for linearizability or sequential consistency. */
+@Command(
+        name = "history",
+        mixinStandardHelpOptions = true,
+        description = "Compare what clients saw with what one copy would answer: linearizability.")
+final class HistoryCommand implements Callable<Integer>, ClaimDecider {
+
+    /** A store may have thousands of keys, and a single bug may affect all of them. */
+    private static final int OBJECTS_SHOWN = 2;
+
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "A history, or a folder with only histories.")
+    private List<Path> paths;
+
+    @Option(
+            names = "--model",
+            paramLabel = "MODEL",
+            description = "Type of the object: register, cas-register, key-value or consensus."
+                    + " Default: the first of these that has all operations of the history."
+                    + " etcd or zookeeper: what clients of this service saw, with the events of their watches.")
+    private String model;
+
+    @Option(
+            names = "--initial",
+            paramLabel = "VALUE",
+            description = "Value that each register or key has at first, such as 0. Default: nil.")
+    private String initial;
+
+    @Option(
+            names = "--consistency",
+            defaultValue = "LINEARIZABLE",
+            description = "Required consistency: ${COMPLETION-CANDIDATES}. SEQUENTIAL needs a version in each answer."
+                    + " Default: ${DEFAULT-VALUE}.")
+    private Consistency consistency;
+
+    @Option(
+            names = "--format",
+            description = "File format: ${COMPLETION-CANDIDATES}. Default: detected from the first characters.")
+    private Format format;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            description = "Time limit for one history, such as 90s, 10m or 2h. Default: 60s.")
+    private String timeout;
+
+    @Option(
+            names = "--configurations",
+            hidden = true,
+            paramLabel = "N",
+            description = "Memory limit for one history: the number of configurations that the search remembers."
+                    + " Default: as many as fit into the heap.")
+    private Long configurations;
+
+    @Option(
+            names = "--failed-cas-compared",
+            description =
+                    "Check that every failed cas has found another value." + " Default: a cas may fail for any reason.")
+    private boolean failedCasCompared;
+
+    @Option(
+            names = "--save",
+            paramLabel = "DIR",
+            description = "Save a small part of each history that is not linearizable to this folder.")
+    private Path save;
+
+    @Option(
+            names = "--html",
+            paramLabel = "FILE",
+            description = "Write a page that shows the history in a browser: when each operation took effect, and the"
+                    + " one that fits nowhere. It needs no network.")
+    private Path html;
+
+    @Mixin
+    private JsonReport json;
+
+    @Spec
+    private CommandSpec command;
+
+    private final Console console = new Console();
+
+    @Override
+    public Integer call() {
+        json.check();
+        Inputs.checkOutput("--html", html, ".html", '<');
+        List<Path> files = paths.stream().flatMap(path -> files(path).stream()).toList();
+        if (model != null && services().containsKey(model)) {
+            UnusedOptions.allowOnly(command, "with --model " + model, "--model", "--json");
+            Results results = checkAll(files, services().get(model));
+            console.line(
+                    "history: %,d problems: %s",
+                    results.sum("problems"), results.status().word());
+            return results.status().exitStatus();
+        }
+        Checker checker = checker();
+        if (html != null && (files.size() > 1 || consistency != Consistency.LINEARIZABLE)) {
+            throw new BadInputException("--html shows one history that is checked for linearizability, found "
+                    + (files.size() > 1 ? files.size() + " histories" : "--consistency " + consistency));
+        }
+        if (save != null && consistency != Consistency.LINEARIZABLE) {
+            throw new BadInputException("--save has no effect with --consistency " + consistency);
+        }
+        Results results = checkAll(files, file -> check(file, checker));
+        int refused = results.count(Status.BAD_INPUT);
+        console.line(
+                "history: %,d histories, %,d operations, %,d %s, %,d not, %,d unknown%s, %.1f s",
+                results.size() - refused,
+                results.sum("operations"),
+                results.count(Status.OK),
+                consistency.adjective(),
+                results.count(Status.FAILED),
+                results.count(Status.UNDECIDED),
+                refused == 0 ? "" : ", %,d files refused".formatted(refused),
+                results.seconds());
+        return results.status().exitStatus();
+    }
+
+    /** Checks histories. If there are several, an invalid one does not keep the others from being checked. */
+    private Results checkAll(List<Path> files, Function<Path, Result> check) {
+        Results results = new Results();
+        for (Path file : files) {
+            console.progress(file.toString());
+            Result result;
+            try {
+                result = check.apply(file);
+            } catch (InvalidHistoryException e) {
+                if (files.size() == 1) {
+                    throw e;
+                }
+                result = new Result(
+                        Kind.HISTORY,
+                        "",
+                        file.toString(),
+                        Status.BAD_INPUT,
+                        0,
+                        Map.of(),
+                        Map.of(),
+                        List.of(e.getMessage()));
+            }
+            results.add(result);
+            console.print(result, 0);
+        }
+        json.write("history", results);
+        return results;
+    }
+
+    private Result check(Path file, Checker checker) {
+        HistoryReport report = checker.check(HistoryReader.read(file, Optional.ofNullable(format)));
+        List<String> notes = new ArrayList<>();
+        List<ObjectReport> wrong = report.wrong();
+        for (ObjectReport object : wrong.subList(0, Math.min(OBJECTS_SHOWN, wrong.size()))) {
+            notes.add(HistoryVerdicts.failure(object, consistency).toString());
+            if (save != null && object.verdict() == Verdict.NO) {
+                notes.add(save(file, report, object));
+            }
+        }
+        if (wrong.size() > OBJECTS_SHOWN) {
+            notes.add("and %,d more objects".formatted(wrong.size() - OBJECTS_SHOWN));
+        }
+        if (html != null) {
+            AtomicFile.write(html, HistoryPage.of(report));
+            notes.add(html + ": open it in a browser");
+        }
+        return ResultOf.history(report, consistency, notes);
+    }
+
+    private String save(Path history, HistoryReport report, ObjectReport object) {
+        String key = object.key().map(name -> "-" + name).orElse("").replaceAll("[^\\w.-]", "");
+        Path file = save.resolve(history.getFileName() + key + ".jsonl");
+        History small = Checker.smallest(report, object);
+        HistoryWriter.write(small, file);
+        return "saved a part with %,d operations, which is not linearizable either: %s"
+                .formatted(small.operations().size(), file);
+    }
+
+    private Checker checker() {
+        return new Checker(
+                Optional.ofNullable(model).map(HistoryCommand::model),
+                consistency,
+                limits(),
+                failedCasCompared,
+                Optional.ofNullable(initial).map(Datum::parse));
+    }
+
+    @Override
+    public String find(Consumer<String> progress) {
+        if (paths.size() != 1) {
+            throw new BadInputException("expected one history, found " + paths.size());
+        }
+        Path file = Files.exists(paths.get(0)) ? paths.get(0) : Inputs.home().resolve(paths.get(0));
+        HistoryReport report = checker().check(HistoryReader.read(file, Optional.ofNullable(format)));
+        return (report.verdict() == Verdict.YES ? "" : report.verdict() == Verdict.NO ? "not " : "not known to be ")
+                + consistency.adjective();
+    }
+
+    private SearchLimits limits() {
+        if (configurations != null) {
+            BadInputException.checkRange("--configurations", configurations, 1, Long.MAX_VALUE);
+        }
+        SearchLimits standard = SearchLimits.standard();
+        return new SearchLimits(
+                timeout == null ? standard.time() : TlcInputs.duration("--timeout", timeout),
+                configurations == null ? standard.configurations() : configurations);
+    }
+
+    private static ObjectModel<?> model(String name) {
+        BadInputException.checkOneOf(
+                "--model",
+                name,
+                Stream.concat(Models.ALL.stream().map(ObjectModel::name), services().keySet().stream())
+                        .toList());
+        return Models.named(name).orElseThrow();
+    }
+
+    private static List<Path> files(Path path) {
+        if (!Files.isDirectory(path)) {
+            return List.of(path);
+        }
+        try (Stream<Path> entries = Files.list(path)) {
+            List<Path> files = entries.filter(Files::isRegularFile).sorted().toList();
+            if (files.isEmpty()) {
+                throw new BadInputException(path + ": this folder contains no files");
+            }
+            return files;
+        } catch (IOException e) {
+            throw new BadInputException(path + ": cannot list this folder: " + e.getMessage(), e);
+        }
+    }
+
+    private static Map<String, Function<Path, Result>> services() {
+        Map<String, Function<Path, Result>> all = new TreeMap<>();
+        Part.all().forEach(part -> all.putAll(part.historyModels()));
+        return all;
+    }
+}

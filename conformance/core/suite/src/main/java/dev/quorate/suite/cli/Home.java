@@ -1,0 +1,54 @@
+package dev.quorate.suite.cli;
+
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Library;
+import dev.quorate.checker.trace.Traces;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options that say where the specs, their libraries, the traces and the claims are. */
+public final class Home {
+    @Option(
+            names = "--home",
+            paramLabel = "DIR",
+            description = "Folder that contains specs/ and traces/. Default: Quorate's own.")
+    private Path folder;
+
+    @Option(
+            names = "--library",
+            paramLabel = "PATH",
+            description = "A folder or jar with more modules, or several as in a class path. May be repeated.")
+    private List<String> library = List.of();
+
+    boolean isGiven() {
+        return folder != null;
+    }
+
+    Path folder() {
+        return isGiven() ? folder : Inputs.home();
+    }
+
+    Path specs() {
+        return folder().resolve("specs");
+    }
+
+    public Catalog catalog() {
+        return Catalog.read(specs(), library());
+    }
+
+    List<Path> library() {
+        return library.stream()
+                .flatMap(list -> Library.split(list).stream())
+                .map(entry -> Library.checked("--library", entry))
+                .toList();
+    }
+
+    Traces traces() {
+        return new Traces(folder().resolve("traces"));
+    }
+
+    Path claims() {
+        return specs().resolve("claims.yaml");
+    }
+}

@@ -1,0 +1,185 @@
+package dev.quorate.suite.cli;
+
+import dev.quorate.checker.check.Checks;
+import dev.quorate.checker.check.Engine;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.Project;
+import dev.quorate.checker.model.Size;
+import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.trace.Traces;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalInt;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The options of every command that checks models: which models to check, and how to run TLC. */
+public final class Inputs {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    @Mixin
+    private TlcInputs run;
+
+    @Parameters(
+            paramLabel = "SPEC[/MODEL]",
+            description = "A spec, with those that extend it (raft-complete extends raft), or one model. Default: all.")
+    private List<String> selectors = List.of();
+
+    @Option(
+            names = "--size",
+            defaultValue = "SMALL",
+            description = "Largest size of models to check: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
+    private Size size;
+
+    @Option(
+            names = "--output",
+            paramLabel = "DIR",
+            description = "Folder for cached results and the traces of failed checks."
+                    + " Default: target/ of a clone; ~/.cache/quorate of a release.")
+    private Path output = ownOutput();
+
+    @Option(
+            names = "--workers",
+            paramLabel = "N",
+            description = "Number of threads for each model. Default: the models that run at a time share the cores.")
+    private Integer workers;
+
+    @Option(
+            names = "--engine",
+            paramLabel = "NAME",
+            defaultValue = "steps",
+            description = "steps: Quorate's engine, which evaluates each local step once. tlc: TLC alone."
+                    + " both: both, and their results must be equal."
+                    + " Default: ${DEFAULT-VALUE}.")
+    private Engine engine;
+
+    @Option(
+            names = "--shard",
+            paramLabel = "K/N",
+            description = "Check only one of N shares of the models, such as 3/8. For N jobs of a CI run.")
+    private String shard;
+
+    /** The folder of the launcher {@code ./quorate}, which contains the specs and traces. */
+    public static Path home() {
+        return Path.of(System.getProperty("quorate.home", "."));
+    }
+
+    /** Where commands write files if the user names no place: a folder that may be written, unlike that of a release. */
+    public static Path ownOutput() {
+        String folder = System.getProperty("quorate.output");
+        return folder == null ? home().resolve("target") : Path.of(folder);
+    }
+
+    /** Reports an output file that is a folder, or whose folder does not exist. */
+    static void checkFolder(String option, Path file) {
+        if (file != null && Files.isDirectory(file)) {
+            throw new BadInputException(option + " " + file + ": this is a folder; name a file in it");
+        } else if (file != null && !Files.isDirectory(file.toAbsolutePath().getParent())) {
+            throw new BadInputException(option + " " + file + ": there is no such folder");
+        }
+    }
+
+    /**
+     * Also reports an output file that would replace a file of another kind. That happens if somebody forgets its name,
+     * as in {@code --html one.txt two.txt}.
+     *
+     * @param suffix the end of the name of such an output
+     * @param first its first byte, by which an earlier output with any name is recognized
+     */
+    static void checkOutput(String option, Path file, String suffix, char first) {
+        checkFolder(option, file);
+        if (file == null || file.toString().endsWith(suffix) || !Files.isRegularFile(file)) {
+            return;
+        }
+        try (InputStream old = Files.newInputStream(file)) {
+            int found = old.read();
+            if (found >= 0 && found != first) {
+                throw new BadInputException(
+                        option + " would replace " + file + "; name the file to write first, such as out" + suffix);
+            }
+        } catch (IOException e) {
+            throw new BadInputException(option + " " + file + ": cannot read this file; name another one", e);
+        }
+    }
+
+    Catalog catalog() {
+        return run.home().catalog();
+    }
+
+    /** The folders, configuration files and modules to check. If empty, Quorate's own specs are checked. */
+    List<Path> files() {
+        boolean areFiles = !run.home().isGiven()
+                && selectors().stream()
+                        .allMatch(name -> name.matches(".*\\.(cfg|tla)") || Files.isDirectory(Path.of(name)));
+        return areFiles ? selectors.stream().map(Path::of).toList() : List.of();
+    }
+
+    TlcInputs run() {
+        return run;
+    }
+
+    Size size() {
+        return size;
+    }
+
+    /** An empty word, such as that of an unset variable, would mean the current folder. */
+    List<String> selectors() {
+        if (selectors.contains("")) {
+            throw new BadInputException("an argument is empty; expected a spec, a model or a file");
+        }
+        return selectors;
+    }
+
+    List<Model> models(Catalog catalog) {
+        return catalog.select(selectors, size);
+    }
+
+    Shard shard() {
+        return shard == null ? Shard.WHOLE : Shard.parse(shard);
+    }
+
+    Checks checks(Catalog catalog) {
+        return checks(catalog.library(), tlc()).in(Project.around(catalog.root()));
+    }
+
+    Checks checks(List<Path> library, TlcOptions tlc) {
+        if (!tlc.jars().isEmpty() && engine != Engine.TLC) {
+            UnusedOptions.refuse(command, "with --tla2tools, because the engine needs the bundled TLC", "--engine");
+        }
+        Checks checks = new Checks(library, tlc, output, engine);
+        if (engine == Engine.BOTH) {
+            UnusedOptions.refuse(command, "with --engine both, which compares the searches of one worker", "--workers");
+            return checks.byBoth();
+        }
+        return checks;
+    }
+
+    Path output() {
+        return output;
+    }
+
+    Traces traces() {
+        return run.home().traces();
+    }
+
+    JsonReport json() {
+        return run.json();
+    }
+
+    TlcOptions tlc() {
+        if (workers == null) {
+            return run.tlc(OptionalInt.empty());
+        }
+        BadInputException.checkRange("--workers", workers, 1, Long.MAX_VALUE);
+        return run.tlc(OptionalInt.of(workers));
+    }
+}

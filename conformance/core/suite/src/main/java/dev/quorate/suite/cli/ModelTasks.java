@@ -1,0 +1,63 @@
+package dev.quorate.suite.cli;
+
+import dev.quorate.checker.check.ModelOutcome;
+import dev.quorate.checker.check.ParallelTasks;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.verdict.Result;
+import dev.quorate.suite.report.ResultOf;
+import dev.quorate.suite.report.Results;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/** Checks models, and shows the progress with an estimate of the time that is left. */
+final class ModelTasks {
+    private final List<Model> models;
+    private final BiFunction<Model, Consumer<String>, ModelOutcome> check;
+    private final Console console;
+    private final long start = System.nanoTime();
+
+    /** The amount of work that is done, estimated from the number of states of each model. */
+    private final AtomicLong done = new AtomicLong();
+
+    ModelTasks(List<Model> models, BiFunction<Model, Consumer<String>, ModelOutcome> check, Console console) {
+        this.models = models;
+        this.check = check;
+        this.console = console;
+    }
+
+    /** Checks all models, at most this many at a time, and prints a row for each. */
+    Results run(int atOnce) {
+        Results results = new Results();
+        int width = Console.width(models, Model::id);
+        ParallelTasks.run(atOnce, ParallelTasks.longestFirst(models), this::check, result -> {
+            results.add(result);
+            console.print(result, width);
+        });
+        return results;
+    }
+
+    /** Checks one model. Several threads may do this at once. */
+    Result check(Model model) {
+        console.progress(left() + model.id());
+        ModelOutcome outcome = check.apply(model, line -> console.progress(left() + model.id() + ": " + line));
+        done.addAndGet(workOf(model));
+        return ResultOf.model(outcome);
+    }
+
+    /** About the time that a model takes, in states. */
+    static long workOf(Model model) {
+        return 2_000 + model.expectation().distinct().orElse(0);
+    }
+
+    private String left() {
+        long seconds = (System.nanoTime() - start) / 1_000_000_000L;
+        boolean isKnown =
+                models.stream().allMatch(model -> model.expectation().distinct().isPresent());
+        long work = models.stream().mapToLong(ModelTasks::workOf).sum();
+        return !isKnown || done.get() == 0 || seconds < 5
+                ? ""
+                : "about %d s left; ".formatted(seconds * (work - done.get()) / done.get());
+    }
+}

@@ -1,0 +1,241 @@
+package dev.quorate.suite.cli;
+
+import dev.quorate.checker.model.AtomicFile;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.Similar;
+import dev.quorate.checker.model.Size;
+import dev.quorate.checker.trace.Itf;
+import dev.quorate.checker.trace.Trace;
+import dev.quorate.checker.trace.Traces;
+import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.page.Sources;
+import dev.quorate.harness.page.TracePage;
+import dev.quorate.harness.trace.Delays;
+import dev.quorate.harness.trace.FlowFigure;
+import dev.quorate.harness.trace.Narrative;
+import dev.quorate.suite.puzzles.Puzzle;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Lists models and traces, draws a trace in the terminal or on a page, or plays a scenario. */
+@Command(
+        name = "show",
+        mixinStandardHelpOptions = true,
+        description = "List the models and traces, draw a trace, or play a scenario.",
+        footer = {
+            "",
+            "Examples:",
+            "  quorate show raft                lists its models, traces and scenarios",
+            "  quorate show raft/figure-8       draws the nodes and messages of a trace",
+            "  quorate show --html figure-8.html raft-figure-8",
+            "                                   writes a page to step through; ? is its help",
+            "  quorate show raft-figure-8       plays a scenario on the Java code",
+            "Exit status 1 means that a scenario does not go as it expects, or as recorded.",
+            "traces/README.md describes their format."
+        })
+public final class ShowCommand implements Callable<Integer>, ClaimDecider {
+    @Parameters(
+            paramLabel = "NAME",
+            description = {
+                "A spec or a model. Default: list everything.",
+                "A trace: a file, or a committed one such as raft/split-vote. With --html, also a log, or a trace of"
+                        + " another tool in ITF or TLC's JSON.",
+                "A scenario: a file NAME.txt, a committed one such as raft-figure-8, or - for standard input.",
+                "A puzzle: a file NAME.txt, or a committed one such as any-log-wins."
+            })
+    private List<String> names = List.of();
+
+    @Option(names = "--cfg", description = "Print the configuration of one model, as plain TLC reads it.")
+    private boolean isConfiguration;
+
+    @Option(names = "--steps", description = "Print each step of a trace: what happens, what changes, what is sent.")
+    private boolean steps;
+
+    @Option(
+            names = "--html",
+            paramLabel = "FILE",
+            description = "Write a page that shows the traces or scenarios in a browser. It needs no network.")
+    private Path html;
+
+    @Option(
+            names = "--delays",
+            description = "Print only the number of message delays from a client's request until a node applies it.")
+    private boolean delays;
+
+    @ArgGroup(exclusive = false, heading = "%nFor scenarios:%n")
+    private Scenarios scenarios = new Scenarios();
+
+    @ArgGroup(exclusive = false, heading = "%nFor puzzles:%n")
+    private Puzzles puzzles = new Puzzles();
+
+    @Mixin
+    private Home home;
+
+    @Spec
+    private CommandSpec command;
+
+    @Override
+    public Integer call() {
+        Console console = new Console();
+        Inputs.checkOutput("--html", html, ".html", '<');
+        List<String> played =
+                names.stream().filter(name -> Scenarios.isScenario(name, home)).toList();
+        if (!played.isEmpty()
+                && names.stream()
+                        .anyMatch(name -> !played.contains(name) && trace(name).isPresent())) {
+            throw new BadInputException(played.get(0) + " is a scenario; show scenarios and traces separately");
+        }
+        if (isConfiguration) {
+            UnusedOptions.allowOnly(command, "with --cfg", "--home", "--cfg");
+            configuration().lines().forEach(console::text);
+        } else if (!names.isEmpty() && Puzzles.file(names.get(0), home).isPresent()) {
+            return puzzle(console).exitStatus();
+        } else if (!names.isEmpty() && Scenarios.isScenario(names.get(0), home)) {
+            UnusedOptions.refuse(command, "on a scenario", "--solution");
+            UnusedOptions.refuse(command, "on a scenario; --trace saves it as a trace", "--steps", "--delays");
+            return scenarios.play(names, html, home, console).exitStatus();
+        } else if (names.isEmpty()
+                || (trace(names.get(0)).isEmpty() && selectors().contains(names.get(0)))) {
+            UnusedOptions.allowOnly(command, "on a list; name a trace or a scenario", "--home");
+            Listing.print(names, home, console);
+        } else {
+            traces(console);
+        }
+        return 0;
+    }
+
+    private Status puzzle(Console console) {
+        UnusedOptions.allowOnly(command, "on a puzzle", "--home", "--solution", "--html");
+        Puzzle puzzle = Puzzles.read(names, home);
+        List<String> problems = puzzle.problems();
+        if (html == null) {
+            puzzles.print(puzzle, names.get(0), console);
+        } else {
+            UnusedOptions.refuse(command, "with --html; the page has a button for it", "--solution");
+            AtomicFile.write(html, puzzle.page(pages(), Inputs.home()));
+            console.line("%s: open it in a browser", html);
+        }
+        problems.forEach(System.err::println);
+        return problems.isEmpty() ? Status.OK : Status.FAILED;
+    }
+
+    private String configuration() {
+        List<Model> models = home.catalog().select(names, Size.LARGE);
+        if (models.size() != 1) {
+            throw new BadInputException("--cfg: expected one model, such as raft/forget-vote; found " + models.size());
+        }
+        return models.get(0).text();
+    }
+
+    private void traces(Console console) {
+        UnusedOptions.refuse(command, "on a trace", "--record", "--tlc", "--trace", "--solution");
+        if (html != null) {
+            UnusedOptions.refuse(command, "with --html", "--steps", "--delays");
+            write(console);
+        } else if (delays) {
+            UnusedOptions.refuse(command, "with --delays", "--steps");
+            Delays counted = counted();
+            console.line("%s: %s applies the request in state %d", words(counted), counted.node(), counted.state());
+        } else {
+            for (String name : names) {
+                Trace trace = Itf.read(file(name));
+                (steps ? Narrative.of(name, trace) : FlowFigure.of(name, trace)).forEach(console::text);
+            }
+        }
+    }
+
+    private void write(Console console) {
+        Map<String, Trace> traces = new LinkedHashMap<>();
+        Map<String, TracePage.Other> others = new LinkedHashMap<>();
+        for (String name : names) {
+            Path file = file(name);
+            Optional<String> other = ForeignTrace.read(file);
+            other.ifPresentOrElse(
+                    text -> others.put(name, new TracePage.Other(text, false)), () -> traces.put(name, Itf.read(file)));
+        }
+        AtomicFile.write(html, pages().of(traces, others));
+        console.line("%s: open it in a browser", html);
+    }
+
+    /** Pages with the text of Quorate's own specs and code, if there is a clone of the repository. */
+    public static TracePage pages() {
+        Path specs = Inputs.home().resolve("specs");
+        return new TracePage(new Sources(
+                Files.isDirectory(specs) ? Optional.of(Catalog.read(specs)) : Optional.empty(),
+                Inputs.home().resolve("impl/consensus/src/main/java")));
+    }
+
+    @Override
+    public String find(Consumer<String> progress) {
+        return words(counted());
+    }
+
+    private Delays counted() {
+        if (names.size() > 1) {
+            throw new BadInputException("--delays takes one trace, found " + names.size());
+        }
+        String name = names.get(0);
+        return Delays.of(Itf.read(file(name)), name);
+    }
+
+    private static String words(Delays counted) {
+        return counted.messages() + " message delays";
+    }
+
+    /** The file with this path, or else the committed trace with this name. */
+    private Optional<Path> trace(String name) {
+        return Stream.of(Path.of(name), home.traces().named(name))
+                .filter(file -> Files.exists(file) && !Files.isDirectory(file))
+                .findFirst();
+    }
+
+    private Path file(String name) {
+        return trace(name)
+                .orElseThrow(() -> new BadInputException(
+                        "there is no trace, scenario or spec " + name + similar(name) + "; `quorate show` lists them"));
+    }
+
+    /** The names of all specs and models. */
+    private List<String> selectors() {
+        if (!Files.isDirectory(home.specs())) {
+            return List.of();
+        }
+        return home.catalog().models().stream()
+                .flatMap(model -> Stream.of(model.spec(), model.id()))
+                .toList();
+    }
+
+    private String similar(String name) {
+        Traces traces = home.traces();
+        List<String> known = new ArrayList<>();
+        if (Files.isDirectory(traces.root())) {
+            traces.files().forEach(file -> known.add(traces.nameOf(file)));
+        }
+        known.addAll(Scenarios.names(home));
+        known.addAll(Puzzles.names(home));
+        known.addAll(selectors());
+        return Similar.to(
+                known.stream()
+                        .filter(each -> each.endsWith("/" + name))
+                        .findFirst()
+                        .orElse(name),
+                known);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.quorate.suite.cli;
+
+import dev.quorate.checker.check.Checks;
+import dev.quorate.checker.check.ModelOutcome;
+import dev.quorate.checker.engine.StepEngine;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.verdict.Status;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** The options of {@code quorate check --spark}. Without them, its methods change nothing. One model runs at a time. */
+final class SparkSearches {
+    private static final String ONE_MACHINE = "checked on one machine, not on Spark";
+
+    @Option(
+            names = "--spark",
+            paramLabel = "MASTER",
+            description = "Run on Apache Spark: 'local[2]' needs nothing installed; spark://HOST:7077 is a cluster.")
+    private String master;
+
+    @Option(
+            names = "--spark-conf",
+            paramLabel = "NAME=VALUE",
+            description = "A property of Spark, such as spark.executor.memory=8g. May be repeated.")
+    private Map<String, String> settings = new TreeMap<>();
+
+    @Option(
+            names = "--checkpoints",
+            paramLabel = "DIR",
+            description = "With --spark, the folder for the states, from which an interrupted search continues."
+                    + " All machines must see it: a shared path, or a URI such as hdfs://... Default: in --output.")
+    private String checkpoints;
+
+    private Function<StepEngine.Task, Distributor.Searched> cluster;
+
+    /** Where the current model was searched. */
+    private volatile String note;
+
+    boolean isGiven() {
+        return master != null;
+    }
+
+    /** Refuses options that would have no effect. */
+    void check(CommandSpec command) {
+        if (isGiven()) {
+            UnusedOptions.refuse(command, "with --spark", "--engine", "--workers", "--tla2tools");
+        } else {
+            UnusedOptions.refuse(command, "without --spark", "--spark-conf", "--checkpoints");
+        }
+    }
+
+    /** Does some work while the cluster is connected. */
+    <T> T with(Inputs inputs, boolean isFresh, Supplier<T> work) {
+        if (!isGiven()) {
+            return work.get();
+        }
+        String folder = checkpoints != null
+                ? checkpoints
+                : inputs.output().resolve("checkpoints").toString();
+        try (Distributor connected = ServiceLoader.load(
+                        Distributor.Provider.class, getClass().getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new BadInputException(
+                        "--spark: needs conformance/spark on the class path. The launcher ./quorate puts it there."))
+                .open(master, settings)) {
+            cluster = task -> connected.search(task, folder, isFresh);
+            return work.get();
+        }
+    }
+
+    /** The same checks on the cluster. They work only inside {@link #with}. */
+    Checks in(Checks checks) {
+        return isGiven() ? checks.by(this::search) : checks;
+    }
+
+    private StepEngine.Answer search(StepEngine.Task task) {
+        note = "";
+        Distributor.Searched searched = cluster.apply(task);
+        if (searched.answer().isPresent()) {
+            note = searched.note();
+            return searched.answer().get();
+        }
+        note = ONE_MACHINE + (searched.note().isEmpty() ? "" : ": " + searched.note());
+        return StepEngine.check(task);
+    }
+
+    /** Adds to each outcome where the model was searched. */
+    BiFunction<Model, Consumer<String>, ModelOutcome> noted(BiFunction<Model, Consumer<String>, ModelOutcome> check) {
+        if (!isGiven()) {
+            return check;
+        }
+        return (model, progress) -> {
+            note = ONE_MACHINE;
+            // A model may be far too large for one machine, so the user should not learn this only at the end.
+            ModelOutcome outcome = check.apply(
+                    model,
+                    line -> progress.accept(
+                            note.isEmpty()
+                                    ? line
+                                    : line + "; " + note.lines().findFirst().orElse("")));
+            return note.isEmpty() || outcome.status() == Status.BAD_INPUT ? outcome : outcome.withNote(note);
+        };
+    }
+}

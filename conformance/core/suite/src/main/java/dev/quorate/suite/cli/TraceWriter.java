@@ -1,0 +1,107 @@
+package dev.quorate.suite.cli;
+
+import dev.quorate.checker.graph.Search;
+import dev.quorate.checker.graph.SpecSteps;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.process.TlcRun;
+import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.trace.Itf;
+import dev.quorate.checker.trace.Trace;
+import dev.quorate.checker.trace.Traces;
+import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.check.CodeChecks;
+import dev.quorate.harness.trace.CoverageTraces;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Updates the committed traces after a change of a spec. There are two kinds: the counterexample of each model that
+ * expects a violation, and the coverage traces of the models with the tag {@code @trace coverage}.
+ */
+final class TraceWriter {
+    private static final String COVERAGE = "coverage";
+
+    private final Inputs inputs;
+    private final Console console = new Console();
+
+    TraceWriter(Inputs inputs) {
+        this.inputs = inputs;
+    }
+
+    Status run(Catalog catalog) {
+        Status status = Status.OK;
+        Set<String> covered = new LinkedHashSet<>();
+        for (Model model : inputs.models(catalog)) {
+            if (model.expectation().violates().isPresent()) {
+                status = status.and(counterexample(catalog, model));
+            } else if (isForCoverage(model)) {
+                covered.add(model.spec());
+            }
+        }
+        covered.forEach(spec -> coverage(catalog, spec));
+        return status;
+    }
+
+    private static boolean isForCoverage(Model model) {
+        return model.trace().filter(COVERAGE::equals).isPresent();
+    }
+
+    /**
+     * Writes all coverage traces of a spec, even if the user has selected only one of its models. Each model adds
+     * traces only for the code that the models before it could not reach.
+     */
+    private void coverage(Catalog catalog, String spec) {
+        List<Model> models = catalog.models().stream()
+                .filter(model -> model.spec().equals(spec))
+                .filter(TraceWriter::isForCoverage)
+                .toList();
+        empty(models.get(0));
+        BitSet covered = new BitSet();
+        models.forEach(model -> coverage(catalog, model, covered));
+    }
+
+    private void empty(Model model) {
+        Path folder = inputs.traces().coverageOf(model);
+        try {
+            if (Files.isDirectory(folder)) {
+                for (Path old : Traces.files(folder)) {
+                    Files.delete(old);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(folder + ": cannot delete the old traces: " + e.getMessage(), e);
+        }
+    }
+
+    private Status counterexample(Catalog catalog, Model model) {
+        TlcResult result = new TlcRun(model, catalog.library(), inputs.tlc()).run();
+        if (!result.property().equals(model.expectation().violates())) {
+            console.line(
+                    "%s: expected %s; TLC found %s %s", model, model.expectation(), result.verdict(), result.message());
+            return Status.FAILED;
+        }
+        write(CodeChecks.traceOf(model, result), inputs.traces().fileOf(model));
+        return Status.OK;
+    }
+
+    private void coverage(Catalog catalog, Model model, BitSet covered) {
+        Search search = inputs.checks(catalog).withOneWorker().steps(model, SpecSteps.Kind.PROTOCOL, console::progress);
+        List<Trace> traces = CoverageTraces.of(model, search, covered);
+        Path folder = inputs.traces().coverageOf(model);
+        for (int i = 0; i < traces.size(); i++) {
+            write(traces.get(i), folder.resolve("%s-%02d%s".formatted(model.name(), i + 1, Traces.SUFFIX)));
+        }
+    }
+
+    private void write(Trace trace, Path file) {
+        Itf.write(trace, file);
+        console.line("%s: %d states", file, trace.states().size());
+    }
+}

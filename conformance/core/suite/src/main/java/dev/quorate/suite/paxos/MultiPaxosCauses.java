@@ -1,0 +1,83 @@
+package dev.quorate.suite.paxos;
+
+import dev.quorate.harness.binding.ClusterStep;
+import dev.quorate.harness.binding.Simulation.Property;
+import dev.quorate.paxos.multi.complete.Event;
+import dev.quorate.paxos.multi.complete.Message;
+import dev.quorate.paxos.multi.complete.Node;
+import dev.quorate.paxos.multi.complete.Proposal;
+import dev.quorate.paxos.multi.complete.Reading;
+import dev.quorate.paxos.multi.complete.Role;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/** The properties of {@code MultiPaxosComplete.tla} that fail at the cause of a fault, before any harm. */
+final class MultiPaxosCauses {
+    private MultiPaxosCauses() {}
+
+    static <G> List<Property<Node, Event, G>> properties(int window) {
+        return List.of(
+                Property.inEveryStep("RoundsHaveBegun", MultiPaxosCauses::roundsHaveBegun),
+                Property.inEveryStep("PromisesAreTrue", MultiPaxosCauses::promisesAreTrue),
+                Property.invariant("TypeOK", m -> nodeOk(m.after(), window)),
+                Property.invariant(
+                        "CommitsAreAccepted", m -> m.nodes().stream().allMatch(s -> commitsAreAccepted(s, m))));
+    }
+
+    /** The limits of NodeOK on a log and on the fields of each role. */
+    private static boolean nodeOk(Node s, int window) {
+        long open = s.lastSlot() - s.commitIndex();
+        boolean leads = s.role() == Role.LEADER;
+        return open <= window
+                && s.log().stream().allMatch(proposal -> proposal.ballot() <= s.ballot())
+                && (s.role() == Role.FOLLOWER || !s.recovering())
+                && (s.role() == Role.CANDIDATE || s.adopted().isEmpty())
+                && (s.role() == Role.CANDIDATE
+                        || s.role() == Role.PRE_CANDIDATE
+                        || s.promises().isEmpty())
+                && s.acks().size() == (leads ? open : 0)
+                && s.floor() <= (leads ? s.lastSlot() : 0)
+                && (leads
+                        ? s.reading().confirmed() <= s.reading().round()
+                        : s.reading().equals(Reading.NONE));
+    }
+
+    private static boolean roundsHaveBegun(ClusterStep<Node, Event, ?> m) {
+        Reading reading = m.after().reading();
+        boolean isEarly = m.event() instanceof Event.Receive receive
+                && receive.message() instanceof Message.CommitReply reply
+                && m.after().role() == Role.LEADER
+                && reply.ballot() == m.after().ballot()
+                && reply.round() > reading.round();
+        return !isEarly && reading.acked().values().stream().allMatch(round -> round <= reading.round());
+    }
+
+    private static boolean promisesAreTrue(ClusterStep<Node, Event, ?> m) {
+        if (!(m.event() instanceof Event.Receive receive && receive.message() instanceof Message.Promise promise)) {
+            return true;
+        }
+        Node sender = m.state(promise.from());
+        return LongStream.rangeClosed(promise.firstOpenSlot(), sender.lastSlot())
+                .allMatch(slot -> {
+                    Proposal p = sender.proposalAt(slot);
+                    int i = Math.toIntExact(slot - promise.firstOpenSlot());
+                    return p.equals(Proposal.HOLE)
+                            || p.ballot() >= promise.ballot()
+                            || (i < promise.accepted().size()
+                                    && p.equals(promise.accepted().get(i)));
+                });
+    }
+
+    private static boolean commitsAreAccepted(Node leader, ClusterStep<Node, Event, ?> m) {
+        return leader.role() != Role.LEADER
+                || LongStream.rangeClosed(leader.snapshot().lastIndex() + 1, leader.commitIndex())
+                        .allMatch(slot -> {
+                            Proposal p = leader.proposalAt(slot);
+                            return p.ballot() != leader.ballot()
+                                    || m.isAtMajority(s -> s.proposalAt(slot).equals(p)
+                                            || slot <= s.snapshot().lastIndex()
+                                            || s.ballot() > p.ballot()
+                                            || s.recovering());
+                        });
+    }
+}

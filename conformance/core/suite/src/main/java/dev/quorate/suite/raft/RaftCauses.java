@@ -1,0 +1,121 @@
+package dev.quorate.suite.raft;
+
+import dev.quorate.core.NodeId;
+import dev.quorate.core.Sets;
+import dev.quorate.harness.binding.ClusterStep;
+import dev.quorate.harness.binding.LogView.Ghost;
+import dev.quorate.harness.binding.Simulation.Property;
+import dev.quorate.raft.complete.Configuration;
+import dev.quorate.raft.complete.Entry;
+import dev.quorate.raft.complete.Event;
+import dev.quorate.raft.complete.Log;
+import dev.quorate.raft.complete.Message;
+import dev.quorate.raft.complete.Node;
+import dev.quorate.raft.complete.RaftComplete;
+import dev.quorate.raft.complete.Role;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The properties of {@code RaftComplete.tla} and {@code RaftCauses.tla} that fail at the cause of a fault, before any harm. */
+final class RaftCauses {
+    private RaftCauses() {}
+
+    static List<Property<Node, Event, Ghost<Entry>>> properties(RaftComplete code, int window) {
+        return List.of(
+                Property.invariant("TypeOK", m -> nodeOk(m.node(), m.after())),
+                Property.step("RoundsStayInTerm", (before, event, after) -> roundsStayInTerm(code, before, event)),
+                Property.inEveryStep("VotesAreRemembered", RaftCauses::votesAreRemembered),
+                Property.invariant("MatchedAgrees", m -> m.nodes().stream().allMatch(s -> matchedAgrees(s, m))),
+                Property.invariant("OneChangeAtATime", RaftCauses::oneChangeAtATime),
+                Property.invariant("VotersHaveCaughtUp", m -> votersHaveCaughtUp(m, window)));
+    }
+
+    private static Configuration configuration(Node s) {
+        return s.log().configurationAt(s.log().lastIndex());
+    }
+
+    /** The part of NodeOK that Java's types do not ensure. */
+    private static boolean nodeOk(NodeId n, Node s) {
+        Node.Leading l = s.leading();
+        if (s.role() != Role.LEADER) {
+            return l.equals(Node.Leading.NOT)
+                    && (s.role() == Role.FOLLOWER
+                            ? s.votesGranted().isEmpty()
+                            : s.leader().isEmpty());
+        }
+        Set<NodeId> members = Sets.minus(configuration(s).members(), n);
+        return s.leader().equals(Optional.of(n))
+                && s.votesGranted().isEmpty()
+                && Stream.of(l.nextIndex(), l.matchIndex(), l.acked()).allMatch(each -> members.equals(each.keySet()))
+                && members.stream()
+                        .allMatch(p -> l.matchIndex().get(p) < l.nextIndex().get(p))
+                && members.containsAll(l.active())
+                && l.transferee()
+                        .map(p -> members.contains(p) && l.transferred())
+                        .orElse(true)
+                && Math.max(l.confirmed(), l.expired()) <= l.round();
+    }
+
+    /** A property does not see the messages of a step, so this one executes the step again. */
+    private static boolean roundsStayInTerm(RaftComplete code, Node before, Event event) {
+        if (!(event instanceof Event.Receive receive)) {
+            return true;
+        }
+        Optional<Long> asked = RaftLeases.round(receive.message());
+        return asked.isEmpty()
+                || code.step(before, event).messages().stream()
+                        .allMatch(sent -> !(sent instanceof Message.AppendEntriesReply reply)
+                                || reply.round() == 0
+                                || (reply.round() == asked.get()
+                                        && reply.term() == receive.message().term()));
+    }
+
+    private static boolean votesAreRemembered(ClusterStep<Node, Event, ?> m) {
+        return !(m.event() instanceof Event.Receive receive
+                        && receive.message() instanceof Message.RequestVoteReply vote)
+                || !vote.granted()
+                || m.state(vote.from()).currentTerm() != vote.term()
+                || m.state(vote.from()).votedFor().equals(Optional.of(vote.to()));
+    }
+
+    private static boolean matchedAgrees(Node s, ClusterStep<Node, Event, ?> m) {
+        return s.role() != Role.LEADER
+                || s.leading().matchIndex().entrySet().stream().allMatch(match -> {
+                    Node p = m.state(match.getKey());
+                    long i = match.getValue();
+                    return p.currentTerm() != s.currentTerm()
+                            || i
+                                    < Math.max(
+                                            s.log().snapshot().lastIndex(),
+                                            p.log().snapshot().lastIndex())
+                            || i > p.log().lastIndex()
+                            || (i <= s.log().lastIndex()
+                                    && p.log().termAt(i) == s.log().termAt(i));
+                });
+    }
+
+    private static boolean oneChangeAtATime(ClusterStep<Node, Event, Ghost<Entry>> m) {
+        Log log = m.after().log();
+        long change = log.lastChange(log.lastIndex());
+        return change == 0
+                || log.equals(m.before().log())
+                || (log.lastChange(change - 1) <= m.ghost().last()
+                        && m.ghost().committed().stream()
+                                .anyMatch(each -> each.entry().term() == log.termAt(change)));
+    }
+
+    private static boolean votersHaveCaughtUp(ClusterStep<Node, Event, ?> m, int window) {
+        Node s = m.before();
+        return s.role() != Role.LEADER
+                || m.after().role() != Role.LEADER
+                || Sets.difference(
+                                configuration(m.after()).voters(),
+                                configuration(s).voters())
+                        .stream()
+                        .map(m::state)
+                        .allMatch(p -> p.currentTerm() > s.currentTerm()
+                                || s.log().lastIndex() <= p.log().lastIndex() + window);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.quorate.suite.report;
+
+import dev.quorate.checker.model.AtomicFile;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.trace.Itf;
+import dev.quorate.checker.trace.Trace;
+import dev.quorate.checker.trace.Traces;
+import dev.quorate.checker.verdict.Result;
+import dev.quorate.checker.verdict.Result.Kind;
+import dev.quorate.harness.page.TracePage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Writes a report into a folder: {@code index.html}, a page for each trace, {@code junit.xml} and {@code quorate.sarif}.
+ */
+public final class ReportFolder {
+
+    private final Path folder;
+    private final TracePage pages;
+
+    /** The page that shows a trace, or how a check has failed. */
+    private final Map<Result, String> links = new HashMap<>();
+
+    private ReportFolder(Path folder, TracePage pages) {
+        this.folder = folder;
+        this.pages = pages;
+    }
+
+    /**
+     * Writes the report.
+     *
+     * @param failures the folder with the traces of failed checks
+     */
+    public static void write(Verification run, Path failures, TracePage pages, Path folder) {
+        ReportFolder report = new ReportFolder(folder, pages);
+        report.committed(run.results().of(Kind.TRACE));
+        Results failed = run.results().where(result -> !result.passed());
+        for (Result model : failed.of(Kind.MODEL).list()) {
+            report.failed(model, failures.resolve(model.id().replace('/', '-') + Traces.SUFFIX));
+        }
+        for (Result simulation : failed.of(Kind.SIMULATION).list()) {
+            report.failed(simulation, UnexplainedLog.file(failures, simulation.name()));
+        }
+        TracePage.sharedFiles().forEach(report::write);
+        report.write("index.html", new ReportIndex(run, report.links).page());
+        report.write("junit.xml", JUnitReport.of(run));
+        report.write("quorate.sarif", SarifReport.of(run));
+    }
+
+    /** A page for each committed trace. The many short traces that only cover the code share one for each spec. */
+    private void committed(Results replays) {
+        Map<String, Results> byPage =
+                replays.by(replay -> "traces/" + replay.id().replaceFirst("/coverage/.*", "/coverage") + ".html");
+        byPage.entrySet().parallelStream().forEach(page -> {
+            Map<String, Trace> traces = new LinkedHashMap<>();
+            page.getValue().list().forEach(replay -> traces.put(replay.id(), Itf.read(Path.of(replay.fact("file")))));
+            write(page.getKey(), pagesAt(page.getKey()).of(traces));
+        });
+        byPage.forEach((page, shown) -> shown.list().forEach(replay -> links.put(replay, page)));
+    }
+
+    /** A page for a counterexample, a divergence, or the log of a simulation that the spec does not explain. */
+    private void failed(Result result, Path file) {
+        // A file from an earlier run does not count, so the result must mention it.
+        boolean isMentioned = result.problems().stream()
+                .anyMatch(problem -> problem.contains(file.getFileName().toString()));
+        if (!isMentioned || !Files.isRegularFile(file)) {
+            return;
+        }
+        boolean isModel = result.kind() == Kind.MODEL;
+        String page = "failures/" + (isModel ? "" : "simulation/") + result.id() + ".html";
+        try {
+            write(
+                    page,
+                    isModel
+                            ? pagesAt(page).of(Map.of(result.id(), Itf.read(file)))
+                            : pagesAt(page)
+                                    .of(
+                                            Map.of(),
+                                            Map.of(
+                                                    "simulation of " + result.id(),
+                                                    new TracePage.Other(Files.readString(file), true))));
+            links.put(result, page);
+        } catch (BadInputException e) {
+            // A page needs the variable "event", which a spec without Java code may lack.
+        } catch (IOException e) {
+            throw new UncheckedIOException(file + ": cannot read the log: " + e.getMessage(), e);
+        }
+    }
+
+    /** There may be hundreds of pages, so they share their scripts. */
+    private TracePage pagesAt(String page) {
+        return pages.sharing("../".repeat(Path.of(page).getNameCount() - 1));
+    }
+
+    private void write(String name, String text) {
+        AtomicFile.write(folder.resolve(name), text);
+    }
+}

@@ -1,0 +1,76 @@
+package dev.quorate.suite.zab;
+
+import dev.quorate.core.NodeId;
+import dev.quorate.harness.binding.ClusterStep;
+import dev.quorate.harness.binding.Simulation.Property;
+import dev.quorate.zab.complete.Event;
+import dev.quorate.zab.complete.Learner;
+import dev.quorate.zab.complete.Message;
+import dev.quorate.zab.complete.Node;
+import dev.quorate.zab.complete.Phase;
+import dev.quorate.zab.complete.Stage;
+import java.util.List;
+import java.util.Optional;
+
+/** The properties of {@code ZabCompleteProperties.tla} that fail at the cause of a fault, before any harm. */
+final class ZabCauses {
+    private ZabCauses() {}
+
+    static <G> List<Property<Node, Event, G>> properties() {
+        return List.of(
+                Property.step(
+                        "InPlace",
+                        (before, event, after) ->
+                                !(event instanceof Event.Receive receive) || inPlace(before, receive.message())),
+                Property.invariant(
+                        "RoundsHaveBegun",
+                        m -> m.after().acked().values().stream()
+                                .allMatch(round -> round <= m.after().round())),
+                Property.invariant("TypeOK", m -> nodeOk(m.node(), m.after())),
+                Property.invariant(
+                        "AcknowledgedIsHeld", m -> m.nodes().stream().allMatch(s -> acknowledgedIsHeld(s, m))));
+    }
+
+    /** The part of NodeOK that Java's types do not ensure. */
+    private static boolean nodeOk(NodeId n, Node s) {
+        return s.currentEpoch() <= s.acceptedEpoch()
+                && s.leader().isEmpty() == (s.phase() == Phase.ELECTION)
+                && (s.leader().equals(Optional.of(n))
+                        || (s.newEpoch() == 0 && s.learners().isEmpty() && s.round() == 0))
+                && !s.learners().containsKey(n)
+                && s.learners().keySet().containsAll(s.acked().keySet())
+                && s.confirmed() <= s.round();
+    }
+
+    private static boolean inPlace(Node s, Message m) {
+        boolean follows = s.leader().equals(Optional.of(m.from()));
+        return switch (m.getClass().getSimpleName()) {
+            case "CEpoch" -> true;
+            case "NewEpoch" -> follows;
+            case "Diff", "Trunc", "Snap", "NewLeader", "CommitLeader" -> follows && s.phase() == Phase.SYNCHRONIZATION;
+            case "Propose" -> follows && (s.phase() == Phase.SYNCHRONIZATION || s.phase() == Phase.BROADCAST);
+            case "Commit", "Ping" -> follows && s.phase() == Phase.BROADCAST;
+            case "AckEpoch" -> isFrom(Stage.CONNECTED, s, m);
+            case "Continue" -> isFrom(Stage.SYNCHRONIZING, s, m) || isFrom(Stage.SYNCHRONIZED, s, m);
+            case "AckLeader" -> isFrom(Stage.SYNCHRONIZED, s, m);
+            case "Ack", "PingReply" -> isFrom(Stage.ACTIVE, s, m);
+            default -> false;
+        };
+    }
+
+    private static boolean isFrom(Stage stage, Node s, Message m) {
+        Learner sender = s.learners().get(m.from());
+        return s.leader().equals(Optional.of(m.to())) && sender != null && sender.stage() == stage;
+    }
+
+    private static boolean acknowledgedIsHeld(Node leader, ClusterStep<Node, Event, ?> m) {
+        return leader.learners().entrySet().stream().allMatch(each -> {
+            Node p = m.state(each.getKey());
+            return each.getValue().stage() != Stage.ACTIVE
+                    || p.replaced()
+                    || p.currentEpoch() > leader.newEpoch()
+                    || (p.currentEpoch() == leader.newEpoch()
+                            && !p.history().lastZxid().precedes(each.getValue().zxid()));
+        });
+    }
+}

@@ -1,0 +1,121 @@
+package dev.quorate.suite;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.quorate.checker.Repository;
+import dev.quorate.checker.check.ModelOutcome;
+import dev.quorate.checker.check.ParallelTasks;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.Size;
+import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.check.CodeChecks;
+import dev.quorate.harness.transition.StepChecker;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/** Checks every small and every medium model, and the Java code of its spec if there is any. */
+public class ModelsTest {
+    private final CodeChecks checks =
+            new CodeChecks(Repository.checks(TlcOptions.DEFAULT.withWorkers(1)), Repository.TRACES);
+
+    /** A part with bindings of its own checks their specs again, with the code. */
+    protected Set<String> specs() {
+        return Repository.CATALOG.specs();
+    }
+
+    @Tag("long")
+    @TestFactory
+    protected Stream<DynamicTest> everySmallModelHasItsExpectedResult() {
+        return haveTheirExpectedResults(Size.SMALL);
+    }
+
+    @Tag("full")
+    @TestFactory
+    protected Stream<DynamicTest> everyMediumModelHasItsExpectedResult() {
+        return haveTheirExpectedResults(Size.MEDIUM);
+    }
+
+    /** The first tier's case of the whole chain: TLC's own search checks a spec, and the code takes each transition. */
+    @Test
+    void theCodeTakesEachTransitionThatTlcFinds() {
+        ModelOutcome outcome = new CodeChecks(checks.checks().byBoth(), Repository.TRACES)
+                .conform(Repository.model("raft/tiny-votes"), line -> {});
+        assertEquals(Status.OK, outcome.status(), outcome.problems()::toString);
+        assertTrue(outcome.byTlc().isPresent() && outcome.report().isPresent());
+    }
+
+    /** Checks all models of one size in parallel, and then reports the result of each one as a test. */
+    private Stream<DynamicTest> haveTheirExpectedResults(Size size) {
+        Set<String> specs = specs();
+        List<Model> models = Repository.CATALOG.models().stream()
+                .filter(model -> model.size() == size && specs.contains(model.spec()))
+                .toList();
+        List<ModelOutcome> outcomes = new ArrayList<>();
+        ParallelTasks.run(ParallelTasks.longestFirst(models), model -> checks.verify(model, line -> {}), outcomes::add);
+        assertEquals(models.size(), outcomes.size(), "an outcome for each model");
+        return outcomes.stream()
+                .map(outcome -> dynamicTest(
+                        outcome.model().id() + " " + outcome.model().expectation(),
+                        () -> assertEquals(
+                                Status.OK,
+                                outcome.status(),
+                                () -> outcome.model() + ": " + String.join("\n", outcome.problems()))));
+    }
+
+    /**
+     * One model may be too small for some actions or messages, but together the small models of a spec must reach all.
+     */
+    @TestFactory
+    protected Stream<DynamicTest> theSmallModelsOfASpecReachEveryEvent() {
+        return specs().stream()
+                .filter(spec -> StepChecker.bindingOf(spec).isPresent())
+                .map(spec -> dynamicTest(spec, () -> {
+                    Set<String> unreached = new TreeSet<>();
+                    List<Model> models = Repository.CATALOG.select(List.of(spec), Size.SMALL).stream()
+                            .filter(model -> model.spec().equals(spec) && CodeChecks.canConform(model))
+                            .toList();
+                    models.forEach(model -> unreached.addAll(model.expectation().unreached()));
+                    models.forEach(
+                            model -> unreached.retainAll(model.expectation().unreached()));
+                    assertEquals(Set.of(), unreached, "no small model of " + spec + " reaches these");
+                }));
+    }
+
+    /**
+     * Checks the smallest model of each spec with the engine and with TLC. If the spec has Java code, compares the
+     * results of {@code conform}, too.
+     */
+    @Tag("long")
+    @TestFactory
+    protected Stream<DynamicTest> theEngineFindsWhatTlcFinds() {
+        List<Model> smallest = specs().stream()
+                .map(spec -> Repository.CATALOG.select(List.of(spec), Size.SMALL).stream()
+                        .filter(model -> model.spec().equals(spec))
+                        .filter(model -> model.expectation().violates().isEmpty())
+                        .min(Comparator.comparingLong(
+                                model -> model.expectation().distinct().orElse(Long.MAX_VALUE)))
+                        .orElseThrow())
+                .toList();
+        CodeChecks both = new CodeChecks(checks.checks().byBoth(), Repository.TRACES);
+        List<ModelOutcome> outcomes = new ArrayList<>();
+        ParallelTasks.run(smallest, model -> both.verify(model, line -> {}), outcomes::add);
+        return outcomes.stream()
+                .map(outcome -> dynamicTest(
+                        outcome.model().id(),
+                        () -> assertEquals(
+                                Status.OK,
+                                outcome.status(),
+                                () -> outcome.problems().toString())));
+    }
+}

@@ -1,0 +1,199 @@
+package dev.quorate.suite.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.quorate.checker.Repository;
+import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.validation.Validation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tlc2.TLC;
+
+/** Specs for which {@code quorate check} once said ok, or never ended. {@code BundledTlcTest} has those of TLC. */
+class WrongVerdictsTest {
+    private static final Path CASES =
+            Repository.ROOT.resolve("conformance/core/suite/src/test/resources/wrong-verdicts");
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            FieldChange  | 1 | Frozen, after 2 steps
+            VerdictKey   | 1 | Inv, after 5 steps
+            FairMapping  | 1 | violates Refines
+            FairConstant | 1 | violates Refines
+            Keywords     | 1 | violates Inv
+            Hook         | 1 | violates deadlock
+            EnabledLet   | 1 | violates Inv
+            EnabledArg   | 1 | violates Inv
+            Repeated     | 0 | verified
+            Guarded      | 0 | verified
+            Hash         | 1 | trace     quorate show
+            AliasTypo    | 2 | AliasTypo.cfg:4: expected a keyword, found INVARAINT
+            LostAssert   | 1 | x is too large
+            ViewLive     | 1 | violates Reaches
+            FilterAt     | 1 | violates Inv
+            FilterShape  | 1 | violates Inv
+            FilterPart   | 1 | violates Inv
+            FilterLet    | 0 | verified
+            """)
+    void theVerdictIsRight(String name, int status, String message) {
+        check(CASES, name).assertEnds(status, message);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            MixedMember | 1 | Attempted to compare
+            MixedChange | 1 | Attempted to check equality
+            EmptyExcept | 1 | non-integer argument
+            Infinite    | 1 | error in the spec
+            Text        | 1 | violates Inv
+            OldMac      | 3 | in a model without VIEW and SYMMETRY
+            Level       | 1 | checked by TLC: it uses T!TLCGet
+            ViewFair    | 3 | in a model without VIEW and SYMMETRY
+            """)
+    void tlcGetsWhatTheEngineCannotCheck(String name, int status, String message) {
+        check(CASES, name).assertEnds(status, message);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource({
+        "FieldChange, both, 1, violates Frozen",
+        "Repeated, both, 0, verified",
+        "EnabledLet, both, 1, violates Inv",
+        "FairMapping, both, 1, violates Refines",
+        "AliasTypo, tlc, 2, INVARAINT",
+        "ViewFair, tlc, 3, without VIEW",
+        "Limit, tlc, 0, verified"
+    })
+    void theOtherEnginesAgree(String name, String engine, int status, String message) {
+        check(CASES, name, "--engine", engine).assertEnds(status, message);
+    }
+
+    /** The test's own limit only ends a hang. */
+    @Timeout(120)
+    @ParameterizedTest
+    @ValueSource(strings = {"steps", "tlc"})
+    void theTimeLimitEndsOneLongEvaluation(String engine) {
+        check(CASES, "Endless", "--timeout", "1s", "--engine", engine).assertEnds(3, "the time limit of 1 s is over");
+    }
+
+    @Tag("long")
+    @Test
+    void aCounterexampleMayContainALargeSet() {
+        check(CASES, "PowerSet").assertEnds(1, "violates Inv");
+    }
+
+    @Test
+    void aJavaOverrideMakesACachedResultVoid() throws Exception {
+        Path specs = copy("Limit.tla", "Limit.cfg");
+        check(specs, "Limit").assertEnds(0, "verified");
+        check(specs, "Limit").assertEnds(0, "unchanged since");
+        compileOverride(specs);
+        check(specs, "Limit").assertEnds(1, "violates Inv");
+    }
+
+    @Test
+    void aJavaOverrideCountsForALog(@TempDir Path specs) throws Exception {
+        assertEquals(Status.OK, checkLog(specs, "Ceiling(line) = 5"));
+        compileOverride(specs);
+        assertEquals(Status.FAILED, checkLog(specs, "Ceiling(line) = 5"));
+    }
+
+    /** Without our correction of issue 1145, TLC loses the EXCEPT. */
+    @Test
+    void aLogIsCheckedWithTheCorrections(@TempDir Path specs) throws Exception {
+        String condition = "LET Two(q) == SubSeq(q, 1, 2) IN Two([[k \\in 1..3 |-> line] EXCEPT ![1] = 7])[1] = 7";
+        assertEquals(Status.OK, checkLog(specs, condition));
+    }
+
+    /** Checks a correct log of Raft, with a further condition on each line. */
+    private static Status checkLog(Path specs, String condition) throws Exception {
+        Path own = Repository.ROOT.resolve("specs/raft/models");
+        Files.writeString(specs.resolve("Limit.tla"), "---- MODULE Limit ----\nCeiling(n) == 5\n====");
+        Files.writeString(
+                specs.resolve("TraceRaft.tla"),
+                Files.readString(own.resolve("TraceRaft.tla"))
+                        .replace("EXTENDS ", "EXTENDS Limit, ")
+                        .replace("\n====", "\nFurther == " + condition + "\n===="));
+        Files.writeString(
+                specs.resolve("TraceRaft.cfg"),
+                Files.readString(own.resolve("TraceRaft.cfg")) + "ACTION_CONSTRAINT Further\n");
+        Path log = Repository.ROOT.resolve("traces/raft/logs/five-nodes.ndjson");
+        List<Path> library = Stream.concat(Stream.of(specs), Repository.CATALOG.library().stream())
+                .toList();
+        return Validation.of("raft", List.of(log), library, TlcOptions.DEFAULT, line -> {})
+                .status();
+    }
+
+    private static void compileOverride(Path specs) throws Exception {
+        Path source = Files.copy(CASES.resolve("Limit.java.txt"), specs.resolve("Limit.java"));
+        int status = ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-proc:none", "-cp", bundledJar().toString(), source.toString());
+        assertEquals(0, status);
+    }
+
+    /** The bundled jar stands for an official one. It does not know ALIAS, so it shows that it got the user's file. */
+    @Tag("long")
+    @Test
+    void anOfficialJarGetsTheUsersFiles() throws Exception {
+        check(CASES, "Keywords", "--tla2tools", bundledJar().toString()).assertEnds(2, "line 4");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            show --json report.json                          | Unknown option
+            show --workers 7                                 | Unknown option
+            check --distributed raft/small                   | Unknown option
+            check --size large src                           | --size has no effect on a folder
+            check --write-traces --engine tlc raft/small     | --engine has no effect with --write-traces
+            check --engine both --workers 2 raft/small       | --workers has no effect
+            verify --engine steps --tla2tools tla2tools.jar  | --engine has no effect
+            simulate raft --replicas --reads lease           | --reads has no effect with --replicas
+            conform --workers 2 raft raft.ndjson             | --workers has no effect with logs
+            conform --tla2tools a.jar raft raft.ndjson       | For more modules, use --library
+            conform --size large raft.itf.json               | --size has no effect with traces
+            show --steps raft                                | --steps has no effect on a list
+            show --tlc raft/figure-8                         | --tlc has no effect on a trace
+            show --delays raft-figure-8                      | --delays has no effect on a scenario
+            """)
+    void anOptionWithoutEffectIsRefused(String command, String message) {
+        Run.of(command.split(" ")).assertEnds(2, message);
+    }
+
+    private static Path bundledJar() throws Exception {
+        return Path.of(
+                TLC.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    }
+
+    private Path copy(String... files) throws IOException {
+        Path specs = Files.createDirectory(folder.resolve("specs"));
+        for (String file : files) {
+            Files.copy(CASES.resolve(file), specs.resolve(file));
+        }
+        return specs;
+    }
+
+    private Run check(Path specs, String name, String... options) {
+        List<String> arguments = new ArrayList<>(
+                List.of("check", specs.resolve(name + ".cfg").toString(), "--output", folder.toString()));
+        arguments.addAll(List.of(options));
+        return Run.of(arguments.toArray(String[]::new));
+    }
+}

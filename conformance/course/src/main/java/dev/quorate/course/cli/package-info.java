@@ -1,0 +1,2 @@
+/** The command {@code course}. */
+package dev.quorate.course.cli;

@@ -1,0 +1,90 @@
+package dev.quorate.course.site;
+
+import static dev.quorate.harness.page.TracePage.escaped;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Puts an article on a page, with the contents of the course and links to the previous and the next chapter. */
+final class Layout {
+    private static final Pattern PART = Pattern.compile("\\{\\{(\\w+)}}");
+
+    /** More sections than these, as in the glossary, would push the chapters out of view. */
+    private static final int MAX_SECTIONS = 16;
+
+    private final String template;
+    private final Links links;
+    private final Map<Path, String> titles = new LinkedHashMap<>();
+
+    /** Reads the titles of the chapters, which come in the order of the course. */
+    Layout(List<Path> chapters, Links links) throws IOException {
+        template = resource("course.html");
+        this.links = links;
+        for (Path chapter : chapters) {
+            titles.put(chapter, new Markdown(chapter, links).title());
+        }
+    }
+
+    /** The texts of the files that all pages load, by their names. */
+    static Map<String, String> sharedFiles() throws IOException {
+        return Map.of("course.css", resource("course.css"), "course.js", resource("course.js"));
+    }
+
+    String page(Path file, Article article) {
+        String origin = links.isChapter(file)
+                ? ""
+                : "<p class=\"origin\">A file of the project: " + escaped(links.name(file)) + "</p>\n";
+        Map<String, String> parts = Map.of(
+                "title", escaped(article.title()),
+                "root", links.toRoot(file),
+                "article", origin + article.html(),
+                "neighbours", neighbour(file, -1, "prev", "Previous") + neighbour(file, 1, "next", "Next"),
+                "contents", contents(file, article.sections()));
+        return PART.matcher(template).replaceAll(part -> Matcher.quoteReplacement(parts.get(part.group(1))));
+    }
+
+    private String neighbour(Path file, int distance, String relation, String label) {
+        List<Path> chapters = List.copyOf(titles.keySet());
+        int index = chapters.indexOf(file) + distance;
+        if (!chapters.contains(file) || index < 0 || index == chapters.size()) {
+            return "";
+        }
+        Path chapter = chapters.get(index);
+        return "<a rel=\"%s\" href=\"%s\"><small>%s</small> %s</a>\n"
+                .formatted(relation, links.address(file, chapter), label, escaped(titles.get(chapter)));
+    }
+
+    private String contents(Path file, List<Article.Section> sections) {
+        StringBuilder html = new StringBuilder();
+        titles.forEach((chapter, title) -> {
+            boolean isCurrent = chapter.equals(file);
+            html.append("<li><a href=\"%s\"%s>%s</a>"
+                    .formatted(
+                            links.address(file, chapter),
+                            isCurrent ? " aria-current=\"page\"" : "",
+                            escaped(title).replaceFirst("^(\\d+)\\. ", "<b>$1</b> ")));
+            if (isCurrent && !sections.isEmpty() && sections.size() <= MAX_SECTIONS) {
+                html.append(sections.stream()
+                        .map(section ->
+                                "<li><a href=\"#%s\">%s</a></li>".formatted(section.id(), escaped(section.title())))
+                        .collect(Collectors.joining("\n", "<ul>\n", "</ul>")));
+            }
+            html.append("</li>\n");
+        });
+        return html.toString();
+    }
+
+    private static String resource(String name) throws IOException {
+        try (InputStream in = Layout.class.getResourceAsStream(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

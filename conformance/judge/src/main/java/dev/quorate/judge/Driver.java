@@ -1,0 +1,205 @@
+package dev.quorate.judge;
+
+import dev.quorate.judge.adapter.Traits;
+import dev.quorate.judge.adapter.Traits.Delivery;
+import dev.quorate.judge.adapter.Traits.Feature;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * Causes random events in one run. Each run draws which kinds of requests it has, and how often: a fault that is rare
+ * in one run is common or absent in another (Groce et al., "Swarm Testing", ISSTA 2012).
+ */
+final class Driver {
+    final JudgedRun run;
+    private final SplittableRandom random;
+
+    /** Whether all nodes tick together, as leases need. */
+    final boolean hasOneClock;
+
+    /** The requests of this run, each as often as it weighs. */
+    private final List<Verb> requests = new ArrayList<>();
+
+    /** Whether clients react at once to a new leader. See {@link #deliver}. */
+    private final boolean hasEagerClients;
+
+    /** The nodes that have led, and the number of terms with a leader. */
+    private int formerLeaders;
+
+    private int leaders;
+
+    /** Whether no command was applied since the latest leader has come. */
+    private boolean isLeaderNew;
+
+    Driver(JudgedRun run, SplittableRandom random, boolean hasOneClock) {
+        this.run = run;
+        this.random = random;
+        this.hasOneClock = hasOneClock;
+        hasEagerClients = chance(hasOneClock ? 0.9 : 0.25);
+        boolean changes = run.setup().nodes() > run.setup().voters() || chance(0.25);
+        weigh(Verb.PROPOSE, true, 8);
+        weigh(Verb.READ, chance(0.5), 8);
+        weigh(Verb.LEASE_READ, hasOneClock, 12);
+        weigh(Verb.RESTART, chance(0.5), 3);
+        weigh(Verb.SNAPSHOT, chance(0.5), 6);
+        weigh(Verb.TRANSFER, chance(0.4), 6);
+        weigh(Verb.ADD, changes, 6);
+        weigh(Verb.REMOVE, changes, 4);
+    }
+
+    private void weigh(Verb verb, boolean isUsed, int most) {
+        if (isUsed && verb.feature().map(run.traits()::has).orElse(true)) {
+            for (int weight = 1 + below(most); weight > 0; weight--) {
+                requests.add(verb);
+            }
+        }
+    }
+
+    /** Plays a whole run. Equal seeds give equal runs. */
+    static JudgedRun play(Subject subject, long seed, boolean demandsProgress) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Traits traits = subject.traits();
+        // Most bugs need at most five nodes, and smaller clusters take fewer steps.
+        int count = traits.sizes().size();
+        int size = random.nextInt(random.nextInt(4) == 0 ? count : Math.min(count, 3));
+        // With one clock, each tick costs a step at every node.
+        boolean hasOneClock = traits.has(Feature.LEASES) && random.nextInt(size == 0 ? 2 : 8) == 0;
+        int voters = traits.sizes().get(size);
+        int spare = traits.has(Feature.MEMBERSHIP) && random.nextInt(3) == 0 ? 1 + random.nextInt(2) : 0;
+        Setup setup = new Setup(Math.min(voters + spare, Traits.MAX_NODES), voters, random.nextInt(1_000_000));
+        return new JudgedRun(subject, setup).play(run -> {
+            Driver driver = new Driver(run, random, hasOneClock);
+            int steps = setup.nodes() * (100 << random.nextInt(3));
+            if (driver.chance(0.33)) {
+                new Swarm(driver).play(steps);
+            } else {
+                Episodes episodes = new Episodes(driver);
+                while (run.steps() < steps) {
+                    episodes.next();
+                }
+            }
+            if (demandsProgress && run.referee().isMonitoring()) {
+                Recovery.demand(run);
+            } else {
+                Recovery.allow(run);
+            }
+        });
+    }
+
+    // Random values.
+
+    boolean chance(double probability) {
+        return random.nextDouble() < probability;
+    }
+
+    int below(int bound) {
+        return random.nextInt(bound);
+    }
+
+    /** A number in a range, whose logarithm is uniform. */
+    double between(double low, double high) {
+        return low * Math.pow(high / low, random.nextDouble());
+    }
+
+    /** For half of all runs 0, and for the others a number in a range. */
+    double perhaps(double low, double high) {
+        return chance(0.5) ? between(low, high) : 0;
+    }
+
+    <T> T oneOf(List<T> all) {
+        return all.get(below(all.size()));
+    }
+
+    int anyNode() {
+        return 1 + below(run.setup().nodes());
+    }
+
+    // Events.
+
+    /** Whether messages between two nodes may overtake each other. */
+    boolean reorders() {
+        return run.delivery() == Delivery.DATAGRAMS || run.delivery() == Delivery.CALLS;
+    }
+
+    void tick(int node) {
+        run.execute(Verb.TICK, hasOneClock ? Event.ALL : node, 0);
+    }
+
+    /** Ticks until a node sends something. */
+    void timeout(int node) {
+        int before = run.letters().size();
+        for (int ticks = 0; ticks < JudgedRun.MAX_TICKS && !hasSent(node, before); ticks++) {
+            tick(node);
+        }
+    }
+
+    private boolean hasSent(int node, int since) {
+        for (int i = since; i < run.letters().size(); i++) {
+            if (run.letters().get(i).sender == node) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A client or an operator asks for something, mostly at the node that it takes for the leader. */
+    void request(int leader) {
+        Verb verb = oneOf(requests);
+        int node = chance(verb == Verb.RESTART || verb == Verb.SNAPSHOT ? 0.4 : 0.85) ? leader : anyNode();
+        switch (verb.argument) {
+            case COMMAND, READ -> run.request(verb, node);
+            case NODE -> run.execute(verb, node, verb == Verb.ADD ? anyOutsider() : anyNode());
+            case NONE -> run.execute(verb, node, 0);
+        }
+    }
+
+    private int anyOutsider() {
+        int voters = NodeSet.of(run.referee().monitor().config().voters());
+        List<Integer> outsiders = NodeSet.list(NodeSet.all(run.setup().nodes()) & ~voters);
+        return outsiders.isEmpty() ? anyNode() : oneOf(outsiders);
+    }
+
+    /**
+     * Delivers a message. Eager clients give a new leader a command at once. When it is applied, they read at the former
+     * leaders, which may not know yet that their state is stale.
+     */
+    void deliver(Letter letter) {
+        Referee referee = run.referee();
+        long newest = referee.newest();
+        run.deliver(letter);
+        if (referee.leaders() > leaders) {
+            leaders = referee.leaders();
+            formerLeaders |= NodeSet.of(referee.leader());
+            isLeaderNew = true;
+            if (hasEagerClients) {
+                run.request(Verb.PROPOSE, referee.leader());
+            }
+        } else if (isLeaderNew && referee.newest() > newest) {
+            isLeaderNew = false;
+            Verb read = hasOneClock ? Verb.LEASE_READ : Verb.READ;
+            if (hasEagerClients && requests.contains(read)) {
+                NodeSet.list(formerLeaders & ~NodeSet.of(referee.leader())).forEach(node -> run.request(read, node));
+            }
+        }
+    }
+
+    /** Delivers any of these messages, or the first one on its link. */
+    void deliverOneOf(List<Letter> letters, boolean overtakes) {
+        Letter any = oneOf(letters);
+        deliver(
+                overtakes && reorders()
+                        ? any
+                        : letters.stream()
+                                .filter(letter -> letter.isOnLink(any.sender, any.receiver))
+                                .findFirst()
+                                .orElseThrow());
+    }
+
+    /** Delivers any message of the past, if the network may do that. */
+    void duplicate() {
+        if (run.delivery() == Delivery.DATAGRAMS && !run.letters().isEmpty()) {
+            deliver(oneOf(run.letters()));
+        }
+    }
+}

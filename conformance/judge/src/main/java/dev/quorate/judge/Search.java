@@ -1,0 +1,225 @@
+package dev.quorate.judge;
+
+import dev.quorate.checker.model.Progress;
+import dev.quorate.judge.Referee.Noted;
+import dev.quorate.judge.adapter.Traits.Feature;
+import dev.quorate.judge.rules.CommonRule;
+import dev.quorate.judge.rules.Rule;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+
+/** Plays random runs, and groups their failures by cause. It goes on after a failure, to find the rare causes too. */
+final class Search {
+    /** The first runs are all played twice, and later ones at this interval. */
+    private static final int REPEAT_INTERVAL = 100;
+
+    private static final int ALWAYS_REPEATED = 5;
+
+    /** If the first runs all crash, more of them tell nothing new. */
+    private static final int HOPELESS_RUNS = 30;
+
+    private static final String UNJUDGED = "runs judged only until an ignored rule was broken";
+
+    /** What shows that a feature has worked. */
+    private static final Map<Feature, String> EVIDENCE = new EnumMap<>(Map.of(
+            Feature.READS, "reads answered",
+            Feature.LEASES, "lease reads answered",
+            Feature.SNAPSHOTS, "snapshots restored",
+            Feature.MEMBERSHIP, "membership changes"));
+
+    /** The runs that have failed in the same way. */
+    private final class Group {
+        private static final int KEPT = 3;
+        private static final int KEPT_WHOLE = 12;
+
+        final long firstStep = counts.get("steps");
+        final double firstSecond = seconds();
+        final List<Scenario> shortest = new ArrayList<>();
+        long runs;
+        Noted noted;
+
+        /** Whole runs for the search for harm. Those in which harm has followed come first. */
+        final List<Scenario> whole = new ArrayList<>();
+
+        int harmful;
+
+        void keepWhole(JudgedRun run) {
+            if (harmful < KEPT && Examination.harmOf(noted.rule(), run).isPresent()) {
+                whole.add(harmful++, run.scenario());
+            } else if (whole.size() < KEPT_WHOLE && noted.rule().kind() != Rule.Kind.PROGRESS) {
+                whole.add(run.scenario());
+            }
+        }
+
+        void add(JudgedRun run, int events, Supplier<Scenario> scenario) {
+            runs++;
+            if (shortest.size() < KEPT
+                    || events < shortest.get(KEPT - 1).lines().size()) {
+                checkDeterministic(run);
+                shortest.add(scenario.get());
+                shortest.sort(Comparator.comparing(each -> each.lines().size()));
+                shortest.subList(Math.min(KEPT, shortest.size()), shortest.size())
+                        .clear();
+            }
+        }
+    }
+
+    private final Judge settings;
+    private final Subject subject;
+    private final Examination examination;
+    private final long began = System.nanoTime();
+    private final Map<String, Long> counts = new LinkedHashMap<>();
+    private final Map<String, Group> breaches = new LinkedHashMap<>();
+    private final Map<String, Group> crashes = new LinkedHashMap<>();
+    private final Map<String, Integer> names = new HashMap<>();
+    private boolean isExamining;
+
+    Search(Judge settings, Subject subject) {
+        this.settings = settings;
+        this.subject = subject;
+        examination = new Examination(subject, settings);
+    }
+
+    Judgement run() {
+        SplittableRandom seeds = new SplittableRandom(settings.seed);
+        Progress progress = new Progress(settings.progress);
+        do {
+            take(Driver.play(subject, seeds.nextLong(), !settings.ignored.contains(CommonRule.PROGRESS)));
+            progress.report(
+                    () -> String.format(Locale.ROOT, "%,d steps, %d causes", counts.get("steps"), breaches.size()));
+        } while (!isOver());
+        double seconds = seconds();
+        isExamining = true;
+        List<String> untested = new ArrayList<>();
+        EVIDENCE.forEach((feature, evidence) -> {
+            if (counts.getOrDefault(evidence, 1L) == 0) {
+                untested.add("the adapter declares %s, but there were no %s".formatted(feature, evidence));
+            }
+        });
+        if (counts.get("commands applied") == 0) {
+            untested.add("no command was applied");
+        }
+        if (counts.getOrDefault(UNJUDGED, 0L).equals(counts.get("runs"))) {
+            untested.add("an ignored rule was broken in every run, so the other rules were hardly judged");
+        }
+        List<String> ignored =
+                settings.ignored.stream().map(Rule::title).sorted().toList();
+        List<Judgement.Cause> causes =
+                breaches.values().stream().map(this::examine).toList();
+        return new Judgement(causes, crashes(), untested, ignored, counts, seconds);
+    }
+
+    /** Says what the search had found before the adapter failed, and how to get the report on that. */
+    String rescue() {
+        List<String> rules = breaches.values().stream()
+                .map(group -> group.noted.rule().title())
+                .distinct()
+                .toList();
+        return rules.isEmpty() || isExamining
+                ? ""
+                : "%nEarlier runs have broken %s. A search of %s steps ends before this run, and reports them."
+                        .formatted(String.join(", ", rules), counts.get("steps"));
+    }
+
+    private double seconds() {
+        return (System.nanoTime() - began) / 1e9;
+    }
+
+    private boolean isOver() {
+        long crashed = crashes.values().stream().mapToLong(group -> group.runs).sum();
+        return counts.get("steps") >= settings.steps
+                || seconds() * 1000 >= settings.time.toMillis()
+                || (crashed == HOPELESS_RUNS && crashed == counts.get("runs"))
+                || (settings.stopsAtFirst && breaches.size() + crashes.size() > 0);
+    }
+
+    private void take(JudgedRun run) {
+        long earlier = counts.getOrDefault("runs", 0L);
+        if (earlier < ALWAYS_REPEATED || earlier % REPEAT_INTERVAL == 0) {
+            checkDeterministic(run);
+        }
+        count(run);
+        for (Noted noted : examination.causes(run)) {
+            Group group = breaches.computeIfAbsent(noted.cause(), cause -> new Group());
+            group.noted = noted;
+            group.add(run, noted.events(), () -> run.scenario(noted));
+            group.keepWhole(run);
+        }
+        run.crash()
+                .ifPresent(crash -> crashes.computeIfAbsent(crash.cause(), cause -> new Group())
+                        .add(run, run.events().size(), run::scenario));
+    }
+
+    private void count(JudgedRun run) {
+        Referee referee = run.referee();
+        counts.merge("runs", 1L, Long::sum);
+        counts.merge("steps", (long) run.steps(), Long::sum);
+        counts.merge("leaders", (long) referee.leaders(), Long::sum);
+        counts.merge("commands applied", (long) referee.applied().size(), Long::sum);
+        if (!settings.ignored.isEmpty()
+                && !referee.isMonitoring()
+                && examination.causes(run).isEmpty()) {
+            counts.merge(UNJUDGED, 1L, Long::sum);
+        }
+        EVIDENCE.forEach((feature, evidence) -> {
+            if (subject.traits().has(feature)) {
+                counts.merge(evidence, (long) referee.uses(feature), Long::sum);
+            }
+        });
+    }
+
+    /** Plays a run again. A failure that does not repeat says nothing about the rules. */
+    static void checkDeterministic(JudgedRun run) {
+        Scenario scenario = run.scenario();
+        run.difference(scenario.play(run.subject())).ifPresent(difference -> {
+            throw new AdapterException(
+                    "The adapter is not deterministic: %s%nLook for clocks, threads, unseeded random numbers, the order of hash sets, and state from an earlier run."
+                            .formatted(difference),
+                    scenario);
+        });
+    }
+
+    private Judgement.Cause examine(Group group) {
+        Rule rule = group.noted.rule();
+        settings.progress.accept("shrinking a breach of " + rule.title());
+        Examination.Shown breach = examination.shrink(group.noted, group.shortest);
+        settings.progress.accept("looking for the harm of breaking " + rule.title());
+        String name = name(rule.name());
+        Optional<Example> harm = examination
+                .harm(breach.noted(), breach.scenario(), group.whole)
+                .map(found -> example(found.what(), found.scenario(), name + "-harm"));
+        Example example = example(breach.noted().breach().getMessage(), breach.scenario(), name);
+        return new Judgement.Cause(
+                rule, group.noted.trigger(), group.runs, group.firstStep, group.firstSecond, example, harm);
+    }
+
+    private List<Judgement.Crash> crashes() {
+        List<Judgement.Crash> found = new ArrayList<>();
+        crashes.forEach((cause, group) -> {
+            settings.progress.accept("shrinking a crash");
+            Scenario scenario = examination.shrinkCrash(cause, group.shortest);
+            String what = scenario.play(subject).crash().map(Object::toString).orElse(cause);
+            found.add(new Judgement.Crash(group.runs, group.firstStep, example(what, scenario, name("crash"))));
+        });
+        return found;
+    }
+
+    private Example example(String what, Scenario scenario, String name) {
+        return Example.of(what, scenario, subject, settings.folder, name);
+    }
+
+    /** A name for a file that this search has not used yet. */
+    private String name(String kind) {
+        int count = names.merge(kind, 1, Integer::sum);
+        return kind.toLowerCase(Locale.ROOT).replace('_', '-') + (count == 1 ? "" : "-" + count);
+    }
+}

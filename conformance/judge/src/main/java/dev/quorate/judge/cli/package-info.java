@@ -1,0 +1,2 @@
+/** The commands {@code judge} and {@code exercise}. */
+package dev.quorate.judge.cli;

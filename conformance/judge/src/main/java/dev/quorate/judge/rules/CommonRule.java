@@ -1,0 +1,28 @@
+package dev.quorate.judge.rules;
+
+/** The rules of every replicated log, whatever its protocol. */
+public enum CommonRule implements Rule {
+    APPLIES_COMMITTED(Kind.GUARD, "A node applies the committed commands, all of them, in their order."),
+    READ_QUORUM(Kind.READ, "Before it answers a read, a node hears from a quorum after the read has begun."),
+    AGREEMENT(Kind.HARM, "All nodes apply the same commands, each at the same index."),
+    FRESH_READS(Kind.HARM, "A read sees every command that any node applied before the read began."),
+    PROGRESS(Kind.PROGRESS, "When the faults end, every voter applies a new command, and a read is answered.");
+
+    private final Kind kind;
+    private final String sentence;
+
+    CommonRule(Kind kind, String sentence) {
+        this.kind = kind;
+        this.sentence = sentence;
+    }
+
+    @Override
+    public Kind kind() {
+        return kind;
+    }
+
+    @Override
+    public String sentence() {
+        return sentence;
+    }
+}

@@ -1,0 +1,455 @@
+package dev.quorate.judge.rules;
+
+import dev.quorate.judge.adapter.Entry;
+import dev.quorate.judge.adapter.RaftFacts;
+import dev.quorate.judge.adapter.RaftFacts.Ack;
+import dev.quorate.judge.adapter.RaftFacts.AppendEntries;
+import dev.quorate.judge.adapter.RaftFacts.Fetch;
+import dev.quorate.judge.adapter.RaftFacts.Heartbeat;
+import dev.quorate.judge.adapter.RaftFacts.InstallSnapshot;
+import dev.quorate.judge.adapter.RaftFacts.RequestVote;
+import dev.quorate.judge.adapter.Summary;
+import dev.quorate.judge.adapter.Traits;
+import dev.quorate.judge.adapter.Write;
+import dev.quorate.judge.rules.RaftRules.Leader;
+import dev.quorate.judge.rules.RaftRules.Position;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Explains what Raft nodes report by steps of {@link RaftRules}.
+ *
+ * <p>Some steps show in no message, so the monitor takes them for the nodes. A node leads when it first sends or stores
+ * something as a leader, and votes for itself then if it needs to. A leader acknowledges its own entries when they are
+ * on its disk. An entry is committed as soon as the rules allow it, which is before any node can know.
+ *
+ * <p>A leader that commits too early changes no state of the rules, and some do so in most runs. So the monitor notes
+ * that and goes on, until a later leader lacks such an entry. Otherwise such a bug would hide all that follow it.
+ */
+final class RaftMonitor implements Monitor {
+    private static final int ANYBODY = 0;
+
+    /** What is known of one node. */
+    private static final class Node {
+        final int id;
+
+        /** The end of its log in each term in which it has asked for votes. */
+        final Map<Long, Position> claims = new HashMap<>();
+
+        /** For each term, whom it has promised its support without knowing that candidate's log. */
+        final Map<Long, Integer> promises = new HashMap<>();
+
+        /** Its latest vote or promise, and what its disk says. */
+        RaftFacts.StoreTerm given = new RaftFacts.StoreTerm(0, ANYBODY);
+
+        RaftFacts.StoreTerm stored = given;
+        Log log;
+        Log disk;
+
+        /** The latest term that it has led, and the latest one in which it has acknowledged a leader. */
+        long led;
+
+        long followed;
+
+        Node(int id, Log empty) {
+            this.id = id;
+            log = empty;
+            disk = empty;
+        }
+
+        boolean hasPromised(int candidate, long term) {
+            Integer promised = promises.get(term);
+            return promised != null && (promised == ANYBODY || promised == candidate);
+        }
+    }
+
+    private final RaftRules rules;
+    private final Consumer<Breach> notes;
+    private final List<Node> nodes;
+    private final List<Config> configs = new ArrayList<>();
+    private Log committed;
+    private Config config;
+
+    /** The committed log with what leaders have committed too early, and the breach of the latest such commit. */
+    private Log declared;
+
+    private Breach early;
+
+    RaftMonitor(RaftRules rules, Consumer<Breach> notes) {
+        this.rules = rules;
+        this.notes = notes;
+        nodes = IntStream.rangeClosed(1, Traits.MAX_NODES)
+                .mapToObj(id -> new Node(id, rules.empty))
+                .toList();
+        committed = rules.empty;
+        declared = committed;
+        config = rules.latest(committed);
+        configs.add(config);
+    }
+
+    private Node node(int id) {
+        return nodes.get(id - 1);
+    }
+
+    @Override
+    public void sent(int from, int to, Summary message) {
+        Node n = node(from);
+        if (message instanceof AppendEntries m) {
+            Leader leader = lead(n, m.term());
+            shows(leader, m.prevLogIndex() + 1, m.entries());
+            checkCommitted(n, m.leaderCommit());
+        } else if (message instanceof Ack m) {
+            acknowledge(n, m.term(), m.index());
+        } else if (message instanceof Fetch m) {
+            Leader leader = rules.leaders.get(m.term());
+            if (leader != null && leader.log.has(m.lastLogIndex(), m.lastLogTerm())) {
+                acknowledge(n, m.term(), m.lastLogIndex());
+            }
+        } else if (message instanceof RequestVote m) {
+            if (m.lastLogIndex() < 0) {
+                throw new IllegalArgumentException("an empty log ends at the index 0");
+            }
+            n.claims.put(checkTerm(m.term()), new Position(m.lastLogTerm(), m.lastLogIndex()));
+        } else if (message instanceof RaftFacts.Vote m) {
+            vote(n, to, checkTerm(m.term()));
+        } else if (message instanceof RaftFacts.Promise m) {
+            vote(n, ANYBODY, checkTerm(m.term()));
+        } else if (message instanceof Heartbeat m) {
+            lead(n, m.term());
+            checkCommitted(n, m.leaderCommit());
+        } else if (message instanceof InstallSnapshot m) {
+            lead(n, m.term());
+            checkSnapshot(n, m.lastIndex(), m.lastTerm());
+        } else {
+            throw new IllegalArgumentException("Raft has no such message");
+        }
+    }
+
+    private static long checkTerm(long term) {
+        if (term < 1) {
+            throw new IllegalArgumentException("terms count from 1");
+        }
+        return term;
+    }
+
+    @Override
+    public void stored(int node, Write write) {
+        Node n = node(node);
+        if (write instanceof RaftFacts.StoreTerm w) {
+            if (w.votedFor() < 0 || w.votedFor() > Traits.MAX_NODES) {
+                throw new IllegalArgumentException("votedFor is the number of a node, or 0");
+            }
+            n.stored = w;
+            checkVoteOnDisk(n, "n%d has voted in term %d, but then stores term %d and %s");
+            return;
+        } else if (write instanceof RaftFacts.StoreLog w) {
+            try {
+                write(n, w.index(), w.entries());
+            } finally {
+                n.disk = n.log;
+            }
+        } else if (write instanceof RaftFacts.BufferLog w) {
+            write(n, w.index(), w.entries());
+        } else if (write instanceof RaftFacts.Flush w) {
+            Log flushed = n.log.prefix(w.index());
+            n.disk = n.disk.startsWith(flushed) && n.log.startsWith(n.disk) ? n.disk : flushed;
+        } else if (write instanceof RaftFacts.StoreSnapshot w) {
+            Log snapshot = endingWith(w.lastIndex(), w.lastTerm());
+            n.log = n.log.onTopOf(snapshot);
+            n.disk = n.disk.onTopOf(snapshot);
+            checkSnapshot(n, w.lastIndex(), w.lastTerm());
+        } else {
+            throw new IllegalArgumentException("Raft has no such write");
+        }
+        checkAckOnDisk(n, "n%d has acknowledged %s, but then drops it, or an entry before it, from its disk");
+        countOwnCopy(n);
+    }
+
+    @Override
+    public void restarted(int node) {
+        node(node).log = node(node).disk;
+    }
+
+    // Elections
+
+    private void vote(Node n, int candidate, long term) {
+        Position claim = candidate == ANYBODY ? null : node(candidate).claims.get(term);
+        if (claim != null) {
+            rules.vote(n.id, candidate, term, claim);
+        } else {
+            // The step of the rules has to wait until the leader and its log are known.
+            if (candidate != ANYBODY) {
+                rules.checkOneVote(n.id, candidate, term);
+            }
+            n.promises.putIfAbsent(term, candidate);
+        }
+        gives(n, candidate, term);
+    }
+
+    private void gives(Node n, int candidate, long term) {
+        if (term > n.given.term()) {
+            n.given = new RaftFacts.StoreTerm(term, candidate);
+            checkVoteOnDisk(n, "n%d votes in term %d, but its disk has term %d and %s");
+        }
+    }
+
+    private void checkVoteOnDisk(Node n, String pattern) {
+        boolean isSame = n.given.votedFor() == ANYBODY || n.given.votedFor() == n.stored.votedFor();
+        if (n.stored.term() < n.given.term() || (n.stored.term() == n.given.term() && !isSame)) {
+            String vote = n.stored.votedFor() == 0 ? "no vote" : "a vote for n" + n.stored.votedFor();
+            notes.accept(RaftRule.VOTE_ON_DISK.broken(pattern, n.id, n.given.term(), n.stored.term(), vote));
+        }
+    }
+
+    /** Node n acts as the leader of a term. */
+    private Leader lead(Node n, long term) {
+        Leader known = rules.leaders.get(checkTerm(term));
+        if (known != null && known.node == n.id) {
+            return known;
+        }
+        Log log = campaignLog(n, term);
+        List<Integer> promisers = nodes.stream()
+                .filter(voter -> voter.hasPromised(n.id, term))
+                .map(voter -> voter.id)
+                .toList();
+        promisers.forEach(voter -> voteIfAllowed(node(voter), n, term, log));
+        boolean needsOwnVote = !rules.isElected(n.id, term, log) && voteIfAllowed(n, n, term, log);
+        if (!rules.isElected(n.id, term, log) && rules.latest(log).isQuorum(promisers::contains)) {
+            promisers.forEach(voter -> checkCovers(n, term, log, voter));
+        }
+        Leader leader = rules.lead(n.id, term, log);
+        if (needsOwnVote) {
+            gives(n, n.id, term);
+        }
+        declare(committed);
+        n.led = Math.max(n.led, term);
+        countOwnCopy(n);
+        return leader;
+    }
+
+    /** To choose the wrong log is another mistake than to lack promises, so it has its own message. */
+    private void checkCovers(Node leader, long term, Log log, int voter) {
+        if (!rules.isUpToDate(Position.end(log), voter, term)) {
+            throw RaftRule.ELECTED.broken(
+                    "n%d leads term %d with a log that ends with %s, but needs n%d, which has acknowledged %s",
+                    leader.id, term, log, voter, rules.mustHold(voter, term));
+        }
+    }
+
+    private boolean voteIfAllowed(Node voter, Node candidate, long term, Log log) {
+        Position last = Position.end(log);
+        boolean isAllowed =
+                rules.otherVote(voter.id, candidate.id, term).isEmpty() && rules.isUpToDate(last, voter.id, term);
+        if (isAllowed) {
+            rules.vote(voter.id, candidate.id, term, last);
+        }
+        return isAllowed;
+    }
+
+    /** The log with which a node has stood for election, as an earlier leader had it. */
+    private Log campaignLog(Node n, long term) {
+        Position last = n.claims.getOrDefault(term, Position.end(n.log));
+        Leader maker = rules.leaders.get(last.term());
+        if (last.index() == 0) {
+            return rules.empty;
+        } else if (maker == null || !maker.log.has(last.index(), last.term())) {
+            throw RaftRule.HAS_LEADER.broken("n%d leads term %d with %s, which no leader has made", n.id, term, last);
+        }
+        return maker.log.prefix(last.index());
+    }
+
+    // Replication
+
+    private void write(Node n, long first, List<Entry> entries) {
+        Log written = n.log.replacing(first, entries);
+        try {
+            explain(n, written, first, entries);
+        } finally {
+            n.log = written;
+        }
+    }
+
+    /** Each entry that a node writes comes from a leader, or shows that the node leads. */
+    private void explain(Node n, Log written, long first, List<Entry> entries) {
+        for (int k = 0; k < entries.size(); k++) {
+            Entry entry = entries.get(k);
+            long index = first + k;
+            Leader maker = rules.leaders.get(checkTerm(entry.term()));
+            if (maker != null
+                    && index <= maker.log.length()
+                    && maker.log.prefix(index).last().equals(entry)) {
+                continue;
+            } else if (maker != null && maker.node != n.id && !n.claims.containsKey(entry.term())) {
+                throw RaftRule.HAS_LEADER.broken(
+                        "n%d stores %s at index %d, where the leader of that term has no such entry",
+                        n.id, entry, index);
+            }
+            n.log = written.prefix(index - 1);
+            shows(lead(n, entry.term()), index, List.of(entry));
+        }
+    }
+
+    /** A leader shows that it has these entries, from an index on. Those beyond its known log are new. */
+    private void shows(Leader leader, long first, List<Entry> entries) {
+        for (int k = 0; k < entries.size(); k++) {
+            Entry entry = entries.get(k);
+            long index = first + k;
+            if (index < 1) {
+                throw new IllegalArgumentException("the first entry of a log has the index 1");
+            } else if (index <= leader.log.length()) {
+                Entry before = leader.log.prefix(index).last();
+                if (!before.equals(entry)) {
+                    throw RaftRule.LEADS_ONCE.broken(
+                            "n%d leads term %d with %s at index %d, where its log must have %s",
+                            leader.node, leader.term, entry, index, before);
+                }
+            } else if (index > leader.log.length() + 1 || entry.term() != leader.term) {
+                throw RaftRule.LEADS_ONCE.broken(
+                        "n%d leads term %d with %s at index %d, although its log ended with %s",
+                        leader.node, leader.term, entry, index, leader.log);
+            } else {
+                extend(leader, entry);
+            }
+        }
+    }
+
+    private void extend(Leader leader, Entry entry) {
+        rules.extend(leader, entry);
+        if (leader.since == leader.log.length()) {
+            configs.add(leader.config);
+            commit(leader);
+        }
+    }
+
+    private void acknowledge(Node n, long term, long index) {
+        Leader leader = rules.leaders.get(term);
+        if (leader == null || index > leader.log.length()) {
+            // Every leader has the committed entries, so such an answer misleads nobody.
+            if (index > committed.length()) {
+                throw RaftRule.HAS_LEADER.broken(
+                        "n%d acknowledges index %d in term %d, but no leader of that term has it", n.id, index, term);
+            }
+            return;
+        }
+        n.followed = Math.max(n.followed, term);
+        if (index > leader.acked[n.id]) {
+            if (n.given.term() > Math.max(term, rules.lastVote(n.id))) {
+                throw RaftRule.NO_LATER_VOTE.broken(
+                        "n%d has promised term %d, but acknowledges index %d in term %d",
+                        n.id, n.given.term(), index, term);
+            }
+            rules.acknowledge(n.id, leader, (int) index);
+            checkAckOnDisk(n, "n%d acknowledges %s, but its disk lacks it, or has other entries before it");
+            commit(leader);
+        }
+    }
+
+    private void countOwnCopy(Node n) {
+        Leader leader = n.led >= n.given.term() ? rules.leaders.get(n.led) : null;
+        if (leader != null) {
+            rules.acknowledge(n.id, leader, n.disk.shared(leader.log).length());
+            commit(leader);
+        }
+    }
+
+    private void checkAckOnDisk(Node n, String pattern) {
+        Log owed = rules.mustHold(n.id, Long.MAX_VALUE);
+        if (!n.disk.startsWith(owed)) {
+            notes.accept(RaftRule.ACK_ON_DISK.broken(pattern, n.id, owed));
+        }
+    }
+
+    // Commits
+
+    private void commit(Leader leader) {
+        int index = Math.max(leader.committed, leader.initial.length());
+        while (RaftRules.isReplicated(leader, index + 1)) {
+            index++;
+        }
+        if (index > leader.committed && RaftRules.isOwnTerm(leader, index)) {
+            Log log = rules.commit(leader, index);
+            // Agreement is proved, so the longest commit begins with all others.
+            if (log.length() > committed.length()) {
+                config = index >= leader.since ? leader.config : rules.latest(log);
+                committed = log;
+                declare(log);
+            }
+        }
+    }
+
+    private void declare(Log log) {
+        declared = log.length() > declared.length() ? log : declared;
+        // LeaderCompleteness is proved, so only an early commit can be missing.
+        if (!rules.leaders.lastEntry().getValue().log.startsWith(declared)) {
+            throw early;
+        }
+    }
+
+    /** A node treats an index as committed. If it is not, the latest leader that the node knows must explain it. */
+    private void checkCommitted(Node n, long index) {
+        if (index <= declared.length()) {
+            return;
+        }
+        Leader leader = rules.leaders.get(Math.max(n.led, n.followed));
+        try {
+            if (leader != null) {
+                RaftRules.checkCommit(leader, index);
+            }
+        } catch (Breach breach) {
+            if (leader.node != n.id || index > leader.log.length()) {
+                throw breach;
+            }
+            early = breach;
+            notes.accept(breach);
+            declare(leader.log.prefix(index));
+            return;
+        }
+        throw RaftRule.REPLICATED.broken("n%d treats index %d as committed, but follows no leader", n.id, index);
+    }
+
+    /** The entries that a snapshot stands for. Unless a rule is broken, they are committed. */
+    private Log endingWith(long index, long term) {
+        return Stream.concat(Stream.of(committed), nodes.stream().map(n -> n.log))
+                .filter(log -> log.has(index, term))
+                .findFirst()
+                .orElse(rules.empty)
+                .prefix(index);
+    }
+
+    private void checkSnapshot(Node n, long index, long term) {
+        checkCommitted(n, index);
+        Log snapshot = declared.prefix(index);
+        if (snapshot.last().term() != term && index > 0) {
+            throw CommonRule.APPLIES_COMMITTED.broken(
+                    "n%d has a snapshot that ends with %s, but %s is committed",
+                    n.id, new Position(term, index), snapshot);
+        }
+    }
+
+    @Override
+    public String committed(int node, long index) {
+        checkCommitted(node(node), index);
+        return declared.prefix(index).last().command();
+    }
+
+    @Override
+    public Config config() {
+        return config;
+    }
+
+    @Override
+    public List<Config> configs() {
+        return configs;
+    }
+
+    @Override
+    public Stored storedAt(int node) {
+        Node n = node(node);
+        return new Stored(n.stored.term(), n.stored.votedFor(), n.log.after(0));
+    }
+}

@@ -1,0 +1,150 @@
+package dev.quorate.judge;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.verdict.Status;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Programs that speak the line protocol, and programs that get it wrong. */
+@DisabledOnOs(OS.WINDOWS)
+class ProgramTest {
+    private static final Path EXAMPLE = Path.of("judge", "raft.py");
+    private static final String HELLO = "{\"id\":1,\"version\":1,\"delivery\":\"calls\",\"features\":[],\"sizes\":[3]}";
+
+    @TempDir
+    private Path folder;
+
+    private Judgement judge(int steps, String... command) {
+        try (Program program = new Program(List.of(command), false)) {
+            return new Judge(program)
+                    .steps(steps)
+                    .untilFirstFailure()
+                    .effort(Duration.ZERO)
+                    .savingIn(folder)
+                    .search();
+        }
+    }
+
+    /** A program that starts its nodes, and then runs a command for each further request, whose number is $id. */
+    private static String[] shell(String command) {
+        String script = """
+                read -r line; echo '%s'; id=1
+                while read -r line; do
+                    id=$((id + 1))
+                    case $line in *'"start"'*) echo "{\\"id\\":$id,\\"facts\\":[]}" ;; *) %s ;; esac
+                done""";
+        return new String[] {"sh", "-c", script.formatted(HELLO, command)};
+    }
+
+    private void assertRefused(String part, String... command) {
+        String message =
+                assertThrows(BadInputException.class, () -> judge(1, command)).getMessage();
+        assertTrue(message.contains(part), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+                    {"type":"Vote","to":2}                    | "term" is missing or wrong
+                    {"type":"Vote","to":2,"term":"1"}         | "term" is missing or wrong
+                    {"type":"Vote","to":2,"term":1.5}         | "term" is missing or wrong
+                    {"type":"Vote","to":2,"term":0}           | terms count from 1
+                    {"type":"Vote","term":1}                  | the number of its receiver
+                    {"type":"Vote","to":9,"term":1}           | sent a message to node 9
+                    {"type":"Voted","to":2,"term":1}          | the "type" must be one of Ack,
+                    {"type":"Other","to":2}                   | needs a text
+                    {"type":"StoreLog","index":1}             | "entries" is missing or wrong
+                    {"type":"StoreLog","index":0,"entries":[]} | the first entry has the index 1
+                    {"type":"StoreTerm","term":1,"votedFor":99} | votedFor is the number of a node
+                    {"type":"Applied","index":1}              | report only commands
+                    {"type":"Answered","read":77777,"index":0} | nobody has asked for this read
+                    7                                         | the "type" must be one of
+                    """)
+    void aWrongFactIsNamedAndBreaksNoRule(String fact, String message) {
+        assertRefused(message, shell("printf '{\"id\":%s,\"facts\":[%s]}\\n' $id '" + fact + "'"));
+    }
+
+    @Test
+    void aWrongLineIsShown() {
+        assertRefused("write logs to standard error: tick tock", shell("echo tick tock"));
+        assertRefused("expected one line with \"id\"", shell("echo '{\"id\":1,\"facts\":[]}'"));
+        assertRefused("expected a list \"facts\"", shell("echo \"{\\\"id\\\":$id}\""));
+    }
+
+    @Test
+    void aProgramThatDoesNotStartIsNamed() {
+        assertRefused("cannot run no-such-program", "no-such-program");
+        assertRefused("status 3\nno disk", "sh", "-c", "echo no disk >&2; exit 3");
+        assertRefused("must have \"version\": 1", "sh", "-c", "read -r line; echo '{\"id\":1,\"version\":2}'");
+        assertRefused(
+                "\"delivery\" is missing or wrong",
+                "sh",
+                "-c",
+                "read -r line; echo '" + HELLO.replace("calls", "post") + "'");
+    }
+
+    @Test
+    void aProgramThatDiesHasCrashed() {
+        Judgement judgement = judge(1, shell("echo out of luck >&2; exit 4"));
+        assertEquals(Status.BAD_INPUT, judgement.status());
+        assertTrue(judgement.crashes().get(0).example().what().endsWith("status 4\nout of luck"), judgement.toString());
+    }
+
+    @Test
+    void aProgramThatHangsIsEnded() throws Exception {
+        Path pid = folder.resolve("pid");
+        try (Program program = new Program(List.of(shell("sleep 600 & echo $! > '" + pid + "'; wait")), false)) {
+            Judge judge = new Judge(program).patience(Duration.ofSeconds(1)).savingIn(folder);
+            String message =
+                    assertThrows(BadInputException.class, judge::search).getMessage();
+            assertTrue(message.startsWith("The adapter hangs"), message);
+        }
+        // A process that was killed has no command, even if nobody has collected its status yet.
+        // On a busy machine, the shell may have been ended before it had a child.
+        String child = Files.exists(pid) ? Files.readString(pid).strip() : "";
+        for (ProcessHandle sleeper : child.lines()
+                .flatMap(id -> ProcessHandle.of(Long.parseLong(id)).stream())
+                .toList()) {
+            assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
+                while (sleeper.info().command().isPresent()) {
+                    Thread.sleep(10);
+                }
+            });
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void theExampleInPythonKeepsTheRules() {
+        Judgement judgement = judge(20_000, "python3", EXAMPLE.toString());
+        assertEquals(Status.OK, judgement.status(), judgement.toString());
+    }
+
+    @Test
+    @Tag("long")
+    void theMistakeInTheReadmeIsFound() throws IOException {
+        Path wrong = Files.writeString(
+                folder.resolve("raft.py"), Files.readString(EXAMPLE).replace(">= started", ">= started - 1"));
+        assertEquals(
+                "ReadQuorum",
+                judge(200_000, "python3", wrong.toString())
+                        .causes()
+                        .get(0)
+                        .rule()
+                        .title());
+    }
+}

@@ -1,0 +1,150 @@
+package dev.quorate.judge.exercise;
+
+import static dev.quorate.judge.exercise.ExerciseStage.ELECTIONS;
+import static dev.quorate.judge.exercise.ExerciseStage.REPLICATION;
+import static dev.quorate.judge.exercise.ExerciseStage.SAFETY;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.checker.Repository;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.judge.exercise.Variant.Mistake;
+import dev.quorate.suite.cli.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Does the exercise with and without mistakes. */
+class ExerciseTest {
+    @TempDir
+    private Path folder;
+
+    private Grader grader(Variant variant) throws IOException {
+        Exercise exercise = new Exercise(folder);
+        Files.writeString(exercise.submission(), variant.code());
+        return new Grader(exercise, 1, Duration.ZERO);
+    }
+
+    private String failure(ExerciseStage stage, Variant variant) throws IOException {
+        Grader.Result result = grader(variant).grade(stage);
+        assertFalse(result.passed(), variant.name());
+        return String.join("\n", result.report());
+    }
+
+    /** The code passes without a doubt. */
+    private void assertPasses(Variant variant, long steps, ExerciseStage... stages) throws IOException {
+        Grader grader = grader(variant);
+        for (ExerciseStage stage : stages) {
+            assertEquals(List.of(), grader.grade(stage, steps).report(), stage.name());
+        }
+    }
+
+    @Test
+    void theFilesToBeginWithFailAsThePageShows() throws IOException {
+        Run.of("exercise", folder.toString()).assertEnds(2, "to begin, run `quorate exercise --new " + folder + "`");
+        Run.of("exercise", "--new", folder.toString()).assertEnds(0, "MyRaft.java");
+        Run.of("exercise", "--new", folder.toString()).assertEnds(2, "the exercise is here already");
+        Run run = Run.of("exercise", folder.toString());
+        run.assertEnds(1, "No node ever becomes the leader.");
+        String page = Files.readString(Repository.ROOT.resolve("specs/raft/EXERCISE.md"));
+        assertTrue(
+                page.contains(run.text().replace(folder.toString(), "my-raft").indent(4)), run.text());
+    }
+
+    @Test
+    void theCompilersMessagesAreShown() throws IOException {
+        Files.writeString(
+                folder.resolve("MyRaft.java"),
+                Variant.of("no semicolon", "votedFor = id;", "votedFor = id").code());
+        Run.of("exercise", folder.toString()).assertEnds(2, "MyRaft.java:10: error: ';' expected");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = '@', textBlock = """
+            while (role != null) { }                  @ the step does not end at MyRaft.java:8
+            timeout();                                @ StackOverflowError at MyRaft.java:8
+            termAt(5);                                @ for length 0 at MyRaft.java:8
+            send(new RequestVote(id, "n9", 1, 0, 0)); @ lastLogTerm=0] at MyRaft.java:8
+            System.out.println("term " + currentTerm); termAt(5); @ printed   term 0
+            """)
+    void whatTheCodeDoesWrongIsReportedAsItsOwn(String line, String message) throws IOException {
+        String failure = failure(ELECTIONS, Variant.of(line, "currentTerm++;", line));
+        assertTrue(failure.contains(message), failure);
+    }
+
+    @Tag("long")
+    @Test
+    void codeThatIsNotDeterministicGetsNoVerdict() throws IOException {
+        Grader grader = grader(
+                Variant.of("counts all runs", "extends Node {", "$0 static int runs; { currentTerm = runs++; }"));
+        String message = assertThrows(BadInputException.class, () -> grader.grade(ELECTIONS))
+                .getMessage();
+        assertTrue(message.startsWith("Your code is not deterministic"), message);
+    }
+
+    @Tag("long")
+    @Test
+    void theRaftOfThePaperPasses() throws IOException {
+        assertPasses(Variant.PAPER, 10_000, ExerciseStage.values());
+    }
+
+    @Tag("long")
+    @Test
+    void aStageDoesNotNeedTheRulesOfALaterOne() throws IOException {
+        assertPasses(Variant.ONE_LEADER, 10_000, ELECTIONS, REPLICATION);
+        assertTrue(failure(SAFETY, Variant.ONE_LEADER).startsWith("broken"));
+    }
+
+    @Tag("long")
+    @Test
+    void theMistakeOfFigure8HasARuleAPageAndAHint() throws IOException {
+        String failure = failure(SAFETY, Variant.FIGURE_8.variant());
+        Path page = folder.resolve("failures/own-term.html");
+        assertTrue(failure.contains("Figure 8") && failure.contains("see " + page), failure);
+        assertTrue(failure.contains("commitIndex: yours"), failure);
+        assertTrue(Files.readString(page).contains("Breaks OwnTerm"));
+    }
+
+    @Tag("long")
+    @Test
+    void aHarmlessDoubtMakesTheSearchLongerAndDoesNotFail() throws IOException {
+        Variant variant = Variant.of("counts a ghost", "votesGranted.add(id);", "$0 votesGranted.add(\"ghost\");")
+                .and("isMajority(votesGranted.size())", "isMajority(votesGranted.size() - 1)");
+        Grader.Result result = grader(variant).grade(ELECTIONS, 2_000);
+        assertTrue(result.passed() && result.steps() > 20_000, result.toString());
+        assertTrue(result.report().get(0).startsWith("doubt"), result.toString());
+    }
+
+    static List<Variant> correct() {
+        return Variant.CORRECT;
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("correct")
+    void aCorrectDesignPasses(Variant variant) throws IOException {
+        assertPasses(variant, 40_000, ExerciseStage.values());
+    }
+
+    static List<Mistake> harmful() {
+        return Variant.HARMFUL;
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("harmful")
+    void aMistakeIsFoundInItsStage(Mistake mistake) throws IOException {
+        failure(mistake.stage(), mistake.variant());
+    }
+}

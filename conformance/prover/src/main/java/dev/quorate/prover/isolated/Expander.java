@@ -1,0 +1,233 @@
+package dev.quorate.prover.isolated;
+
+import dev.quorate.checker.value.Value;
+import dev.quorate.prover.spec.Expr;
+import dev.quorate.prover.spec.Operator;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import tla2sany.semantic.AtNode;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.NumeralNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDeclNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.StringNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
+import tla2sany.st.Location;
+
+/**
+ * Turns the parser's tree into an {@link Expr}. It puts in the definitions, and rewrites many operators with a few.
+ *
+ * @param hidden the constant definitions that stay unexpanded
+ * @param replacements the definitions that take the place of others
+ */
+record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements) {
+    static final Set<String> STANDARD = Set.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets");
+    private static final Object AT = new Object();
+
+    /** What a name stands for: an expression, or an operator that makes one of its arguments. */
+    private interface Meaning extends Function<List<Meaning>, Expr> {
+        static Meaning of(Expr value) {
+            return arguments -> value;
+        }
+
+        default Expr value() {
+            return apply(List.of());
+        }
+    }
+
+    /** The names in scope. Those of constants and variables are there only inside an INSTANCE. */
+    private record Scope(Object name, Meaning meaning, Scope outer) {
+        static final Scope EMPTY = new Scope(null, null, null);
+
+        Scope with(Object inner, Meaning value) {
+            return new Scope(inner, value, this);
+        }
+
+        Optional<Meaning> find(Object wanted) {
+            return outer == null ? Optional.empty() : name == wanted ? Optional.of(meaning) : outer.find(wanted);
+        }
+
+        boolean isInInstance() {
+            return outer != null && (name instanceof OpDeclNode || outer.isInInstance());
+        }
+    }
+
+    Expr expand(SemanticNode node) {
+        return expand(node, Scope.EMPTY);
+    }
+
+    /** The body of a definition without parameters. */
+    Expr body(OpDefNode definition) {
+        return expand(replacements.getOrDefault(definition, definition).getBody());
+    }
+
+    private Expr expand(SemanticNode node, Scope scope) {
+        Location location = node.getLocation();
+        Rewriter here = new Rewriter(location.source() + ".tla:" + location.beginLine() + ":" + location.beginColumn());
+        if (node instanceof NumeralNode number && number.useVal()) {
+            return here.literal(Value.of(number.val()));
+        } else if (node instanceof StringNode string) {
+            return here.literal(Value.of(string.getRep().toString()));
+        } else if (node instanceof AtNode) {
+            return scope.find(AT).orElseThrow().value();
+        } else if (node instanceof LabelNode label) {
+            return expand(label.getBody(), scope);
+        } else if (node instanceof LetInNode let) {
+            Scope inner = scope;
+            for (OpDefNode definition : let.getLets()) {
+                Meaning meaning = defined(definition, inner, here);
+                inner = inner.with(definition, definition.getArity() == 0 ? Meaning.of(meaning.value()) : meaning);
+            }
+            return expand(let.getBody(), inner);
+        } else if (node instanceof SubstInNode instance) {
+            Scope inner = scope;
+            for (Subst substitution : instance.getSubsts()) {
+                inner = inner.with(substitution.getOp(), argument(substitution.getExpr(), scope, here));
+            }
+            return expand(instance.getBody(), inner);
+        } else if (node instanceof OpApplNode application) {
+            return application(application, scope, here);
+        }
+        return here.unknown("this expression");
+    }
+
+    private Expr application(OpApplNode node, Scope scope, Rewriter here) {
+        String name = node.getOperator().getName().toString();
+        if (name.equals("$Except")) {
+            Expr function = expand(node.getArgs()[0], scope);
+            for (int i = 1; i < node.getArgs().length; i++) {
+                ExprOrOpArgNode[] pair = parts(node.getArgs()[i]);
+                function = except(function, expandAll(parts(pair[0]), scope), pair[1], scope, here);
+            }
+            return function;
+        } else if (Set.of("$Case", "$RcdConstructor", "$SetOfRcds").contains(name)) {
+            List<Expr> pairs = new ArrayList<>();
+            Arrays.stream(node.getArgs()).forEach(pair -> pairs.addAll(expandAll(parts(pair), scope)));
+            return here.builtIn(name, pairs);
+        } else if (name.startsWith("$") && node.getBdedQuantBounds() != null && node.getBdedQuantBounds().length > 0) {
+            return Operator.named(name)
+                    .map(operator -> binder(operator, node, scope, here))
+                    .orElseGet(() -> here.unknown("a recursive function"));
+        }
+        return meaning(node.getOperator(), scope, here)
+                .apply(Arrays.stream(node.getArgs())
+                        .map(argument -> argument(argument, scope, here))
+                        .toList());
+    }
+
+    private static ExprOrOpArgNode[] parts(SemanticNode node) {
+        return ((OpApplNode) node).getArgs();
+    }
+
+    /** The OTHER of a CASE has no condition, and is left out. */
+    private List<Expr> expandAll(ExprOrOpArgNode[] nodes, Scope scope) {
+        return Arrays.stream(nodes)
+                .filter(node -> node != null)
+                .map(node -> expand(node, scope))
+                .toList();
+    }
+
+    private Expr except(Expr function, List<Expr> path, SemanticNode value, Scope scope, Rewriter here) {
+        if (path.isEmpty()) {
+            return expand(value, scope.with(AT, Meaning.of(function)));
+        }
+        Expr old = here.of(Operator.APPLY, function, path.get(0));
+        return here.of(
+                Operator.EXCEPT, function, path.get(0), except(old, path.subList(1, path.size()), value, scope, here));
+    }
+
+    private Expr binder(Operator operator, OpApplNode node, Scope scope, Rewriter here) {
+        List<Expr> names = new ArrayList<>();
+        List<Expr> sets = new ArrayList<>();
+        Scope inner = scope;
+        for (int i = 0; i < node.getBdedQuantBounds().length; i++) {
+            if (node.isBdedQuantATuple()[i]) {
+                return here.unknown("a tuple of bound names");
+            }
+            Expr set = expand(node.getBdedQuantBounds()[i], scope);
+            for (FormalParamNode parameter : node.getBdedQuantSymbolLists()[i]) {
+                Expr name = here.named(Operator.BOUND, parameter.getName().toString(), List.of());
+                inner = inner.with(parameter, Meaning.of(name));
+                names.add(name);
+                sets.add(set);
+            }
+        }
+        if (operator == Operator.FUNCTION && names.size() > 1) {
+            return here.unknown("a function of several arguments");
+        }
+        Expr body = expand(node.getArgs()[0], inner);
+        for (int i = names.size() - 1; i >= 0; i--) {
+            body = here.of(operator, names.get(i), sets.get(i), body);
+            body = operator == Operator.MAP && i < names.size() - 1 ? here.of(Operator.FLATTEN, body) : body;
+        }
+        return body;
+    }
+
+    private Meaning argument(ExprOrOpArgNode node, Scope scope, Rewriter here) {
+        return node instanceof OpArgNode operator
+                ? meaning(operator.getOp(), scope, here)
+                : Meaning.of(expand(node, scope));
+    }
+
+    private Meaning meaning(SymbolNode symbol, Scope scope, Rewriter here) {
+        String name = symbol.getName().toString();
+        if (scope.find(symbol).isPresent()) {
+            return scope.find(symbol).get();
+        } else if (symbol instanceof OpDeclNode || (hidden.contains(symbol) && !scope.isInInstance())) {
+            Operator operator =
+                    symbol.getLevel() == LevelConstants.ConstantLevel ? Operator.CONSTANT : Operator.VARIABLE;
+            return arguments -> here.named(operator, name, values(arguments));
+        } else if (!(symbol instanceof OpDefNode definition)) {
+            return arguments -> here.unknown(name);
+        } else if (isBuiltIn(definition.getBody())) {
+            return arguments ->
+                    Arrays.stream(definition.getParams() == null ? new FormalParamNode[0] : definition.getParams())
+                                    .anyMatch(parameter -> parameter.getArity() > 0)
+                            ? here.unknown(name)
+                            : here.builtIn(name, values(arguments));
+        } else if (replacements.containsKey(definition)) {
+            return defined(replacements.get(definition), scope, here);
+        } else {
+            return defined(definition, scope, here);
+        }
+    }
+
+    /** The standard modules have stand-ins, such as {@code Nat == {}}. An INSTANCE must not bring them in. */
+    private static boolean isBuiltIn(SemanticNode body) {
+        return body instanceof SubstInNode instance
+                ? isBuiltIn(instance.getBody())
+                : body == null || STANDARD.contains(body.getLocation().source());
+    }
+
+    private Meaning defined(OpDefNode definition, Scope scope, Rewriter here) {
+        String name = definition.getName().toString();
+        return arguments -> {
+            if (definition.getInRecursive()) {
+                return here.unknown("the recursive operator " + name);
+            }
+            Scope inner = scope;
+            for (int i = 0; i < arguments.size(); i++) {
+                inner = inner.with(definition.getParams()[i], arguments.get(i));
+            }
+            return here.named(Operator.DEFINITION, name, List.of(expand(definition.getBody(), inner)));
+        };
+    }
+
+    private static List<Expr> values(List<Meaning> arguments) {
+        return arguments.stream().map(Meaning::value).toList();
+    }
+}

@@ -1,5 +1,0 @@
-/**
- * Makes small changes in specs and in Java code, to measure what the checks notice. Start at
- * {@link dev.quorate.rig.mutants.Mutation}.
- */
-package dev.quorate.rig.mutants;

@@ -1,0 +1,83 @@
+package dev.quorate.conformance.server.bugs;
+
+import dev.quorate.bugs.Bug;
+import dev.quorate.bugs.Original;
+import dev.quorate.bugs.Planted;
+import dev.quorate.core.NodeId;
+import dev.quorate.paxos.multi.complete.Event;
+import dev.quorate.paxos.multi.complete.MultiPaxosTiming;
+import dev.quorate.paxos.multi.complete.Node;
+import dev.quorate.server.replica.Replica;
+import dev.quorate.zab.Zxid;
+import dev.quorate.zab.complete.Message;
+import dev.quorate.zab.complete.Transaction;
+import dev.quorate.zab.complete.ZabComplete;
+import dev.quorate.zab.zookeeper.ServerEvent;
+import dev.quorate.zab.zookeeper.ZabTiming;
+import java.util.List;
+
+/** Bugs that lose nothing, but stall a cluster beside a sick server. Our servers once had all of them. */
+@Planted(in = MultiPaxosTiming.class, spec = "server", simulate = "multi-paxos sick")
+public final class ProgressBugs {
+    private ProgressBugs() {}
+
+    @Bug(
+            value = "A leader of Multi-Paxos never checks its quorum. If it is deaf, it holds back all elections.",
+            method = "due")
+    public static List<Event> deafLeaderStays(Original<List<Event>> due, NodeId node, int timer, Node state) {
+        return due.call(node, timer, state).stream()
+                .filter(event -> !(event instanceof Event.CheckQuorum))
+                .toList();
+    }
+
+    @Bug(value = "Multi-Paxos has no pre-vote. A deaf follower deposes one leader after the other.", method = "due")
+    public static List<Event> deafFollowerStands(Original<List<Event>> due, NodeId node, int timer, Node state) {
+        return due.call(node, timer, state).stream()
+                .map(event -> event instanceof Event.Suspect ? new Event.Timeout(node) : event)
+                .toList();
+    }
+
+    @Bug(value = "A follower of Multi-Paxos catches up by one window in each round trip.", method = "takes")
+    public static boolean windowByWindow(Event receipt, long now) {
+        return true;
+    }
+
+    @Bug(
+            value = "A follower of Zab catches up by one batch in each round trip.",
+            in = ZabComplete.class,
+            method = "bytes",
+            simulate = "zab sick")
+    public static long batchByBatch(List<Transaction> transactions) {
+        return Integer.MAX_VALUE;
+    }
+
+    @Bug(
+            value = "A follower of Zab joins only after a round trip in which no client has written.",
+            in = ZabComplete.class,
+            method = "burst",
+            simulate = "zab sick")
+    public static List<Message> starvedFollower(
+            Original<List<Message>> burst, NodeId n, dev.quorate.zab.complete.Node s, NodeId p, Zxid zxid) {
+        List<Message> all = burst.call(n, s, p, zxid);
+        return all.size() == 1
+                ? all
+                : all.stream().filter(m -> !(m instanceof Message.NewLeader)).toList();
+    }
+
+    @Bug(
+            value =
+                    "A half-connected server with the best history wins every election of Zab, and nobody can follow it.",
+            in = ZabTiming.class,
+            method = "takes",
+            simulate = "zab 5 sick")
+    public static boolean unreachableWinner(ServerEvent receipt, long now) {
+        return true;
+    }
+
+    @Bug(
+            value = "A server with a full disk goes on at once. It wins every election of Zab, and cannot write.",
+            in = Replica.class,
+            method = "fallSilent",
+            simulate = "zab sick")
+    public static void fullDiskStands() {}
+}

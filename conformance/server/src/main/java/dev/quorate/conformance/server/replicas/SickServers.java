@@ -1,0 +1,136 @@
+package dev.quorate.conformance.server.replicas;
+
+import dev.quorate.harness.simulation.ProgressCheck;
+import dev.quorate.harness.simulation.Violation;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/**
+ * Whole servers, as {@link ProgressCheck} sees them.
+ *
+ * @param writers one client for each server
+ * @param mortals creates the clients that die
+ */
+record SickServers(
+        SimulatedCluster cluster, Faults faults, List<SimulatedClient> writers, Supplier<SimulatedClient> mortals)
+        implements ProgressCheck.Subject {
+    /** Longer than any run, in microseconds. */
+    private static final long FOR_EVER = Long.MAX_VALUE / 2;
+
+    private SimulatedServer server(int node) {
+        return cluster.servers.get(node);
+    }
+
+    @Override
+    public int size() {
+        return cluster.servers.size();
+    }
+
+    @Override
+    public long electionTimeout() {
+        return ClusterSimulation.ELECTION_TIMEOUT;
+    }
+
+    @Override
+    public OptionalInt leader() {
+        return cluster.leader().stream().mapToInt(server -> server.number).findAny();
+    }
+
+    @Override
+    public long term(int node) {
+        return server(node).life().map(life -> life.status().term()).orElse(0L);
+    }
+
+    @Override
+    public long applied(int node) {
+        return server(node).life().map(life -> life.status().applied()).orElse(0L);
+    }
+
+    @Override
+    public void write(int node) {
+        writers.get(node).load();
+    }
+
+    @Override
+    public long writes(int node) {
+        return writers.get(node).loadDone();
+    }
+
+    @Override
+    public int bytesPerWrite() {
+        return 100;
+    }
+
+    @Override
+    public Optional<BooleanSupplier> killClient() {
+        SimulatedClient mortal = mortals.get();
+        if (!cluster.environment.await(mortal::hasSession, ProgressCheck.TIMEOUTS * electionTimeout())) {
+            throw stuck("Progress", "a new client of a healthy cluster gets no lease or session");
+        }
+        mortal.die();
+        return Optional.of(mortal::isDone);
+    }
+
+    @Override
+    public Runnable cut(int from, int to) {
+        return cluster.network.link(from, to).cut();
+    }
+
+    @Override
+    public Runnable switchOff(int node) {
+        server(node).switchOff(true);
+        return () -> server(node).switchOff(false);
+    }
+
+    @Override
+    public Map<String, IntFunction<Runnable>> ownFaults() {
+        return Map.of(
+                "is paused", this::pause, "has a full disk", this::fillDisk, "has a hanging disk", this::hangDisk);
+    }
+
+    private Runnable pause(int node) {
+        return server(node).life().orElseThrow().process.stop();
+    }
+
+    /** The log has reserved some space. The fault begins when that is used up; short records may then still fit. */
+    private Runnable fillDisk(int node) {
+        SimulatedServer server = server(node);
+        server.limitDisk(0);
+        for (int i = 0; i < 1000 && !server.isOutOfSpace(); i++) {
+            writers.forEach(SimulatedClient::load);
+            cluster.environment.await(server::isOutOfSpace, electionTimeout() / 50);
+        }
+        if (server.isOutOfSpace()) {
+            cluster.environment.statistics.count("disks out of space");
+        }
+        return () -> {
+            server.repair();
+            server.start();
+        };
+    }
+
+    private Runnable hangDisk(int node) {
+        server(node).life().orElseThrow().stall(FOR_EVER);
+        return server(node)::repair;
+    }
+
+    @Override
+    public String name(int node) {
+        return server(node).id.name();
+    }
+
+    @Override
+    public void tell(String what, String how) {
+        faults.tell(what, how);
+    }
+
+    @Override
+    public Violation stuck(String property, String meaning) {
+        return cluster.stuck(property, meaning);
+    }
+}

@@ -1,0 +1,131 @@
+package dev.quorate.conformance.server.replicas;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.checker.Repository;
+import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.verdict.Status;
+import dev.quorate.conformance.server.replicas.ClusterSimulation.Options;
+import dev.quorate.conformance.server.replicas.ClusterSimulation.Result;
+import dev.quorate.conformance.server.tracing.TracedProtocol;
+import dev.quorate.core.NodeId;
+import dev.quorate.harness.simulation.Profile;
+import dev.quorate.harness.simulation.Profile.Setting;
+import dev.quorate.harness.validation.Validation;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whole servers over a faulty disk and network. {@code PlantedBugsTest} shows that these checks can fail. */
+class ClusterSimulationTest {
+    private static final List<NodeId> NODES = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
+
+    private static Result run(String protocol, int servers, long seed, Profile profile) {
+        List<NodeId> nodes = IntStream.rangeClosed(1, servers)
+                .mapToObj(i -> new NodeId("n" + i))
+                .toList();
+        Result result = ClusterSimulation.run(
+                new Options(new TracedProtocol(protocol, nodes, Optional.empty()), seed, profile));
+        assertEquals(Optional.empty(), result.violation(), "seed " + seed);
+        assertTrue(result.isDecided(), "seed " + seed);
+        return result;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, 0", "multi-paxos, 1", "zab, 1"})
+    void aSeedRepeatsARun(String protocol, int zookeeper) {
+        Profile profile = Profile.CHAOS.with(Setting.ZOOKEEPER, zookeeper);
+        Result first = run(protocol, 3, 1, profile);
+        assertEquals(
+                first.statistics().all(),
+                run(protocol, 3, 1, profile).statistics().all());
+    }
+
+    @Tag("long")
+    @Tag("sized")
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "multi-paxos", "zab"})
+    void aSwarmOfClustersKeepsEveryProperty(String protocol) {
+        Map<String, Long> counts = new HashMap<>();
+        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 200 : 30); seed++) {
+            run(protocol, seed % 5 == 0 ? 5 : 3, seed, Profile.SWARM)
+                    .statistics()
+                    .all()
+                    .forEach((what, count) -> counts.merge(what, count, Long::sum));
+        }
+        for (String what : List.of(
+                "runs with clients of etcd",
+                "runs with clients of ZooKeeper",
+                "reads",
+                "writes",
+                "sessions ended",
+                "messages held for a second",
+                "pauses",
+                "slow fsyncs",
+                "power losses",
+                "disks lost")) {
+            assertTrue(counts.containsKey(what), () -> "no " + what + " in " + counts);
+        }
+    }
+
+    @Tag("long")
+    @Tag("sized")
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "multi-paxos", "zab"})
+    void aHealthyMajorityMakesProgressWhileTheOthersStaySick(String protocol) {
+        Set<String> seen = new HashSet<>();
+        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 100 : 12); seed++) {
+            Result result = run(protocol, seed % 5 == 0 ? 5 : 3, seed, Profile.SICK);
+            assertEquals(1, result.statistics().of("recoveries"), "seed " + seed);
+            seen.addAll(result.statistics().all().keySet());
+        }
+        assertTrue(seen.containsAll(List.of("disks out of space", "links cut", "leaders restarted")), seen::toString);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"raft, chaos", "multi-paxos, chaos", "zab, chaos"})
+    void whatReplicasWriteDownIsABehaviourOfTheSpec(String protocol, String profile, @TempDir Path folder) {
+        TracedProtocol held = new TracedProtocol(protocol, NODES, Optional.of(folder));
+        Result result = ClusterSimulation.run(new Options(
+                held, 7, 20, Profile.of(profile).with(Setting.LOST_DISKS, 0.2).with(Setting.ZOOKEEPER, 0)));
+        assertEquals(
+                Optional.empty(),
+                result.violation(),
+                () -> result.statistics().all().toString());
+        Map<String, Long> events = new HashMap<>();
+        held.logs().forEach((spec, files) -> {
+            Validation validation =
+                    Validation.of(spec, files, Repository.CATALOG.library(), TlcOptions.DEFAULT, line -> {});
+            assertEquals(Status.OK, validation.status(), () -> String.join("\n", validation.story()));
+            events.putAll(validation.events());
+        });
+        String newDisk = protocol.equals("raft") ? "ChangeMembership" : "Replace";
+        for (String event : List.of("Restart", newDisk, "Compact", "ReadIndex")) {
+            assertTrue(events.getOrDefault(event, 0L) > 0, () -> event + " in " + events);
+        }
+    }
+
+    /** If a new disk kept the name of the old one, about one run in seven would lose committed entries. */
+    @Tag("long")
+    @Tag("sized")
+    @Test
+    void clustersOfRaftAreFoundedAndGrowAndShrink() {
+        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 100 : 15); seed++) {
+            Result result = run("raft", seed % 5 == 0 ? 5 : 3, seed, Profile.SWARM.with(Setting.RESIZE, 1));
+            assertTrue(result.statistics().of("servers removed") > 0, "seed " + seed);
+        }
+    }
+}

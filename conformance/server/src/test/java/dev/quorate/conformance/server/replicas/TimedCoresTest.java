@@ -1,0 +1,91 @@
+package dev.quorate.conformance.server.replicas;
+
+import static dev.quorate.harness.simulation.Environment.SECOND;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.quorate.harness.simulation.Profile;
+import dev.quorate.harness.simulation.ProgressCheck;
+import dev.quorate.server.protocols.SupportedProtocols;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The cores with their timers make progress beside sick nodes, and do not take load for a fault. */
+class TimedCoresTest {
+    private static final int MEGABYTE = 1_000_000;
+
+    static List<String> protocols() {
+        return SupportedProtocols.names();
+    }
+
+    @Tag("long")
+    @Tag("sized")
+    @ParameterizedTest
+    @MethodSource("protocols")
+    void aHealthyMajorityMakesProgressWhileTheOthersStaySick(String protocol) {
+        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 1000 : 60); seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            TimedCores cores = new TimedCores(protocol, 3 + seed % 5, seed % 2 == 0 ? 10 : 10_000, random);
+            assertDoesNotThrow(() -> ProgressCheck.check(cores, cores.environment, random), "seed " + seed);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("protocols")
+    void aBusyLeaderStaysAndUsesItsLinks(String protocol) {
+        TimedCores cores = busy(protocol, MEGABYTE);
+        long term = cores.term(cores.leader().orElseThrow());
+        demand(cores, 30 * TimedCores.BANDWIDTH / 2, 30);
+        assertEquals(term, cores.term(cores.leader().orElseThrow()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("protocols")
+    void aLeaderIsElectedWhileLongCommandsAreOpen(String protocol) {
+        TimedCores cores = busy(protocol, MEGABYTE);
+        demand(cores, 50, 30);
+        int leader = cores.leader().orElseThrow();
+        cores.switchOff(leader);
+        cores.switchOff((leader + 1) % 3).run();
+        cores.switchOff((leader + 2) % 3).run();
+        demand(cores, 100, 30);
+    }
+
+    @ParameterizedTest
+    @MethodSource("protocols")
+    void aDistantFollowerThatIsNeededCatchesUp(String protocol) {
+        TimedCores cores = busy(protocol, MEGABYTE / 10);
+        int leader = cores.leader().orElseThrow();
+        Runnable restart = cores.switchOff((leader + 1) % 3);
+        demand(cores, 1000, 60);
+        cores.environment.change(Profile.Setting.DELAY, 100);
+        cores.switchOff((leader + 2) % 3);
+        restart.run();
+        demand(cores, 1050, 30);
+    }
+
+    /** Three cores that have elected a leader. From now on, clients write as fast as they can. */
+    private static TimedCores busy(String protocol, int bytes) {
+        TimedCores cores = new TimedCores(protocol, 3, bytes, new SplittableRandom(1));
+        cores.environment.await(() -> false, 5 * SECOND);
+        keepWriting(cores);
+        return cores;
+    }
+
+    private static void keepWriting(TimedCores cores) {
+        cores.leader().ifPresent(cores::write);
+        cores.environment.agenda.in(2000, () -> keepWriting(cores));
+    }
+
+    private static void demand(TimedCores cores, long entries, int seconds) {
+        if (!cores.environment.await(
+                () -> IntStream.range(0, cores.size()).anyMatch(node -> cores.applied(node) >= entries),
+                seconds * SECOND)) {
+            throw cores.stuck("Progress", "entry %d is not committed within %d s".formatted(entries, seconds));
+        }
+    }
+}

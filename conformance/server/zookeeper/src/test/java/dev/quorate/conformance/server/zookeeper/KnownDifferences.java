@@ -1,0 +1,117 @@
+package dev.quorate.conformance.server.zookeeper;
+
+import dev.quorate.server.zookeeper.ExtremeRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.jute.Record;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.CreateTTLRequest;
+import org.apache.zookeeper.proto.GetAllChildrenNumberRequest;
+import org.apache.zookeeper.proto.SetACLRequest;
+import org.apache.zookeeper.proto.SetWatches;
+import org.apache.zookeeper.proto.SetWatches2;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** Skips the few of ZooKeeper's tests that Quorate does not pass, and says why. JUnit finds this class by itself. */
+public final class KnownDifferences implements ExecutionCondition {
+    /** The flags of a container. The next two numbers stand for a time to live. */
+    private static final int CONTAINER = 4;
+
+    /** The requests that leave the connection open, and concern only the tree and its watches. */
+    private static final Set<Integer> COMPARED = Set.of(
+            OpCode.create,
+            OpCode.create2,
+            OpCode.createTTL,
+            OpCode.delete,
+            OpCode.setData,
+            OpCode.setACL,
+            OpCode.exists,
+            OpCode.getData,
+            OpCode.getACL,
+            OpCode.getChildren,
+            OpCode.getChildren2,
+            OpCode.getEphemerals,
+            OpCode.getAllChildrenNumber,
+            OpCode.sync,
+            OpCode.multi,
+            OpCode.multiRead,
+            OpCode.addWatch,
+            OpCode.checkWatches,
+            OpCode.removeWatches,
+            OpCode.setWatches,
+            OpCode.setWatches2);
+
+    private static final String PLANTED = "the test plants a fault in ZooKeeper's own server";
+
+    private static final Map<String, String> REASONS = Map.of(
+            "ClientTest#testPathValidation", PLANTED,
+            "ChrootClientTest#testPathValidation", PLANTED,
+            "DigestAuthDisabledTest#testDigestAuthDisabledTriggersAuthFailed",
+                    "Quorate has no option that disables passwords",
+            "FourLetterWordsTest#testFourLetterWords", "Quorate has no words to reset statistics or trace requests",
+            "FourLetterWordsTest#testSetTraceMask", "Quorate has no words to reset statistics or trace requests");
+
+    /** Whether ZooKeeper and Quorate must answer a request in the same way. The README explains the exceptions. */
+    static boolean isComparable(ExtremeRequest request) {
+        boolean isMulti = request.type() == OpCode.multi;
+        return COMPARED.contains(request.type())
+                && !request.toString().contains(ZooDefs.CONFIG_NODE)
+                && request.body().stream().allMatch(part -> isComparable(part, isMulti));
+    }
+
+    private static boolean isComparable(Record part, boolean isInMulti) {
+        // The server deletes containers, and znodes whose time has run out, at a time of its choice.
+        if (part instanceof CreateRequest create) {
+            return hasIds(create.getAcl())
+                    && (isInMulti
+                            ? create.getFlags() >= 0 && create.getFlags() < CONTAINER
+                            : create.getFlags() != CONTAINER);
+        } else if (part instanceof CreateTTLRequest create) {
+            boolean hasTime = create.getFlags() == CONTAINER + 1 || create.getFlags() == CONTAINER + 2;
+            return hasTime
+                    ? hasIds(create.getAcl()) && (create.getTtl() <= 0 || create.getTtl() >= Integer.MAX_VALUE)
+                    : !isInMulti && create.getTtl() >= 0;
+        } else if (part instanceof SetACLRequest set) {
+            return hasIds(set.getAcl());
+        } else if (part instanceof SetWatches set) {
+            return Stream.of(set.getDataWatches(), set.getExistWatches(), set.getChildWatches())
+                    .allMatch(KnownDifferences::isComplete);
+        } else if (part instanceof SetWatches2 set) {
+            return Stream.of(
+                            set.getDataWatches(),
+                            set.getExistWatches(),
+                            set.getChildWatches(),
+                            set.getPersistentWatches(),
+                            set.getPersistentRecursiveWatches())
+                    .allMatch(KnownDifferences::isComplete);
+        }
+        return !(part instanceof GetAllChildrenNumberRequest count && "".equals(count.getPath()));
+    }
+
+    private static boolean hasIds(List<ACL> acl) {
+        return acl != null
+                && acl.stream()
+                        .allMatch(entry -> entry.getId().getScheme() != null
+                                && entry.getId().getId() != null);
+    }
+
+    private static boolean isComplete(List<String> paths) {
+        return paths != null && paths.stream().allMatch(Objects::nonNull);
+    }
+
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        return context.getTestMethod()
+                .map(method -> REASONS.get(context.getRequiredTestClass().getSimpleName() + "#" + method.getName()))
+                .map(ConditionEvaluationResult::disabled)
+                .orElse(ConditionEvaluationResult.enabled("expected to pass"));
+    }
+}

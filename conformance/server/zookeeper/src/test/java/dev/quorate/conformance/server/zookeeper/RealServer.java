@@ -1,0 +1,41 @@
+package dev.quorate.conformance.server.zookeeper;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ZooKeeperServer;
+
+/** ZooKeeper's own server, in this process. */
+record RealServer(ServerCnxnFactory factory) implements AutoCloseable {
+    /** Long, because Quorate disconnects its clients if the machine stalls for a tick. Two ticks are a client's session. */
+    static final Duration TICK = Duration.ofSeconds(15);
+
+    private static final int MAX_CONNECTIONS = 100;
+
+    static {
+        System.setProperty("zookeeper.extendedTypesEnabled", "true");
+        System.setProperty("zookeeper.admin.enableServer", "false");
+    }
+
+    static RealServer start(Path folder) throws IOException, InterruptedException {
+        Files.createDirectories(folder);
+        ZooKeeperServer server = new ZooKeeperServer(folder.toFile(), folder.toFile(), (int) TICK.toMillis());
+        ServerCnxnFactory factory = ServerCnxnFactory.createFactory(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), MAX_CONNECTIONS);
+        factory.startup(server);
+        return new RealServer(factory);
+    }
+
+    String address() {
+        return "127.0.0.1:" + factory.getLocalPort();
+    }
+
+    @Override
+    public void close() {
+        factory.shutdown();
+    }
+}

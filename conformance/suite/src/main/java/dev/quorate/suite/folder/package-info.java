@@ -1,6 +1,0 @@
-/**
- * Checks a folder of TLA+ specs that were written for plain TLC, and compares the results with recorded ones.
- *
- * <p>Start at {@link dev.quorate.suite.folder.FolderChecks}.
- */
-package dev.quorate.suite.folder;

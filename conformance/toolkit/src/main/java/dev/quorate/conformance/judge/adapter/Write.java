@@ -1,4 +1,0 @@
-package dev.quorate.conformance.judge.adapter;
-
-/** A change of a node's disk. The records are in {@link RaftFacts}. */
-public interface Write {}

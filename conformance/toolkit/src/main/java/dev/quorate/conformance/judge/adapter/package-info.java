@@ -1,6 +1,0 @@
-/**
- * What an adapter sees of the judge. Start with {@link dev.quorate.conformance.judge.adapter.Adapter}.
- *
- * <p>Nodes are numbered from 1, and so are the entries of a log.
- */
-package dev.quorate.conformance.judge.adapter;

@@ -1,2 +1,0 @@
-/** Writes the project with which a new user begins: {@code quorate init}. */
-package dev.quorate.conformance.start;

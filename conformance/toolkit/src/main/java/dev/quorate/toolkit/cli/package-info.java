@@ -1,0 +1,2 @@
+/** The command {@code init}. */
+package dev.quorate.toolkit.cli;

@@ -1,0 +1,340 @@
+package dev.quorate.toolkit.driver;
+
+import static org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt.forClasses;
+
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.verdict.Failure;
+import dev.quorate.toolkit.driver.Contest.Made;
+import dev.quorate.toolkit.driver.Divergence.Done;
+import dev.quorate.toolkit.driver.Races.Race;
+import java.io.Serial;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jetbrains.kotlinx.lincheck.Actor;
+import org.jetbrains.kotlinx.lincheck.CTestStructure;
+import org.jetbrains.kotlinx.lincheck.execution.ExecutionGenerator;
+import org.jetbrains.kotlinx.lincheck.execution.ExecutionResult;
+import org.jetbrains.kotlinx.lincheck.execution.ExecutionScenario;
+import org.jetbrains.kotlinx.lincheck.execution.ResultWithClock;
+import org.jetbrains.kotlinx.lincheck.util.ExceptionResult;
+import org.jetbrains.kotlinx.lincheck.util.ValueResult;
+import org.jetbrains.lincheck.LincheckAssertionError;
+import org.jetbrains.lincheck.datastructures.CTestConfiguration;
+import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
+import org.jetbrains.lincheck.datastructures.Operation;
+import org.jetbrains.lincheck.datastructures.RandomProvider;
+import org.jetbrains.lincheck.datastructures.verifier.Verifier;
+
+/**
+ * Calls the code from two threads at once. {@link Races} chooses the calls, Lincheck lets the threads take turns in
+ * many ways, and {@link Contest} compares each result with the spec.
+ */
+final class ConcurrentCalls {
+    /**
+     * A pass over the races, from the best one on.
+     *
+     * @param each the most interleavings of one race. Lincheck begins with those that have the fewest switches
+     * @param budget no further race begins after so many interleavings
+     */
+    private record Pass(int each, int budget) {}
+
+    /** A short method may be wrong in only a few states, and a long one at only a few of its instructions. */
+    private static final List<Pass> PASSES = List.of(new Pass(20, 6_000), new Pass(200, 4_000));
+
+    private static final int MOST_RACES = 1_000;
+
+    /** Lincheck takes a longer loop for a livelock. Its own bound is too small for a walk over a hash table. */
+    private static final int LONGEST_LOOP = 1_000;
+
+    private static final String NO_OVERLAP =
+            "the calls did not overlap. Perhaps the code depends on its thread, on the clock,"
+                    + " or on identity hash codes, all of which Lincheck changes";
+
+    /** The check that is running. Lincheck creates the objects that it uses, and passes them nothing of ours. */
+    private static ConcurrentCalls current;
+
+    private final Run.Setting setting;
+    private final String title;
+    private final Races races;
+    private final List<Race> best;
+    private final Set<Race> tried = new HashSet<>();
+    private final Set<Race> leftOut = new HashSet<>();
+    private Iterator<Race> left;
+    private int interleavings;
+    private int budget;
+    private Contest contest;
+    private Run run;
+
+    /** The events of that run before the threads began. */
+    private List<Done> before;
+
+    /** What went wrong, without the interleaving; null as long as all is well. */
+    private Failure failure;
+
+    /** Ends Lincheck's work. */
+    private static final class Finished extends RuntimeException {
+        @Serial
+        private static final long serialVersionUID = 1L;
+    }
+
+    /**
+     * Finds the races.
+     *
+     * @param title says that the code does not follow the spec
+     */
+    ConcurrentCalls(Run.Setting setting, List<Place> reached, String title) {
+        this.setting = setting;
+        this.title = title;
+        races = new Races(setting.moves(), reached);
+        best = races.best(MOST_RACES);
+    }
+
+    /** An instance of the code, as Lincheck calls it. */
+    public static final class Shared {
+        private final Object instance = current.begin();
+
+        /** Is never called. Lincheck refuses a class without an operation. */
+        @Operation
+        public void unused() {}
+
+        /**
+         * Carries out an event.
+         *
+         * @param event its name, which Lincheck shows
+         */
+        public Object call(String event, Method method, Object[] arguments) throws Throwable {
+            try {
+                return method.invoke(instance, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        }
+    }
+
+    /** Gives Lincheck one race after the other. */
+    public static final class Scenarios extends ExecutionGenerator {
+        public Scenarios(CTestConfiguration configuration, CTestStructure structure, RandomProvider random) {
+            super(configuration, structure);
+        }
+
+        @Override
+        public ExecutionScenario nextExecution() {
+            Race race = current.next();
+            return new ExecutionScenario(List.of(), List.of(actors(race.one()), actors(race.other())), List.of(), null);
+        }
+    }
+
+    /** Tells Lincheck whether a result is right. */
+    public static final class Verdicts implements Verifier {
+        public Verdicts(Class<?> sequential) {}
+
+        @Override
+        public boolean verifyResults(ExecutionScenario scenario, ExecutionResult result) {
+            return current.isRight(scenario, result.getParallelResultsWithClock());
+        }
+    }
+
+    /**
+     * Makes the calls.
+     *
+     * @return what was covered, in a few lines
+     * @throws ConformanceError if the spec does not explain a result
+     * @throws Divergence if the code fails even without a second thread
+     */
+    String check() {
+        // Otherwise, it warns about each record that it cannot look into.
+        System.getProperties().putIfAbsent("lincheck.logLevel", "ERROR");
+        synchronized (ConcurrentCalls.class) {
+            current = this;
+            try {
+                setting.watch().over(() -> PASSES.forEach(this::callLincheck), Divergence::hanging);
+            } finally {
+                current = null;
+                if (run != null) {
+                    run.abandon();
+                }
+            }
+        }
+        return covered();
+    }
+
+    private void callLincheck(Pass pass) {
+        left = best.iterator();
+        budget = interleavings + pass.budget;
+        try {
+            withTrueHashCodes(new ModelCheckingOptions())
+                    .iterations(Integer.MAX_VALUE)
+                    .invocationsPerIteration(pass.each)
+                    .executionGenerator(Scenarios.class)
+                    .verifier(Verdicts.class)
+                    .loopIterationsBeforeThreadSwitch(LONGEST_LOOP / 10)
+                    .loopBound(LONGEST_LOOP)
+                    .minimizeFailedScenario(false)
+                    .check(Shared.class);
+        } catch (Finished e) {
+            end();
+        } catch (LincheckAssertionError e) {
+            Failure story = failure == null ? story(Interleaving.title(e.getMessage()), List.of()) : failure;
+            throw new ConformanceError(
+                    "\n" + story + "\n\n" + String.join("\n", Interleaving.of(e.getMessage())), null);
+        } catch (IllegalStateException e) {
+            // To show an interleaving, Lincheck repeats it. That fails if the code is not deterministic.
+            if (failure != null) {
+                throw new ConformanceError("\n" + failure, e);
+            } else if (String.valueOf(e.getMessage()).startsWith("Non-determinism")) {
+                throw new BadInputException(
+                        "underThreads() cannot repeat an interleaving: the code must do the same each time", e);
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * In the code that Lincheck watches, an enum has the hash code 0. A thread would not find what was put into a map
+     * before it began. So Lincheck must not watch where the JDK's collections ask for a hash code.
+     */
+    private static ModelCheckingOptions withTrueHashCodes(ModelCheckingOptions options) {
+        return options.addGuarantee(forClasses(name -> name.startsWith("java.util."))
+                        .methods("hash", "hashCode", "probe")
+                        .ignore())
+                .addGuarantee(forClasses(ConcurrentHashMap.class.getName())
+                        .methods("get", "putVal", "replaceNode")
+                        .treatAsAtomic());
+    }
+
+    private Race next() {
+        while (left.hasNext() && interleavings < budget) {
+            end();
+            contest = new Contest(setting, left.next());
+            if (contest.rehearse()) {
+                return contest.race();
+            }
+            leftOut.add(contest.race());
+        }
+        throw new Finished();
+    }
+
+    /** Creates an instance, and takes it to the place of the race. Lincheck does not watch this, so it is fast. */
+    private Object begin() {
+        end();
+        run = new Run(setting, contest.race().place().initial());
+        run.walkTo(contest.race().place());
+        before = List.copyOf(run.events());
+        return run.instance();
+    }
+
+    private void end() {
+        if (run != null) {
+            run.close();
+            run = null;
+        }
+    }
+
+    private boolean isRight(ExecutionScenario scenario, List<List<ResultWithClock>> results) {
+        Race race = contest.race();
+        if (!scenario.getParallelExecution().equals(List.of(actors(race.one()), actors(race.other())))) {
+            throw new BadInputException("underThreads() does not work with this version of Lincheck; use 3.7");
+        }
+        if (!run.position().equals(race.place().position)) {
+            // The code has made another choice on the way, so the calls may make no sense.
+            return true;
+        }
+        tried.add(race);
+        interleavings++;
+        List<Made> one = made(race.one(), results.get(0), 1);
+        List<Made> other = made(race.other(), results.get(1), 0);
+        Optional<Divergence> wrong = contest.judge(run, one, other);
+        if (wrong.isPresent()) {
+            List<Done> events = wrong.get().events();
+            boolean overlap = one.get(0).after() < other.size() && other.get(0).after() < one.size();
+            failure = story(wrong.get().getMessage(), events.subList(before.size(), events.size()))
+                    .differs(wrong.get().differences())
+                    .because(overlap ? List.of() : List.of(NO_OVERLAP));
+        }
+        return wrong.isEmpty();
+    }
+
+    private static List<Made> made(List<Event> events, List<ResultWithClock> results, int otherThread) {
+        List<Made> made = new ArrayList<>();
+        for (int i = 0; i < events.size(); i++) {
+            Object result = results.get(i).getResult();
+            Reply reply = new Reply(
+                    result instanceof ValueResult returned ? returned.getValue() : null,
+                    result instanceof ExceptionResult thrown ? thrown.getThrowable() : null);
+            made.add(new Made(
+                    events.get(i), reply, results.get(i).getClockOnStart().get(otherThread)));
+        }
+        return made;
+    }
+
+    /**
+     * Tells how the current race went wrong.
+     *
+     * @param afterwards the events after the threads
+     */
+    private Failure story(String what, List<Done> afterwards) {
+        Race race = contest.race();
+        List<String> events = new ArrayList<>();
+        before.forEach(done -> events.add(done.toString()));
+        events.add(calls(race.one()) + " at the same time as " + calls(race.other()));
+        afterwards.forEach(done -> events.add(done.toString()));
+        return Divergence.story(
+                title + " when two threads call it: " + what,
+                events,
+                setting.start().describe(race.place().initial()));
+    }
+
+    private static String calls(List<Event> events) {
+        return events.stream().map(Event::toString).collect(Collectors.joining(", then "));
+    }
+
+    private String covered() {
+        Map<Races.Kind, Long> kinds = tried.stream()
+                .collect(Collectors.groupingBy(
+                        Race::kind, () -> new EnumMap<>(Races.Kind.class), Collectors.counting()));
+        Set<Place> places = tried.stream().map(Race::place).collect(Collectors.toSet());
+        if (tried.isEmpty()) {
+            throw new BadInputException("underThreads() has found no two calls that the code can take at once");
+        }
+        return ("  with two threads: %,d of %,d pairs of calls, %,d interleavings, in %,d states up to step %,d,"
+                        + " from %,d of %,d initial states\n    %s%s")
+                .formatted(
+                        tried.stream()
+                                .filter(race -> race.one().size() + race.other().size() == 2)
+                                .count(),
+                        races.pairs(),
+                        interleavings,
+                        places.size(),
+                        places.stream().mapToInt(Place::depth).max().orElse(0),
+                        places.stream().map(Place::initial).distinct().count(),
+                        setting.moves().initial().size(),
+                        kinds.entrySet().stream()
+                                .map(kind -> "%s %,d".formatted(kind.getKey(), kind.getValue()))
+                                .collect(Collectors.joining(", ")),
+                        leftOut.isEmpty()
+                                ? ""
+                                : "\n    left out: %,d, in which one call takes away the argument of another"
+                                        .formatted(leftOut.size()));
+    }
+
+    private static List<Actor> actors(List<Event> events) {
+        try {
+            Method call = Shared.class.getMethod("call", String.class, Method.class, Object[].class);
+            return events.stream()
+                    .map(event -> new Actor(call, List.of(event.toString(), event.method(), event.arguments())))
+                    .toList();
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.quorate.toolkit.driver;
+
+import dev.quorate.checker.engine.SpecGraph.State;
+import dev.quorate.toolkit.driver.Races.Race;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Judges the executions of one race. They must be linearizable: in some order of the calls, the spec must explain what
+ * each call has returned, and the state afterwards.
+ */
+final class Contest {
+    private static final String UNEXPLAINED = "no order of the calls explains the result";
+
+    /** The number of steps after the threads. They show damage to fields that {@code state()} does not look at. */
+    private static final int AFTERWARDS = 3;
+
+    private final Run.Setting setting;
+    private final Moves moves;
+    private final Race race;
+    private final Random random = new Random(0);
+
+    /**
+     * The calls that a refinement ignores even without a second thread. Any other that has no effect is a lost update.
+     */
+    private final Set<Event> ignored = new HashSet<>();
+
+    /**
+     * Whether the calls need no unseen refusal to explain them when one thread makes them. Then two threads need none.
+     */
+    private boolean isTrusted = true;
+
+    /**
+     * A call that a thread has made.
+     *
+     * @param after the number of calls of the other thread that had returned when this one began
+     */
+    record Made(Event event, Reply reply, int after) {}
+
+    Contest(Run.Setting setting, Race race) {
+        this.setting = setting;
+        this.race = race;
+        moves = setting.moves();
+    }
+
+    Race race() {
+        return race;
+    }
+
+    /**
+     * Makes the calls from one thread, in each order. One call may take away the argument of another, as when a message
+     * is received twice. The code need not cope with that, but if it does alone, it must also do so with threads.
+     *
+     * @return whether the code copes
+     * @throws Divergence if it fails although all arguments are possible
+     */
+    boolean rehearse() {
+        for (List<Event> order : orders(race.one(), race.other())) {
+            try (Run run = new Run(setting, race.place().initial())) {
+                run.walkTo(race.place());
+                int doubts = run.doubts().size();
+                if (!copes(run, order)) {
+                    return false;
+                }
+                isTrusted &= run.doubts().size() == doubts;
+            }
+        }
+        return true;
+    }
+
+    private boolean copes(Run run, List<Event> order) {
+        boolean isPossible = true;
+        for (Event event : order) {
+            isPossible &= moves.isPossible(run.position(), event);
+            try {
+                Run.Outcome outcome = run.step(event);
+                if (outcome == Run.Outcome.REFUSED || outcome == Run.Outcome.UNKNOWN) {
+                    ignored.add(event);
+                }
+            } catch (Divergence e) {
+                if (isPossible) {
+                    throw e;
+                }
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static List<List<Event>> orders(List<Event> one, List<Event> other) {
+        if (one.isEmpty() || other.isEmpty()) {
+            return List.of(one.isEmpty() ? other : one);
+        }
+        List<List<Event>> orders = new ArrayList<>();
+        orders(rest(one), other).forEach(order -> orders.add(before(one.get(0), order)));
+        orders(one, rest(other)).forEach(order -> orders.add(before(other.get(0), order)));
+        return orders;
+    }
+
+    private static List<Event> rest(List<Event> events) {
+        return events.subList(1, events.size());
+    }
+
+    private static List<Event> before(Event first, List<Event> rest) {
+        return Stream.concat(Stream.of(first), rest.stream()).toList();
+    }
+
+    /**
+     * Judges one execution.
+     *
+     * @param run the instance that the threads have called. It knows only the events before them
+     * @return what went wrong, if anything
+     */
+    Optional<Divergence> judge(Run run, List<Made> one, List<Made> other) {
+        try {
+            if (setting.mayRefuse() && isTrusted) {
+                run.compare(ends(run, run.trusted(), one, other), () -> UNEXPLAINED);
+            }
+            run.arrive(ends(run, run.position(), one, other), () -> UNEXPLAINED);
+            for (int i = 0; i < AFTERWARDS && !moves.enabled(run.position()).isEmpty(); i++) {
+                List<Event> enabled = List.copyOf(moves.enabled(run.position()));
+                run.step(enabled.get(random.nextInt(enabled.size())));
+            }
+            return Optional.empty();
+        } catch (Divergence e) {
+            return Optional.of(e);
+        }
+    }
+
+    private Set<State> ends(Run run, Set<State> start, List<Made> one, List<Made> other) {
+        Set<State> ends = new LinkedHashSet<>();
+        explain(start, one, 0, other, 0, ends);
+        if (ends.isEmpty()) {
+            throw new Divergence(UNEXPLAINED, UNEXPLAINED, run);
+        }
+        return ends;
+    }
+
+    /** Collects the states at the end of each order that goes on after {@code i} and {@code j} calls of the threads. */
+    private void explain(Set<State> position, List<Made> one, int i, List<Made> other, int j, Set<State> ends) {
+        if (i == one.size() && j == other.size()) {
+            ends.addAll(position);
+        }
+        if (i < one.size() && one.get(i).after <= j) {
+            explain(after(position, one.get(i)), one, i + 1, other, j, ends);
+        }
+        if (j < other.size() && other.get(j).after <= i) {
+            explain(after(position, other.get(j)), one, i, other, j + 1, ends);
+        }
+    }
+
+    private Set<State> after(Set<State> position, Made call) {
+        boolean mayIgnore = ignored.contains(call.event);
+        Set<State> unchanged = moves.unchanged(position, call.event, call.reply, setting.mayRefuse(), mayIgnore);
+        return Moves.union(moves.done(position, call.event, call.reply), unchanged);
+    }
+}

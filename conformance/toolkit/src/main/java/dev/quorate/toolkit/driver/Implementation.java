@@ -1,0 +1,405 @@
+package dev.quorate.toolkit.driver;
+
+import dev.quorate.checker.engine.SpecGraph.Action;
+import dev.quorate.checker.engine.SpecGraph.Call;
+import dev.quorate.checker.engine.SpecGraph.State;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.value.Codec;
+import dev.quorate.checker.value.MismatchException;
+import dev.quorate.checker.value.Value;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The class under test: finds the method for each action, and converts between the values of the spec and those of the
+ * code.
+ */
+final class Implementation {
+    private final String spec;
+    private final Class<?> type;
+    private final List<Method> methods;
+    private final Method stateMethod;
+    private final Codec<Object> codec;
+
+    /** The variables to compare, each with the codec for the component of that name. */
+    private final Map<String, Codec.Component> compared = new LinkedHashMap<>();
+
+    private final Set<String> notCompared;
+
+    /** The values that each variable takes, in the form in which the code shows them. */
+    private final Map<String, Map<Value, Value>> shown = new HashMap<>();
+
+    private final Map<String, Map<Value, Value>> originals = new HashMap<>();
+    private final Map<Call, Optional<Event>> events = new HashMap<>();
+    private final Map<Action, Boolean> takesChoices = new HashMap<>();
+
+    /** The methods that carry out actions. */
+    private final Map<Method, Action> actions = new LinkedHashMap<>();
+
+    private final Map<List<Object>, Event> known = new HashMap<>();
+    private final Map<Action, Set<Call>> missing = new LinkedHashMap<>();
+
+    /** The next-state relation, if some of its steps have no other name. */
+    private String unnamed;
+
+    /**
+     * Finds out what a class has to offer.
+     *
+     * @param spec the name of the spec, for messages
+     * @param initial an initial state, which has all variables
+     * @throws BadInputException if the class has no method {@code state()} that returns a record of variables
+     */
+    Implementation(String spec, Class<?> type, State initial) {
+        this.spec = spec;
+        this.type = type;
+        methods = methods(type);
+        stateMethod = methods.stream()
+                .filter(method -> method.getName().equals("state") && method.getParameterCount() == 0)
+                .filter(method -> method.getReturnType().isRecord())
+                .findFirst()
+                .orElseThrow(
+                        () -> new BadInputException("%s has no method state() that returns a record; for example:\n\n%s"
+                                .formatted(type.getSimpleName(), stateSketch(initial))));
+        stateMethod.setAccessible(true);
+        codec = codec(stateMethod.getReturnType(), stateMethod.getReturnType().getSimpleName());
+        notCompared = new LinkedHashSet<>(initial.values().keySet());
+        for (Codec.Component component : codec.components()) {
+            notCompared.remove(component.name());
+            if (!initial.values().containsKey(component.name())) {
+                throw new BadInputException("%s.%s is not a variable of %s, which has %s"
+                        .formatted(
+                                stateMethod.getReturnType().getSimpleName(),
+                                component.name(),
+                                spec,
+                                String.join(", ", initial.values().keySet())));
+            }
+            compared.put(component.name(), component);
+            shown.put(component.name(), new IdentityHashMap<>());
+            originals.put(component.name(), new HashMap<>());
+        }
+    }
+
+    private static List<Method> methods(Class<?> type) {
+        List<Method> methods = new ArrayList<>();
+        for (Class<?> c = type; c != Object.class && c != null; c = c.getSuperclass()) {
+            Arrays.stream(c.getDeclaredMethods())
+                    .filter(method -> !method.isSynthetic())
+                    .forEach(methods::add);
+        }
+        return methods;
+    }
+
+    /** The codec for a type of the code. */
+    static Codec<Object> codec(java.lang.reflect.Type type, String name) {
+        try {
+            return Codec.ofText(type, name);
+        } catch (IllegalArgumentException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
+    }
+
+    private static String stateSketch(State initial) {
+        JavaSketch sketch = new JavaSketch();
+        Map<String, List<Value>> variables = new LinkedHashMap<>();
+        initial.values().forEach((name, value) -> variables.put(name, List.of(value)));
+        return "    " + sketch.record("State", variables) + "\n\n    State state() {\n        return new State("
+                + String.join(", ", variables.keySet()) + ");\n    }";
+    }
+
+    /** The simple name of the class. */
+    String name() {
+        return type.getSimpleName();
+    }
+
+    /** The names of the variables that the code does not show. */
+    Set<String> notCompared() {
+        return notCompared;
+    }
+
+    /** A state of the spec, as the code would show it. */
+    Value shown(State state) {
+        Map<String, Value> values = new LinkedHashMap<>();
+        compared.keySet()
+                .forEach(name -> values.put(name, shown(name, state.values().get(name))));
+        return Value.record(values);
+    }
+
+    private Value shown(String variable, Value value) {
+        Value known = shown.get(variable).get(value);
+        if (known != null) {
+            return known;
+        }
+        Codec.Component component = compared.get(variable);
+        java.lang.reflect.Type wanted = component.accessor().getGenericReturnType();
+        Value fitted = Fitting.fit(wanted, value);
+        try {
+            component.codec().decode(fitted);
+        } catch (MismatchException e) {
+            throw new BadInputException(
+                    "the variable %s of %s does not fit the Java type %s. %s. A type that fits: %s"
+                            .formatted(
+                                    variable, spec, JavaSketch.name(wanted), e.getMessage(), fitting(variable, value)),
+                    e);
+        }
+        Value other = originals.get(variable).putIfAbsent(fitted, value);
+        if (other != null && !other.equals(value)) {
+            throw new BadInputException("the variable %s of %s has the values %s and %s, which are the same in Java"
+                    .formatted(variable, spec, other, value));
+        }
+        shown.get(variable).put(value, fitted);
+        return fitted;
+    }
+
+    private static String fitting(String variable, Value value) {
+        JavaSketch sketch = new JavaSketch();
+        String type = sketch.type(variable, List.of(value));
+        return type
+                + sketch.records().stream().map(record -> ", with " + record).collect(Collectors.joining());
+    }
+
+    /** The state that an instance returns. */
+    Object state(Object instance) throws InvocationTargetException, IllegalAccessException {
+        Object state = stateMethod.invoke(instance);
+        if (state == null) {
+            throw new BadInputException(name() + ".state() returned null");
+        }
+        return state;
+    }
+
+    /** The value of a state that the code returned. */
+    Value value(Object state) {
+        try {
+            return codec.encode(state);
+        } catch (IllegalArgumentException e) {
+            throw new BadInputException(name() + ".state(): " + e.getMessage(), e);
+        }
+    }
+
+    /** The object that the code should return for a value. */
+    Object decoded(Value shown) {
+        return codec.decode(shown);
+    }
+
+    /**
+     * An event for a step of the spec.
+     *
+     * @param call the action that has the method
+     * @param taken the same with the choices that the method takes
+     */
+    record Match(Event event, Call call, Call taken) {}
+
+    /**
+     * The events for a step. There are several if different choices lead to the same state.
+     *
+     * @param calls the actions that the step belongs to. The innermost one that has a method counts. The outermost one
+     *     is {@code Next}, which counts only for steps without a name.
+     * @param choices adds the choices to a call, in each possible way
+     * @return none if the code has no method for it
+     */
+    List<Match> events(List<Call> calls, Function<Call, List<Call>> choices) {
+        for (int i = calls.size() - 1; i >= (calls.size() == 1 ? 0 : 1); i--) {
+            Call call = calls.get(i);
+            List<Call> ways = takesChoices(call.action()) ? choices.apply(call) : List.of();
+            List<Match> matches = new ArrayList<>();
+            for (Call way : ways.isEmpty() ? List.of(call) : ways) {
+                match(call, way).ifPresent(matches::add);
+            }
+            if (!matches.isEmpty()) {
+                return matches;
+            }
+        }
+        return List.of();
+    }
+
+    private boolean takesChoices(Action action) {
+        return takesChoices.computeIfAbsent(action, unknown -> {
+            int count = action.parameters().size();
+            // An overload with choices may hide this method. The report must then say that it was never called.
+            overloads(action).stream().limit(1).forEach(method -> actions.putIfAbsent(method, action));
+            return methods(action.simpleName()).anyMatch(method -> method.getParameterCount() > count);
+        });
+    }
+
+    /** Finds the method that takes the most choices. */
+    private Optional<Match> match(Call call, Call way) {
+        for (int count = way.arguments().size(); count >= call.arguments().size(); count--) {
+            Call taken = way.first(count);
+            Optional<Event> event = events.computeIfAbsent(taken, this::event);
+            if (event.isPresent()) {
+                return Optional.of(new Match(event.get(), call, taken));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Finds the method whose types fit. Two disjuncts of an action may choose values of different types. */
+    private Optional<Event> event(Call call) {
+        BadInputException mismatch = null;
+        for (Method method : overloads(call.action())) {
+            try {
+                Event event = bind(call, method);
+                actions.putIfAbsent(method, call.action());
+                return Optional.of(event);
+            } catch (BadInputException e) {
+                mismatch = mismatch == null ? e : mismatch;
+            }
+        }
+        if (mismatch != null) {
+            throw mismatch;
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Notes that a step needs a method.
+     *
+     * @param ways the step's action with its choices
+     * @param isNamed whether that action is something else than the whole next-state relation
+     */
+    void needs(List<Call> ways, boolean isNamed) {
+        for (Call call : ways) {
+            missing.computeIfAbsent(call.action(), action -> new LinkedHashSet<>())
+                    .add(call);
+            unnamed = isNamed ? unnamed : call.action().name();
+        }
+    }
+
+    /** The methods of a name, in upper or lower case. */
+    Stream<Method> methods(String name) {
+        return methods.stream()
+                .filter(method -> method.getName().equalsIgnoreCase(name) && !method.equals(stateMethod));
+    }
+
+    /** The methods for an action. Those with exactly its name come first. */
+    private List<Method> overloads(Action action) {
+        return methods(action.simpleName())
+                .filter(method ->
+                        method.getParameterCount() == action.parameters().size())
+                .sorted(Comparator.comparing(method -> !method.getName().equals(action.simpleName())))
+                .toList();
+    }
+
+    /** Whether a method of this name carries out an action. */
+    boolean hasAction(String name) {
+        return methods(name).anyMatch(actions::containsKey);
+    }
+
+    /** The name of the action of each method, with the parameters if it has several methods. */
+    Map<Method, String> actions() {
+        Map<Method, String> names = new LinkedHashMap<>();
+        actions.forEach((method, action) -> {
+            boolean isAlone =
+                    methods(method.getName()).filter(actions::containsKey).count() == 1;
+            names.put(method, action.simpleName() + (isAlone ? "" : parameters(method)));
+        });
+        return names;
+    }
+
+    private static String parameters(Method method) {
+        return Arrays.stream(method.getParameterTypes())
+                .map(Class::getSimpleName)
+                .collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    private Event bind(Call call, Method method) {
+        method.setAccessible(true);
+        Parameter[] parameters = method.getParameters();
+        List<Object> key = new ArrayList<>(List.of(method));
+        Object[] arguments = new Object[parameters.length];
+        for (int i = 0; i < arguments.length; i++) {
+            String where = "%s.%s(%s)"
+                    .formatted(
+                            name(), method.getName(), call.action().parameters().get(i));
+            java.lang.reflect.Type wanted = parameters[i].getParameterizedType();
+            Value value = call.arguments().get(i);
+            Value fitted = Fitting.fit(wanted, value);
+            try {
+                arguments[i] = codec(wanted, where).decode(fitted);
+            } catch (MismatchException e) {
+                throw new BadInputException(
+                        "%s has the Java type %s, which does not fit %s. %s. A type that fits: %s"
+                                .formatted(
+                                        where,
+                                        JavaSketch.name(wanted),
+                                        call,
+                                        e.getMessage(),
+                                        fitting(call.action().parameters().get(i), value)),
+                        e);
+            }
+            key.add(fitted);
+        }
+        return known.computeIfAbsent(key, unknown -> new Event(call, method, arguments));
+    }
+
+    /**
+     * Reports the actions that need a method but have none.
+     *
+     * @throws BadInputException if there are any
+     */
+    void refuseMissing() {
+        if (missing.isEmpty()) {
+            return;
+        }
+        JavaSketch sketch = new JavaSketch();
+        List<String> lines = new ArrayList<>();
+        missing.forEach((action, calls) -> lines.add(sketch.method(action, calls) + similar(action)));
+        lines.addAll(sketch.records());
+        throw new BadInputException("%s has no method for %s of %s. Add:\n\n    %s\n"
+                .formatted(
+                        name(),
+                        missing.size() == 1 ? "the action " + names(missing.keySet()) : missing.size() + " actions",
+                        spec,
+                        String.join("\n    ", lines)));
+    }
+
+    private static String names(Collection<Action> actions) {
+        return actions.stream().map(Action::name).collect(Collectors.joining(", "));
+    }
+
+    /** Names a method that was probably meant for an action. */
+    private String similar(Action action) {
+        if (action.name().equals(unnamed)) {
+            return "  // better: name each part of " + action.name() + " in the spec, as in Increase == x' = x + 1";
+        }
+        String wanted = Fitting.folded(action.name());
+        return methods.stream()
+                .filter(method -> !actions.containsKey(method))
+                .filter(method ->
+                        distance(Fitting.folded(method.getName()), wanted) <= Math.min(2, wanted.length() / 3))
+                .findFirst()
+                .map(method -> "  // instead of " + method.getName() + parameters(method))
+                .orElse("");
+    }
+
+    /** The number of letters to insert, delete or replace. */
+    private static int distance(String one, String other) {
+        int[] row = new int[other.length() + 1];
+        Arrays.setAll(row, i -> i);
+        for (int i = 1; i <= one.length(); i++) {
+            int diagonal = row[0];
+            row[0] = i;
+            for (int j = 1; j <= other.length(); j++) {
+                int changed = diagonal + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+                diagonal = row[j];
+                row[j] = Math.min(changed, Math.min(row[j], row[j - 1]) + 1);
+            }
+        }
+        return row[other.length()];
+    }
+}

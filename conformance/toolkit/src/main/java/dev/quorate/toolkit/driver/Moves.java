@@ -1,0 +1,326 @@
+package dev.quorate.toolkit.driver;
+
+import dev.quorate.checker.engine.SpecGraph;
+import dev.quorate.checker.engine.SpecGraph.Action;
+import dev.quorate.checker.engine.SpecGraph.Call;
+import dev.quorate.checker.engine.SpecGraph.State;
+import dev.quorate.checker.engine.SpecGraph.Step;
+import dev.quorate.checker.value.Value;
+import dev.quorate.toolkit.driver.Implementation.Match;
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The steps of the spec as events of the code.
+ *
+ * <p>If the code does not show all variables, several states of the spec may fit what it shows. So all methods work
+ * with a set of states, which usually has one element.
+ */
+final class Moves {
+    private final SpecGraph graph;
+    private final Implementation code;
+    private final Map<State, Map<Event, Set<State>>> known = new HashMap<>();
+    private final Map<State, Value> shown = new HashMap<>();
+    private final Map<State, Object> expected = new HashMap<>();
+    private final Set<State> inside = new LinkedHashSet<>();
+    private final Map<State, Set<Event>> disabled = new HashMap<>();
+
+    private final List<State> initial;
+    private final Results results;
+    private final List<String> excused;
+
+    /** The names of the actions, and the methods, that are enabled in some state. */
+    private final Set<String> enabledActions = new HashSet<>();
+
+    private final Set<Method> enabledMethods = new HashSet<>();
+
+    /** For the methods that leave a choice to the code: their action with all its choices. */
+    private final Map<Method, List<Call>> notPassed = new LinkedHashMap<>();
+
+    /**
+     * Creates it.
+     *
+     * @param excused the names of the actions that need no method
+     */
+    Moves(SpecGraph graph, Implementation code, Results results, List<String> excused) {
+        this.graph = graph;
+        this.code = code;
+        this.results = results;
+        this.excused = excused;
+        initial = graph.initial();
+        inside.addAll(initial);
+    }
+
+    /**
+     * Finds the states of the model.
+     *
+     * @return whether these are all; the search ends if there are more than {@code most}
+     */
+    boolean explore(int most) {
+        Deque<State> left = new ArrayDeque<>(inside);
+        while (!left.isEmpty()) {
+            State state = left.poll();
+            for (Step step : graph.steps(state)) {
+                if (step.withinBounds() && inside.add(step.to())) {
+                    left.add(step.to());
+                }
+            }
+            from(state);
+            if (inside.size() > most) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether the model continues from all these states. */
+    boolean isInside(Set<State> position) {
+        return inside.containsAll(position);
+    }
+
+    /** The state as the code would return it. */
+    Value shown(State state) {
+        return shown.computeIfAbsent(state, code::shown);
+    }
+
+    /** The events that are enabled in at least one of these states. */
+    Set<Event> enabled(Set<State> position) {
+        if (position.size() == 1) {
+            return from(position.iterator().next()).keySet();
+        }
+        Set<Event> enabled = new LinkedHashSet<>();
+        position.forEach(state -> enabled.addAll(from(state).keySet()));
+        return enabled;
+    }
+
+    /** The events that are possible in these states, but not enabled in any of them. */
+    Set<Event> disabled(Set<State> position) {
+        Set<Event> enabled = enabled(position);
+        if (position.size() == 1) {
+            return disabled.get(position.iterator().next());
+        }
+        Set<Event> refused = new LinkedHashSet<>();
+        position.forEach(state -> refused.addAll(disabled.get(state)));
+        refused.removeAll(enabled);
+        return refused;
+    }
+
+    /** Whether the arguments of an event are possible in these states. The code is never called with others. */
+    boolean isPossible(Set<State> position, Event event) {
+        return position.stream()
+                .anyMatch(state ->
+                        from(state).containsKey(event) || disabled.get(state).contains(event));
+    }
+
+    /** The states to which the spec's steps for an event lead. */
+    Set<State> outcomes(Set<State> position, Event event) {
+        Set<State> outcomes = new LinkedHashSet<>();
+        position.forEach(state -> outcomes.addAll(from(state).getOrDefault(event, Set.of())));
+        return outcomes;
+    }
+
+    /** The states in which the spec may be if the code has carried out an event with this reply. */
+    Set<State> done(Set<State> position, Event event, Reply reply) {
+        Set<State> done = new LinkedHashSet<>();
+        for (State state : position) {
+            for (State to : from(state).getOrDefault(event, Set.of())) {
+                if (results.fits(state, event, to, reply)) {
+                    done.add(to);
+                }
+            }
+        }
+        return done;
+    }
+
+    /**
+     * The states in which the spec may be if the code has not carried out an event, and has given this reply.
+     *
+     * @param mayRefuse whether it may refuse an enabled event with a reply that says so
+     * @param mayIgnore whether it may also do nothing without saying so, if the method has no way to say it
+     */
+    Set<State> unchanged(Set<State> position, Event event, Reply reply, boolean mayRefuse, boolean mayIgnore) {
+        boolean isSilent = reply.thrown() == null && results.meaning(event) == Results.Meaning.NOTHING;
+        Set<State> unchanged = new LinkedHashSet<>();
+        for (State state : position) {
+            Set<State> outcomes = from(state).get(event);
+            boolean fits;
+            if (outcomes == null) {
+                fits = results.fitsDisabled(event, reply);
+            } else if (isSilent) {
+                fits = mayIgnore;
+            } else {
+                fits = mayRefuse
+                        && results.refuses(
+                                event, reply, outcomes.stream().map(this::shown).anyMatch(shown(state)::equals));
+            }
+            if (fits) {
+                unchanged.add(state);
+            }
+        }
+        return unchanged;
+    }
+
+    static Set<State> union(Set<State> one, Set<State> other) {
+        Set<State> both = new LinkedHashSet<>(one);
+        both.addAll(other);
+        // Most positions have one state, and all are kept.
+        return both.size() == 1 ? Set.copyOf(both) : both;
+    }
+
+    /** The results that the spec allows for an event. */
+    Set<Value> results(Set<State> position, Event event) {
+        Set<Value> allowed = new LinkedHashSet<>();
+        for (State state : position) {
+            from(state).getOrDefault(event, Set.of()).forEach(to -> allowed.addAll(results.allowed(state, event, to)));
+        }
+        return allowed;
+    }
+
+    Results results() {
+        return results;
+    }
+
+    /** The states after an event. Where it is not enabled, nothing may change. */
+    Set<State> after(Set<State> position, Event event) {
+        if (position.size() == 1) {
+            return from(position.iterator().next()).getOrDefault(event, position);
+        }
+        Set<State> after = new LinkedHashSet<>();
+        position.forEach(state -> after.addAll(from(state).getOrDefault(event, Set.of(state))));
+        return after;
+    }
+
+    private Map<Event, Set<State>> from(State state) {
+        return known.computeIfAbsent(state, unknown -> {
+            Map<Event, Set<State>> steps = new LinkedHashMap<>();
+            Set<List<Call>> possible = new LinkedHashSet<>();
+            for (Step step : graph.steps(state)) {
+                add(state, step, steps);
+                possible.add(step.calls());
+            }
+            possible.addAll(graph.disabled(state));
+            Set<Event> refused = new LinkedHashSet<>();
+            for (List<Call> calls : possible) {
+                code.events(calls, call -> graph.choices(state, call, Optional.empty()))
+                        .forEach(match -> refused.add(match.event()));
+            }
+            refused.removeAll(steps.keySet());
+            disabled.put(state, refused);
+            return steps;
+        });
+    }
+
+    private void add(State state, Step step, Map<Event, Set<State>> steps) {
+        Optional<State> to = Optional.of(step.to());
+        List<Match> matches = code.events(step.calls(), call -> graph.choices(state, call, to));
+        boolean isExcused = step.calls().stream()
+                .anyMatch(call -> excused.stream().anyMatch(call.action().simpleName()::equalsIgnoreCase));
+        if (matches.isEmpty() && step.to() != state && !isExcused) {
+            List<Call> ways = graph.choices(state, step.call(), to);
+            code.needs(
+                    ways.isEmpty() ? List.of(step.call()) : ways, step.calls().size() > 1);
+        }
+        if (!isExcused || !matches.isEmpty()) {
+            enabledActions.add(step.call().action().name());
+        }
+        for (Match match : matches) {
+            Event event = match.event();
+            enabledMethods.add(event.method());
+            Set<State> outcomes = steps.computeIfAbsent(event, e -> new LinkedHashSet<>());
+            outcomes.add(step.to());
+            results.note(state, event, step.to(), match.taken(), () -> ways(state, match, step.to()));
+            if (outcomes.size() > 1 && !notPassed.containsKey(event.method())) {
+                noteChoices(state, match, outcomes);
+            }
+        }
+    }
+
+    /** The ways to take a step that agree with the choices that the method takes. */
+    private List<Call> ways(State from, Match match, State to) {
+        int taken = match.taken().arguments().size();
+        return graph.choices(from, match.call(), Optional.of(to)).stream()
+                .filter(way ->
+                        way.arguments().size() >= taken && way.first(taken).equals(match.taken()))
+                .toList();
+    }
+
+    /** Notes a method that has several outcomes because it does not take a choice. */
+    private void noteChoices(State from, Match match, Set<State> outcomes) {
+        outcomes.stream()
+                .flatMap(to -> ways(from, match, to).stream())
+                .distinct()
+                .collect(Collectors.groupingBy(Call::action, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(ways -> ways.size() > 1)
+                .findFirst()
+                .ifPresent(ways -> notPassed.put(match.event().method(), ways));
+    }
+
+    /** One sentence for each method that does not take a choice of its action. */
+    Map<Method, String> notPassed() {
+        Map<Method, String> sentences = new LinkedHashMap<>();
+        notPassed.forEach((method, ways) -> {
+            Action action = ways.get(0).action();
+            List<String> names = action.parameters()
+                    .subList(method.getParameterCount(), action.parameters().size());
+            JavaSketch sketch = new JavaSketch();
+            String declaration = sketch.method(action, ways);
+            sentences.put(
+                    method,
+                    "%s chooses %s, which %s does not take. To try every choice, write %s"
+                            .formatted(
+                                    action.simpleName(),
+                                    String.join(", ", names),
+                                    method.getName(),
+                                    Stream.concat(Stream.of(declaration), sketch.records().stream())
+                                            .collect(Collectors.joining(" with "))));
+        });
+        return sentences;
+    }
+
+    /** Whether the spec enables a method's action in one of the states that were looked at. */
+    boolean isEverEnabled(Method method) {
+        return enabledMethods.contains(method);
+    }
+
+    /** The actions that are enabled in none of the states that were looked at, or that the code leaves out. */
+    List<String> neverEnabled() {
+        return graph.actions().stream()
+                .filter(action -> !enabledActions.contains(action) && !code.hasAction(action))
+                .toList();
+    }
+
+    /** The states among these that fit what the code shows. */
+    Set<State> matching(Set<State> states, Object found) {
+        if (states.size() == 1 && expected(states.iterator().next()).equals(found)) {
+            return states;
+        }
+        // Objects that are equal have equal values. The opposite need not hold, for example for arrays.
+        Value value = code.value(found);
+        Set<State> matching = new LinkedHashSet<>(states);
+        matching.removeIf(state -> !shown(state).equals(value));
+        return matching;
+    }
+
+    /** The result that {@code state()} should have in a state. */
+    private Object expected(State state) {
+        return expected.computeIfAbsent(state, unknown -> code.decoded(shown(state)));
+    }
+
+    /** The initial states. */
+    List<State> initial() {
+        return initial;
+    }
+}

@@ -1,0 +1,427 @@
+package dev.quorate.toolkit.driver;
+
+import dev.quorate.checker.engine.SpecGraph;
+import dev.quorate.checker.engine.SpecGraph.State;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Library;
+import dev.quorate.checker.model.Project;
+import dev.quorate.checker.verdict.Failure;
+import dev.quorate.harness.search.Watchdog;
+import dev.quorate.toolkit.driver.Divergence.Done;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A TLA+ spec that Java code is compared with. Create it with {@code Quorate.spec}.
+ *
+ * <p>The code is an ordinary class, which may be mutable. It has one method for each action of the spec, with the same
+ * name and parameters, and a method {@code state()} that returns a record. The components of that record have the names
+ * of the variables to compare:
+ *
+ * <pre>{@code
+ * final class Counter {
+ *     record State(int count) {}
+ *
+ *     private int count;
+ *
+ *     void increase() {
+ *         count++;
+ *     }
+ *
+ *     State state() {
+ *         return new State(count);
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>The methods may be private. Names of actions are compared without case, so that {@code increase} carries out
+ * {@code Increase}. Values correspond as in {@link dev.quorate.checker.value.Codec}, but model values are also
+ * strings.
+ *
+ * <p>The check carries out every step of the model. Where the spec does not enable an action, its method must change
+ * nothing; it may throw an exception. An action is only tried with arguments that are possible in that state. In {@code
+ * \E m \in msgs : Receive(m)}, these are the messages in {@code msgs}.
+ *
+ * <p><b>Choices.</b> An action may choose a value itself, as in {@code Receive(n) == \E m \in msgs : …}, in PlusCal's
+ * {@code with}, or in {@code x' \in S}. Its method can take these values as further parameters, in the order of the
+ * spec: {@code receive(n, m)}. It is then called with each, and must reach the state for that choice. {@code \E <<a,
+ * b>> \in S} gives two parameters. A quantifier without primes is a guard, and gives none. If the branches of an action
+ * make different choices, overload the method. A method that leaves out a choice is refused, unless you write {@link
+ * #choosingIn} or {@link #asRefinement}.
+ *
+ * <p><b>Results.</b> What a method returns is compared with the first of these that exists:
+ *
+ * <ol>
+ *   <li>what {@link #returning} names;
+ *   <li>the definition {@code TakeResult} for the action {@code Take}, in the spec or its MC module;
+ *   <li>for a {@code boolean}, whether the action was carried out.
+ * </ol>
+ *
+ * <p>Any other method must be void, or be named in {@link #ignoringResultOf}. Null stands for a value such as {@code
+ * None}. Where the action is not enabled, the spec has no result: an {@code Optional} must be empty, and other values
+ * are not compared.
+ *
+ * <p>The check creates many instances. If the class is {@link AutoCloseable}, it closes each, also after a failure.
+ *
+ * <p>This takes about half a minute for 200,000 steps, and memory for all states of the model. For much larger models,
+ * write the code as a pure function and use {@code Quorate.model}.
+ */
+public final class Spec {
+    private static final int MOST_STATES = 1_000_000;
+
+    /** How much of the model is looked at before random steps begin. It shows which actions need a method. */
+    private static final int FIRST_STATES = 1_000;
+
+    private final Path file;
+    private Optional<String> model = Optional.empty();
+    private List<Path> library = List.of();
+    private boolean isRandom;
+    private boolean usesThreads;
+    private boolean isRefinement;
+    private List<String> leftOut = List.of();
+    private List<String> choosing = List.of();
+
+    /** For names of methods: what gives their result, or empty if it is ignored. */
+    private final Map<String, Optional<String>> results = new HashMap<>();
+
+    private OptionalLong seed = OptionalLong.empty();
+    private Duration timeLimit = Duration.ofSeconds(10);
+
+    private Spec(Path file) {
+        this.file = file;
+    }
+
+    /** A copy with a change. So tests can share a spec. */
+    private Spec with(Consumer<Spec> change) {
+        Spec copy = new Spec(file);
+        copy.model = model;
+        copy.library = library;
+        copy.isRandom = isRandom;
+        copy.usesThreads = usesThreads;
+        copy.isRefinement = isRefinement;
+        copy.leftOut = leftOut;
+        copy.choosing = choosing;
+        copy.results.putAll(results);
+        copy.seed = seed;
+        copy.timeLimit = timeLimit;
+        change.accept(copy);
+        return copy;
+    }
+
+    /** A spec in a file, such as {@code specs/TwoPhase.tla}. */
+    public static Spec of(Path file) {
+        return new Spec(file);
+    }
+
+    /**
+     * Uses another configuration file of TLC. The default is {@code TwoPhase.cfg} or {@code MCTwoPhase.cfg}, beside the
+     * spec.
+     *
+     * @param configuration the file, relative to the folder of the spec
+     */
+    public Spec model(String configuration) {
+        return with(copy -> copy.model = Optional.of(configuration));
+    }
+
+    /**
+     * Also looks for modules in these folders and jars, such as that of the CommunityModules. They come before the
+     * library of a {@code quorate.yaml} in the folder of the spec or above it.
+     *
+     * @throws BadInputException if one of them is neither a folder nor a jar
+     */
+    public Spec library(String... entries) {
+        Stream<Path> added = Stream.of(entries).map(entry -> Library.checked("library", Path.of(entry)));
+        return with(
+                copy -> copy.library = Stream.concat(library.stream(), added).toList());
+    }
+
+    /**
+     * Carries out long random sequences of actions, instead of every step of the model. They also leave the bounds that
+     * CONSTRAINT sets, so the model may have large constants. They begin in the initial states in turn, and end after
+     * ten seconds at most. The report says what they have covered. A failure is shortened, and names the seed with
+     * which it can be repeated.
+     */
+    public Spec underRandomSteps() {
+        return with(copy -> copy.isRandom = true);
+    }
+
+    /** Repeats the random sequences of an earlier check. */
+    public Spec underRandomSteps(long repeatedSeed) {
+        return with(copy -> {
+            copy.isRandom = true;
+            copy.seed = OptionalLong.of(repeatedSeed);
+        });
+    }
+
+    /**
+     * Afterwards, also calls the code from two threads at once. In some order of the calls, the spec must explain their
+     * results, the state after them, and a few further steps.
+     *
+     * <p>The calls are pairs from the states that the code has reached. Pairs that interfere in the spec come first:
+     * they disable each other, do not commute, or change the same variable. This is a test, not a check: it tries up to
+     * 1,000 pairs and about 10,000 interleavings, and prints what it has covered.
+     *
+     * <p>Lincheck decides when which thread runs. Add {@code org.jetbrains.lincheck:lincheck} to the test dependencies.
+     */
+    public Spec underThreads() {
+        return with(copy -> copy.usesThreads = true);
+    }
+
+    /**
+     * Lets the code do less than the spec allows: it may refuse an action that is enabled. What it does must still be a
+     * step of the spec. It may also make choices itself, as with {@link #choosingIn}. This works with every
+     * step, with random steps, and with threads.
+     *
+     * <p>To refuse, a method changes nothing. If it returns something, it must also say so: with an exception, with
+     * {@code false}, or with an empty result for an action that would change the state. An exception such as {@link
+     * NullPointerException} or {@link IndexOutOfBoundsException} is a failure. Because of another thread, a method may
+     * only refuse if it says so.
+     *
+     * <p>If {@code state()} does not show the effect of a void method, a refusal may excuse a later mistake. The check
+     * tries to rule that out with further calls, but a method that returns a {@code boolean} leaves no doubt.
+     *
+     * <p>The report counts the refusals. The check fails if the code never carries out an action that the model
+     * enables.
+     *
+     * @param neverCarriedOut the names of the actions that the code may leave out altogether. They need no method
+     */
+    public Spec asRefinement(String... neverCarriedOut) {
+        return with(copy -> {
+            copy.isRefinement = true;
+            copy.leftOut = List.of(neverCarriedOut);
+        });
+    }
+
+    /**
+     * Says that these methods make the choices of their actions themselves, as a pool chooses which connection to hand
+     * out. They may take any outcome that the spec allows, and the report says that the others were not tested.
+     *
+     * <p>Do not use this for what the environment chooses, such as the message that arrives next.
+     */
+    public Spec choosingIn(String... methods) {
+        return with(copy -> copy.choosing =
+                Stream.concat(choosing.stream(), Stream.of(methods)).toList());
+    }
+
+    /**
+     * Says what a method must return where its action is enabled.
+     *
+     * @param method the name of the method
+     * @param name a variable, for its value after the step; or a parameter or choice of the action; or a definition in
+     *     the spec or its MC module. The definition may have the action's parameters, followed by its choices. In it,
+     *     {@code x} is the value before the step, and {@code x'} the value after it
+     */
+    public Spec returning(String method, String name) {
+        return with(copy -> copy.results.put(method, Optional.of(name)));
+    }
+
+    /** Compares nothing with what this method returns. The report says so. */
+    public Spec ignoringResultOf(String method) {
+        return with(copy -> copy.results.put(method, Optional.empty()));
+    }
+
+    /** Sets how long one call of the code may take. The default is 10 seconds. */
+    public Spec timeLimit(Duration ofOneCall) {
+        return with(copy -> copy.timeLimit = ofOneCall);
+    }
+
+    /**
+     * Checks that the code does what the spec does.
+     *
+     * @param code creates a new instance, such as {@code TwoPhase::new}
+     * @return what was checked
+     * @throws ConformanceError if the code does something else
+     * @throws BadInputException if the spec or the code cannot be used
+     */
+    public Report isFollowedBy(Supplier<?> code) {
+        return check(graph -> Start.of(code, graph));
+    }
+
+    /**
+     * Checks code that is created from the constants of the model:
+     *
+     * <pre>{@code
+     * record Constants(Set<String> RM) {}
+     *
+     * TwoPhase(Constants constants) { … }
+     * }</pre>
+     *
+     * <p>A component may also have the name of a variable. It then receives the initial value, and the code must be
+     * able to begin in each initial state. If the spec has only one constant, the constructor may take its value.
+     *
+     * @param code creates a new instance, such as {@code TwoPhase::new}
+     * @return what was checked
+     * @throws ConformanceError if the code does something else
+     * @throws BadInputException if the spec or the code cannot be used
+     */
+    public <C> Report isFollowedBy(WithConstants<C> code) {
+        return check(graph -> Start.of(code, graph));
+    }
+
+    private Report check(Function<SpecGraph, Start> code) {
+        long began = System.nanoTime();
+        SpecFiles files = SpecFiles.find(file, model);
+        try (SpecGraph graph = SpecGraph.open(
+                files.module(), files.configuration(), Project.libraryInThisJvm(files.module(), library))) {
+            List<State> initial = graph.initial();
+            if (initial.isEmpty()) {
+                throw new BadInputException(file.getFileName() + " has no initial state");
+            }
+            Start start = code.apply(graph);
+            Implementation implementation =
+                    new Implementation(file.getFileName().toString(), start.type(), initial.get(0));
+            Moves moves = new Moves(graph, implementation, new Results(graph, implementation, results), leftOut);
+            Run.Setting setting =
+                    new Run.Setting(implementation, moves, start, new Watchdog<>(timeLimit), isRefinement);
+            Coverage coverage = new Coverage(setting);
+            Report report = isRandom ? random(setting, coverage, began) : everyStep(setting, coverage, began);
+            if (isRefinement) {
+                audit(setting, coverage);
+                refuseIdle(setting, coverage.neverDone(leftOut), report);
+            }
+            String threads = usesThreads ? "\n" + callFromThreads(setting, coverage) : "";
+            // These come last, because a failure tells more.
+            moves.results().refuseUnexplained();
+            if (!isRefinement) {
+                refuseOwnChoices(moves);
+            }
+            System.out.println(report + threads);
+            return report;
+        }
+    }
+
+    private Report everyStep(Run.Setting setting, Coverage coverage, long began) {
+        if (!setting.moves().explore(MOST_STATES)) {
+            throw new BadInputException(
+                    "%s has more than %,d states. Use smaller constants, a CONSTRAINT, or underRandomSteps()"
+                            .formatted(file.getFileName(), MOST_STATES));
+        }
+        setting.code().refuseMissing();
+        EveryStep check = new EveryStep(setting, coverage);
+        try {
+            setting.watch().over(check::check, Divergence::hanging);
+        } catch (Divergence e) {
+            throw error(setting, e, check::nearest, "");
+        }
+        return coverage.report(title(setting, false), check.notTried(), Duration.ofNanos(System.nanoTime() - began));
+    }
+
+    private Report random(Run.Setting setting, Coverage coverage, long began) {
+        setting.moves().explore(FIRST_STATES);
+        setting.code().refuseMissing();
+        RandomSteps check = new RandomSteps(setting, coverage, seed.orElseGet(() -> new Random().nextInt(1_000_000)));
+        try {
+            setting.watch().over(check::check, Divergence::hanging);
+        } catch (Divergence e) {
+            throw error(
+                    setting, e, (found, replay) -> replay.shortened(found), ".underRandomSteps(" + check.seed() + "L)");
+        }
+        return coverage.report(title(setting, false), 0, Duration.ofNanos(System.nanoTime() - began));
+    }
+
+    private void audit(Run.Setting setting, Coverage coverage) {
+        try {
+            setting.watch().over(() -> new Refusals(setting).audit(coverage.doubts()), Divergence::hanging);
+        } catch (Divergence e) {
+            throw error(setting, e, List.of(), "");
+        }
+    }
+
+    /** A method that always makes the convenient choice would hide what the code does with the others. */
+    private void refuseOwnChoices(Moves moves) {
+        List<String> lines = new ArrayList<>();
+        moves.notPassed().forEach((method, sentence) -> {
+            if (choosing.stream().noneMatch(method.getName()::equalsIgnoreCase)) {
+                lines.add("%s\nIf that choice is up to the code, write .choosingIn(\"%s\")"
+                        .formatted(sentence, method.getName()));
+            }
+        });
+        if (!lines.isEmpty()) {
+            throw new BadInputException(String.join("\n", lines));
+        }
+    }
+
+    /** Code that does nothing refines every spec, but nothing of it was tested. */
+    private void refuseIdle(Run.Setting setting, Set<String> never, Report report) {
+        if (!never.isEmpty()) {
+            String reached = report.toString().substring(report.title().length() + 2);
+            Failure failure = Failure.of("%s has never carried out %s, which %s allows"
+                            .formatted(setting.code().name(), String.join(", ", never), file.getFileName()))
+                    .because(List.of("such an action is not tested. If that is intended, write asRefinement(\"%s\")"
+                            .formatted(String.join("\", \"", never))));
+            throw new ConformanceError("\n" + failure + "\n\nIt has reached " + reached, null);
+        }
+    }
+
+    private String callFromThreads(Run.Setting setting, Coverage coverage) {
+        try {
+            return new ConcurrentCalls(setting, coverage.places(), title(setting, true)).check();
+        } catch (Divergence e) {
+            throw error(setting, e, (found, replay) -> replay.shortened(found), "");
+        } catch (NoClassDefFoundError e) {
+            throw new BadInputException(
+                    "underThreads() needs Lincheck: add org.jetbrains.lincheck:lincheck to the test dependencies", e);
+        }
+    }
+
+    private String title(Run.Setting setting, boolean hasFailed) {
+        String verb = isRefinement ? "refine" : "follow";
+        return "%s %s %s"
+                .formatted(setting.code().name(), hasFailed ? "does not " + verb : verb + "s", file.getFileName());
+    }
+
+    /**
+     * Looks for a shorter way to a divergence, and tells it. If the code hangs meanwhile, the first way is good enough.
+     */
+    private ConformanceError error(
+            Run.Setting setting,
+            Divergence found,
+            BiFunction<Divergence, Shrinker, Divergence> shorten,
+            String repeat) {
+        AtomicReference<ConformanceError> error = new AtomicReference<>();
+        try {
+            setting.watch()
+                    .over(
+                            () -> {
+                                Divergence shortest = shorten.apply(found, new Shrinker(setting));
+                                error.set(error(setting, shortest, new Refusals(setting).behind(shortest), repeat));
+                            },
+                            Divergence::hanging);
+        } catch (Divergence hanging) {
+            return error(setting, found, List.of(), repeat);
+        }
+        return error.get();
+    }
+
+    private ConformanceError error(Run.Setting setting, Divergence found, List<String> reasons, String repeat) {
+        // The first line says whether the last event is enabled.
+        List<String> events = new ArrayList<>();
+        for (Done done : found.events()) {
+            events.add(events.size() == found.events().size() - 1 ? done.event().toString() : done.toString());
+        }
+        Failure failure = Divergence.story(
+                        title(setting, true) + ": " + found.getMessage(),
+                        events,
+                        setting.start().describe(found.initial()))
+                .differs(found.differences())
+                .because(reasons);
+        if (!repeat.isEmpty()) {
+            failure.repeat(repeat);
+        }
+        return new ConformanceError("\n" + failure, found.getCause());
+    }
+}

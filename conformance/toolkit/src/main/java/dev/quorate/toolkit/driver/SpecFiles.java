@@ -1,0 +1,87 @@
+package dev.quorate.toolkit.driver;
+
+import dev.quorate.checker.model.BadInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The files of a spec.
+ *
+ * @param module the root module. If there is a module with the name of the configuration, such as {@code MCTwoPhase},
+ *     it is that one
+ * @param configuration TLC's configuration file
+ */
+record SpecFiles(Path module, Path configuration) {
+    private static final Pattern COMMENT = Pattern.compile("\\(\\*.*?\\*\\)", Pattern.DOTALL);
+    private static final Pattern LINE_COMMENT = Pattern.compile("\\\\\\*.*");
+    private static final Pattern CONSTANTS =
+            Pattern.compile("\\bCONSTANTS?\\s+(\\w+(?:\\([_, ]+\\))?(?:\\s*,\\s*\\w+(?:\\([_, ]+\\))?)*)");
+    private static final Pattern DEFINITION = Pattern.compile("(?m)^\\s*(\\w*(Spec|Init|Next))\\s*==");
+
+    /**
+     * Finds the files.
+     *
+     * @param spec the file of the spec
+     * @param model the configuration file, relative to the folder of the spec or to the working folder
+     */
+    static SpecFiles find(Path spec, Optional<String> model) {
+        if (!Files.isRegularFile(spec)) {
+            throw new BadInputException(spec.toAbsolutePath().normalize() + ": no such file");
+        }
+        Path folder = spec.toAbsolutePath().getParent();
+        String name = spec.getFileName().toString().replaceFirst("\\.tla$", "");
+        List<Path> candidates = model.map(
+                        file -> List.of(folder.resolve(file), Path.of(file).toAbsolutePath()))
+                .orElse(List.of(folder.resolve(name + ".cfg"), folder.resolve("MC" + name + ".cfg")));
+        Path configuration = candidates.stream()
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .orElseThrow(() -> new BadInputException(
+                        model.isPresent() ? candidates.get(0) + ": no such file" : missing(spec, candidates.get(0))));
+        Path own = configuration.resolveSibling(
+                configuration.getFileName().toString().replaceFirst("\\.cfg$", "") + ".tla");
+        return new SpecFiles(Files.isRegularFile(own) ? own : spec, configuration);
+    }
+
+    /** Says what the configuration file needs. */
+    private static String missing(Path spec, Path configuration) {
+        String text;
+        try {
+            text = Files.readString(spec);
+        } catch (IOException e) {
+            throw new BadInputException(spec + ": cannot read it: " + e.getMessage(), e);
+        }
+        text = COMMENT.matcher(LINE_COMMENT.matcher(text).replaceAll("")).replaceAll("");
+        List<String> definitions =
+                DEFINITION.matcher(text).results().map(found -> found.group(1)).toList();
+        Stream<String> behaviour = last(definitions, "Spec")
+                .map(found -> Stream.of("SPECIFICATION " + found))
+                .orElse(Stream.of(
+                        "INIT " + last(definitions, "Init").orElse("Init"),
+                        "NEXT " + last(definitions, "Next").orElse("Next")));
+        Stream<String> constants = CONSTANTS
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .flatMap(found ->
+                        Arrays.stream(found.replaceFirst("CONSTANTS?", "").split(",(?![^(]*\\))")))
+                .map(constant -> "CONSTANT " + constant.strip() + " = {a, b}    \\* or another value");
+        return "%s has no model. Write the file %s:\n\n    %s\n"
+                .formatted(
+                        spec,
+                        configuration.getFileName(),
+                        Stream.concat(behaviour, constants).collect(Collectors.joining("\n    ")));
+    }
+
+    private static Optional<String> last(List<String> definitions, String kind) {
+        return definitions.stream().filter(name -> name.endsWith(kind)).reduce((first, second) -> second);
+    }
+}

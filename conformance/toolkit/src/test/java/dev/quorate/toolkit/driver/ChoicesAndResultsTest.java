@@ -1,0 +1,201 @@
+package dev.quorate.toolkit.driver;
+
+import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
+import static dev.quorate.toolkit.driver.SmallSpecs.failure;
+import static dev.quorate.toolkit.driver.SmallSpecs.spec;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.toolkit.Quorate;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Choices inside actions, and what methods return. */
+@SuppressWarnings({"unused", "SameNameButDifferent"}) // The check looks for these methods and records by name.
+class ChoicesAndResultsTest {
+    private static final Spec MAILBOX = Quorate.spec("src/test/resources/driver/Mailbox.tla");
+
+    @TempDir
+    private Path folder;
+
+    abstract static class Letters {
+        record State(Set<Integer> letters, int highest) {}
+
+        final TreeSet<Integer> letters = new TreeSet<>();
+        int highest;
+
+        boolean post(int n) {
+            return letters.add(n);
+        }
+
+        State state() {
+            return new State(letters, highest);
+        }
+    }
+
+    static class Mailbox extends Letters {
+        int read(int n) {
+            letters.remove(n);
+            highest = Math.max(highest, n);
+            return highest;
+        }
+    }
+
+    @Test
+    void theExampleOfThePageFollowsItsSpec() {
+        Report report = MAILBOX.isFollowedBy(Mailbox::new);
+        assertEquals(List.of(), report.notPassed());
+        assertEquals(List.of(), report.notTaken());
+    }
+
+    @Test
+    void theStateMustBeTheOneForTheChoice() {
+        class LastWins extends Mailbox {
+            @Override
+            int read(int n) {
+                super.read(n);
+                highest = n;
+                return Math.max(n, highest);
+            }
+        }
+        assertHas("event Read(", failure(MAILBOX, LastWins::new));
+        class AlwaysFirst extends Mailbox {
+            @Override
+            int read(int n) {
+                int right = Math.max(highest, n);
+                super.read(letters.first());
+                return right;
+            }
+        }
+        assertHas("read does not do what the spec does", failure(MAILBOX, AlwaysFirst::new));
+    }
+
+    static final class InOrder extends Letters {
+        int read() {
+            int n = letters.last();
+            letters.remove(n);
+            highest = Math.max(highest, n);
+            return n;
+        }
+    }
+
+    @Test
+    void aMethodThatDoesNotTakeAChoiceIsRefused() {
+        Spec spec = MAILBOX.returning("read", "n");
+        for (Spec mode : List.of(spec, spec.underRandomSteps(1), spec.choosingIn("post"))) {
+            assertHas(
+                    "write void Read(int n) {}\nIf that choice is up to the code, write .choosingIn(\"read\")",
+                    assertThrows(BadInputException.class, () -> mode.isFollowedBy(InOrder::new))
+                            .getMessage());
+        }
+    }
+
+    @Test
+    void aChoiceThatIsUpToTheCodeIsReported() {
+        Spec spec = MAILBOX.returning("read", "n");
+        for (Spec mode : List.of(spec.choosingIn("read"), spec.asRefinement())) {
+            assertHas(
+                    "not tested: Read chooses n, which read does not take. To try every choice, write void Read(int n)",
+                    mode.isFollowedBy(InOrder::new));
+        }
+    }
+
+    @Test
+    void resultsAreCompared() {
+        assertHas("read returns 1, but the spec says ", failure(MAILBOX, InOrder::new));
+        assertHas(
+                "read returns 1, but the spec says ",
+                failure(MAILBOX.returning("read", "highest").asRefinement(), InOrder::new));
+        class Boastful extends Mailbox {
+            @Override
+            boolean post(int n) {
+                super.post(n);
+                return true;
+            }
+        }
+        assertHas("post returns true, but the spec does not enable it here", failure(MAILBOX, Boastful::new));
+    }
+
+    private static final String DIAL = """
+            VARIABLES on, x
+            Init == on = FALSE /\\ x = 0
+            Switch == on' = ~on /\\ UNCHANGED x
+            Set(base) == \\E <<a, b>> \\in {<<1, 2>>, <<2, 1>>} : x' \\in {base + a, base + 10 * b}
+            Turn == /\\ on /\\ \\E guard \\in {1} : guard = 1
+                    /\\ LET far == x > 5 IN CASE far -> x' = 0
+                                             [] OTHER -> IF x = 0 THEN \\E n \\in {0, 1} : Set(n) ELSE x' = 0
+                    /\\ UNCHANGED on
+            Next == Switch \\/ Turn
+            """;
+
+    static class Dial {
+        record State(boolean on, int x) {}
+
+        boolean on;
+        int x;
+
+        void Switch() {
+            on = !on;
+        }
+
+        void turn() {
+            x = on ? 0 : x;
+        }
+
+        void turn(int n, int a, int b, int next) {
+            x = on && (next == n + a || next == n + 10 * b) ? next : x;
+        }
+
+        State state() {
+            return new State(on, x);
+        }
+    }
+
+    @Test
+    void nestedChoicesArriveInTheirOrderAlsoWhereTheActionIsDisabled() {
+        Spec spec = spec(folder, DIAL);
+        assertEquals(
+                8,
+                spec.isFollowedBy(Dial::new)
+                        .actions()
+                        .get("Turn(int, int, int, int)")
+                        .done());
+        class Unguarded extends Dial {
+            @Override
+            void turn(int n, int a, int b, int next) {
+                x = next;
+            }
+        }
+        assertHas("turn changes the state, but the spec does not enable it here", failure(spec, Unguarded::new));
+    }
+
+    @Test
+    void aResultThatNothingIsComparedWithIsRefused() {
+        class Clock {
+            record State(int hour) {}
+
+            private int hour;
+
+            int tick() {
+                hour = 1 - hour;
+                return 7;
+            }
+
+            State state() {
+                return new State(hour);
+            }
+        }
+        Spec spec = spec(folder, "VARIABLE hour\nInit == hour = 0\nTick == hour' = 1 - hour\nNext == Tick\n");
+        assertHas(
+                ".returning(\"tick\", \"name\")",
+                assertThrows(BadInputException.class, () -> spec.isFollowedBy(Clock::new)));
+        assertHas(
+                "not compared: the result of tick",
+                spec.ignoringResultOf("tick").isFollowedBy(Clock::new));
+    }
+}

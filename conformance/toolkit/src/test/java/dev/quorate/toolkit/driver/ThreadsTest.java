@@ -1,0 +1,221 @@
+package dev.quorate.toolkit.driver;
+
+import static dev.quorate.toolkit.driver.SmallSpecs.assertHas;
+import static dev.quorate.toolkit.driver.SmallSpecs.failure;
+import static dev.quorate.toolkit.driver.SmallSpecs.spec;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.quorate.toolkit.Quorate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Calls code from two threads at once. */
+@Tag("long")
+@SuppressWarnings("SameNameButDifferent") // Each class under test has a record State.
+class ThreadsTest {
+    @TempDir
+    private Path folder;
+
+    /** A queue with two places. */
+    static class Queue {
+        record State(List<Integer> items) {}
+
+        final List<Integer> items = new ArrayList<>();
+
+        synchronized void put(int item) {
+            if (items.size() < 2) {
+                items.add(item);
+            }
+        }
+
+        synchronized void take() {
+            if (!items.isEmpty()) {
+                items.remove(0);
+            }
+        }
+
+        synchronized State state() {
+            return new State(List.copyOf(items));
+        }
+    }
+
+    /** Looks for room before it takes the lock. */
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // This is the bug.
+    static final class Overfull extends Queue {
+        @Override
+        void put(int item) {
+            if (state().items().size() < 2) {
+                synchronized (this) {
+                    items.add(item);
+                }
+            }
+        }
+    }
+
+    private Spec queue() throws IOException {
+        Files.writeString(folder.resolve("Queue.tla"), """
+                ---- MODULE Queue ----
+                EXTENDS Naturals, Sequences
+                VARIABLE items
+                Init == items = <<>>
+                Put(item) == Len(items) < 2 /\\ items' = Append(items, item)
+                Take == items # <<>> /\\ items' = Tail(items)
+                Next == (\\E item \\in 1..2 : Put(item)) \\/ Take
+                ====
+                """);
+        Files.writeString(folder.resolve("Queue.cfg"), "INIT Init\nNEXT Next\n");
+        return Quorate.spec(folder.resolve("Queue.tla"));
+    }
+
+    @Test
+    @Tag("full")
+    void aQueueWithALockFollowsTheSpec() throws IOException {
+        queue().underThreads().isFollowedBy(Queue::new);
+    }
+
+    @Test
+    void aRaceIsFoundThatNoSingleThreadShows() throws IOException {
+        queue().isFollowedBy(Overfull::new);
+        ConformanceError error = assertThrows(
+                ConformanceError.class, () -> queue().underThreads().isFollowedBy(Overfull::new));
+        assertHas("when two threads call it: no order of the calls explains the result", error);
+        assertHas(" at the same time as Put(", error);
+        assertHas("| Thread 2", error);
+    }
+
+    private static final String DOOR = """
+            VARIABLE inside
+            Init == inside = {}
+            Enter(p) == inside = {} /\\ inside' = {p}
+            Leave(p) == p \\in inside /\\ inside' = {}
+            Next == \\E p \\in {"ann", "bob"} : Enter(p) \\/ Leave(p)
+            """;
+
+    /** Its hash code differs in the code that Lincheck watches. */
+    enum Person {
+        ANN,
+        BOB
+    }
+
+    /** Checks, and then acts. */
+    static class Door {
+        record State(Set<Person> inside) {}
+
+        final Set<Person> inside = ConcurrentHashMap.newKeySet();
+
+        boolean enter(Person person) {
+            return inside.isEmpty() && inside.add(person);
+        }
+
+        boolean leave(Person person) {
+            return inside.remove(person);
+        }
+
+        State state() {
+            return new State(inside);
+        }
+    }
+
+    @Test
+    void twoCallsThatDisableEachOtherAreMadeAtOnce() {
+        Spec door = spec(folder, DOOR).underThreads();
+        assertHas("Enter(ann) at the same time as Enter(bob)", failure(door, Door::new));
+        class Locked extends Door {
+            @Override
+            synchronized boolean enter(Person person) {
+                return super.enter(person);
+            }
+        }
+        door.isFollowedBy(Locked::new);
+    }
+
+    @Test
+    @Tag("full")
+    void onlyARefinementMayRefuseBecauseOfAnotherThread() {
+        class Impatient extends Door {
+            private final AtomicBoolean isBusy = new AtomicBoolean();
+
+            @Override
+            boolean enter(Person person) {
+                return alone(() -> super.enter(person));
+            }
+
+            @Override
+            boolean leave(Person person) {
+                return alone(() -> super.leave(person));
+            }
+
+            private boolean alone(BooleanSupplier call) {
+                if (!isBusy.compareAndSet(false, true)) {
+                    return false;
+                }
+                boolean result = call.getAsBoolean();
+                isBusy.set(false);
+                return result;
+            }
+        }
+        Spec door = spec(folder, DOOR).underThreads();
+        assertHas("no order of the calls explains the result", failure(door, Impatient::new));
+        door.asRefinement().isFollowedBy(Impatient::new);
+    }
+
+    /** Loses an update, but only late, and only in one of its initial states. */
+    static final class Counter implements AutoCloseable {
+        record State(int count, int kind) {}
+
+        static final AtomicInteger OPEN = new AtomicInteger();
+
+        private final AtomicInteger count = new AtomicInteger();
+        private final int kind;
+
+        Counter(State first) {
+            kind = first.kind();
+            OPEN.incrementAndGet();
+        }
+
+        void increase() {
+            if (kind == 3 && count.get() == 11) {
+                count.set(12);
+            } else {
+                count.updateAndGet(old -> Math.min(old + 1, 15));
+            }
+        }
+
+        State state() {
+            return new State(count.get(), kind);
+        }
+
+        @Override
+        public void close() {
+            OPEN.decrementAndGet();
+        }
+    }
+
+    @Test
+    void aLostUpdateIsNoRefusal() {
+        Spec counter = spec(folder, """
+                VARIABLES count, kind
+                Init == count = 0 /\\ kind \\in 1..3
+                Increase == count < 15 /\\ count' = count + 1 /\\ UNCHANGED kind
+                Next == Increase
+                """);
+        ConformanceError error = assertThrows(
+                ConformanceError.class,
+                () -> counter.asRefinement().underThreads().isFollowedBy(Counter::new));
+        assertHas("Increase at the same time as Increase", error);
+        assertHas("in the beginning, kind = 3", error);
+        assertEquals(0, Counter.OPEN.get());
+    }
+}

@@ -1,0 +1,91 @@
+package dev.quorate.toolkit.start;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code FirstProjectTest} of the suite also builds the project with Maven. */
+class StarterProjectTest {
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
+    @TempDir
+    private Path folder;
+
+    private void create(Path project) {
+        StarterProject.create(project, new PrintStream(printed, true, UTF_8));
+    }
+
+    @Test
+    void itHasEveryFileOfTheResources() throws IOException {
+        create(folder.resolve("lock"));
+        Path resources = Path.of("src/main/resources/dev/quorate/toolkit/start");
+        try (Stream<Path> files = Files.walk(resources)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = folder.resolve("lock").resolve(resources.relativize(file));
+                assertEquals(Files.readString(file), Files.readString(copy));
+            }
+        }
+        assertTrue(printed.toString(UTF_8).endsWith("mvn test" + System.lineSeparator()), printed::toString);
+    }
+
+    @Test
+    void nothingIsOverwritten() throws IOException {
+        Path mine = Files.writeString(folder.resolve("pom.xml"), "mine");
+        IllegalArgumentException refusal = assertThrows(IllegalArgumentException.class, () -> create(folder));
+        assertTrue(refusal.getMessage().startsWith(mine + " exists already"), refusal::getMessage);
+        try (Stream<Path> files = Files.list(folder)) {
+            assertEquals(List.of(mine), files.toList());
+        }
+        assertEquals("mine", Files.readString(mine));
+    }
+
+    @Test
+    void itUsesThisVersionOfTheToolkit() throws IOException {
+        create(folder);
+        Pattern version = Pattern.compile("(?s)<artifactId>quorate-\\w+</artifactId>\\s*<version>(.*?)</version>");
+        Matcher used = version.matcher(Files.readString(folder.resolve("pom.xml")));
+        Matcher built = version.matcher(Files.readString(Path.of("pom.xml")));
+        assertTrue(used.find() && built.find());
+        assertEquals(built.group(1), used.group(1));
+    }
+
+    /** The page of the toolkit explains the project. */
+    @Test
+    void thePageShowsTheFilesAsTheyAre() throws IOException {
+        create(folder);
+        StringBuilder project = new StringBuilder();
+        for (String file : StarterProject.FILES) {
+            project.append(plain(Files.readString(folder.resolve(file)))).append('\n');
+        }
+        // The example for choices and results is a test of its own.
+        for (String file :
+                List.of("resources/driver/Mailbox.tla", "java/dev/quorate/toolkit/driver/ChoicesAndResultsTest.java")) {
+            project.append(plain(Files.readString(Path.of("src/test", file)))).append('\n');
+        }
+        String page = Files.readString(Path.of("README.md"));
+        Matcher block = Pattern.compile("(?ms)^```(?:java|tla|xml)\n(.*?)^```").matcher(page);
+        int blocks = 0;
+        while (block.find()) {
+            assertTrue(project.indexOf(plain(block.group(1))) >= 0, block.group(1));
+            blocks++;
+        }
+        assertEquals(7, blocks);
+    }
+
+    private static String plain(String code) {
+        return code.replaceAll("\\s+", " ").strip();
+    }
+}

@@ -1,9 +1,0 @@
-package dev.quorate.paxos.complete;
-
-/** The role of a node in the ballot that it has promised. */
-public enum Role {
-    FOLLOWER,
-    PRE_CANDIDATE,
-    CANDIDATE,
-    LEADER
-}

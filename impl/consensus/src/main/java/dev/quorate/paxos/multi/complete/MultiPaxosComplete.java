@@ -1,0 +1,636 @@
+package dev.quorate.paxos.multi.complete;
+
+import static dev.quorate.core.Sets.minus;
+import static dev.quorate.core.Sets.plus;
+import static dev.quorate.paxos.multi.complete.Role.CANDIDATE;
+import static dev.quorate.paxos.multi.complete.Role.LEADER;
+import static dev.quorate.paxos.multi.complete.Role.PRE_CANDIDATE;
+
+import dev.quorate.core.Command;
+import dev.quorate.core.NodeId;
+import dev.quorate.core.PersistentList;
+import dev.quorate.core.Protocol;
+import dev.quorate.core.Quorum;
+import dev.quorate.core.Step;
+import dev.quorate.paxos.Ballots;
+import dev.quorate.paxos.multi.complete.Message.Accept;
+import dev.quorate.paxos.multi.complete.Message.Accepted;
+import dev.quorate.paxos.multi.complete.Message.CatchUp;
+import dev.quorate.paxos.multi.complete.Message.Commit;
+import dev.quorate.paxos.multi.complete.Message.CommitReply;
+import dev.quorate.paxos.multi.complete.Message.InstallSnapshot;
+import dev.quorate.paxos.multi.complete.Message.PreVote;
+import dev.quorate.paxos.multi.complete.Message.PreVoteReply;
+import dev.quorate.paxos.multi.complete.Message.Prepare;
+import dev.quorate.paxos.multi.complete.Message.Promise;
+import dev.quorate.paxos.multi.complete.Message.Refusal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Multi-Paxos: a replicated log in which Paxos chooses the command of every slot. A leader runs phase 1 once for all
+ * open slots; after that, each command needs only phase 2.
+ *
+ * <p>Read it beside {@code specs/paxos/MultiPaxosComplete.tla}: actions and helpers have the same names as in the spec, in the
+ * same order. In each method, {@code n} is the node and {@code s} is its state.
+ *
+ * <p>Sources: L. Lamport, "Paxos Made Simple" (2001; cited as PMS) and "The Part-Time Parliament" (1998; PTP); T.
+ * Chandra, R. Griesemer, J. Redstone, "Paxos Made Live" (2007; PML); R. van Renesse, D. Altinbuken, "Paxos Made
+ * Moderately Complex" (2015). The spec's header lists the differences from the papers.
+ */
+public final class MultiPaxosComplete implements Protocol<Node, Event, Message> {
+    /** A command that changes nothing. A new leader fills gaps in the log with it; clients never send it. */
+    public static final Command NO_OP = new Command("NoOp");
+
+    private static final int WINDOW = 1024;
+
+    final Set<NodeId> nodes;
+    final int window;
+    final Ballots ballots;
+    private final UnaryOperator<List<Command>> condense;
+
+    /** A cluster of these nodes. Snapshots keep all commands, as in the spec. */
+    public MultiPaxosComplete(Set<NodeId> nodes) {
+        this(nodes, WINDOW, UnaryOperator.identity());
+    }
+
+    /**
+     * A cluster of these nodes.
+     *
+     * @param window the maximum number of slots in a log that its node does not know to be chosen. This also limits the
+     *     slots in a promise, and those with which a leader answers a follower that is catching up
+     * @param condense replaces the commands of a snapshot by fewer ones that lead to the same state
+     */
+    public MultiPaxosComplete(Set<NodeId> nodes, int window, UnaryOperator<List<Command>> condense) {
+        if (window < 1) {
+            throw new IllegalArgumentException("expected a window of at least one slot, found " + window);
+        }
+        this.nodes = new TreeSet<>(nodes);
+        this.window = window;
+        this.condense = condense;
+        ballots = new Ballots(nodes);
+    }
+
+    @Override
+    public Node initial(NodeId node) {
+        return Node.INITIAL;
+    }
+
+    @Override
+    public Step<Node, Message> step(Node s, Event event) {
+        NodeId n = event.node();
+        if (event instanceof Event.Timeout) {
+            return timeout(n, s);
+        } else if (event instanceof Event.Suspect) {
+            return suspect(n, s);
+        } else if (event instanceof Event.CheckQuorum check) {
+            return checkQuorum(n, s, check.round());
+        } else if (event instanceof Event.ClientRequest request) {
+            return clientRequest(n, s, request.command());
+        } else if (event instanceof Event.ReadIndex) {
+            return readIndex(n, s);
+        } else if (event instanceof Event.SendAccept send) {
+            return sendAccept(n, s, send.peer(), send.slot());
+        } else if (event instanceof Event.SendChosen send) {
+            return sendChosen(n, s, send.peer(), send.slot());
+        } else if (event instanceof Event.SendCommit send) {
+            return sendCommit(n, s, send.peer());
+        } else if (event instanceof Event.Compact compact) {
+            return compact(s, compact.index());
+        } else if (event instanceof Event.Restart) {
+            return restart(s);
+        } else if (event instanceof Event.Replace replace) {
+            return replace(replace.ballot());
+        } else {
+            return receive(n, s, ((Event.Receive) event).message());
+        }
+    }
+
+    // ---------------------------------------------------------------------------------------------------------------
+    // Helpers.
+
+    private Set<NodeId> peers(NodeId n) {
+        return minus(nodes, n);
+    }
+
+    /** The i-th proposal, counted from 1. After the end of the list there are only holes. */
+    private static Proposal elementAt(List<Proposal> proposals, int i) {
+        return i <= proposals.size() ? proposals.get(i - 1) : Proposal.HOLE;
+    }
+
+    /** The proposals of s after slot {@code index}. The slots after it must not be compacted. */
+    private static List<Proposal> logAfter(Node s, long index) {
+        long compacted = index - s.snapshot().lastIndex();
+        return PersistentList.from(s.log())
+                .after((int) Math.min(compacted, s.log().size()));
+    }
+
+    /**
+     * Stores a proposal in a slot, in place of any earlier one. Slots may be skipped. A compacted slot does not change,
+     * because its command is chosen.
+     */
+    private static Node put(Node s, long slot, Proposal proposal) {
+        long k = slot - s.snapshot().lastIndex();
+        if (k < 1) {
+            return s;
+        }
+        PersistentList<Proposal> log = PersistentList.from(s.log());
+        if (k <= log.size()) {
+            return s.withLog(log.with((int) k - 1, proposal));
+        }
+        return s.withLog(log.plusAll(Collections.nCopies(Math.toIntExact(k - 1 - log.size()), Proposal.HOLE))
+                .plus(proposal));
+    }
+
+    /** s after it has replaced all slots up to {@code index} by a snapshot. */
+    private Node compacted(Node s, long index) {
+        return s.withSnapshot(new Snapshot(index, condense.apply(s.commands(index))), logAfter(s, index));
+    }
+
+    /** s as a follower, without the fields that only a candidate or a leader uses. */
+    private static Node follower(Node s) {
+        return Node.INITIAL
+                .withBallot(s.ballot())
+                .withRecovering(s.recovering())
+                .withSnapshot(s.snapshot(), s.log())
+                .withCommitIndex(s.commitIndex());
+    }
+
+    /**
+     * Moves to {@code ballot} if it is higher. From then on the node takes part in no lower ballot, so it no longer
+     * leads in one (PMS, §2.2, P1a).
+     */
+    private static Node adopt(Node s, long ballot) {
+        return ballot > s.ballot() ? follower(s).withBallot(ballot) : s;
+    }
+
+    /** Whether s has promised a higher ballot than this one. */
+    private static boolean outdated(Node s, long ballot) {
+        return ballot < s.ballot();
+    }
+
+    /** Whether a snapshot covers slots that s does not yet know to be chosen. */
+    private static boolean isNews(Node s, Snapshot snapshot) {
+        return snapshot.lastIndex() > s.commitIndex();
+    }
+
+    /** s after it has installed a snapshot. Later slots stay, because others may rely on what s has accepted there. */
+    private static Node installed(Node s, Snapshot snapshot) {
+        return follower(s).withSnapshot(snapshot, logAfter(s, snapshot.lastIndex()));
+    }
+
+    /**
+     * The state after a restart (PMS, §2.5). The commit index is not on disk. But it was at least this high, because
+     * the last slot would not be in the log otherwise.
+     */
+    private Node durable(Node s) {
+        return follower(s).withCommitIndex(Math.max(s.snapshot().lastIndex(), s.lastSlot() - window));
+    }
+
+    /** Whether s still has its proposals from this slot on, so that it can report them. */
+    private static boolean canTell(Node s, long firstOpenSlot) {
+        return firstOpenSlot > s.snapshot().lastIndex();
+    }
+
+    /** Whether s may promise to a candidate whose first open slot this is. If not, the candidate lacks too much. */
+    private boolean mayPromise(Node s, long firstOpenSlot) {
+        return !s.recovering() && s.lastSlot() < firstOpenSlot + window;
+    }
+
+    /** Whether s says yes to a pre-vote. It must have lost its leader, too. */
+    private boolean encourages(Node s, PreVote m) {
+        return s.role() == PRE_CANDIDATE && mayPromise(s, m.firstOpenSlot());
+    }
+
+    /** s after a heartbeat of its leader. */
+    private static Node reassured(Node s) {
+        return s.role() == PRE_CANDIDATE ? follower(s) : s;
+    }
+
+    /** The proposals that a promise reports: all from the candidate's first open slot on. */
+    private static List<Proposal> told(Node s, long firstOpenSlot) {
+        return logAfter(s, firstOpenSlot - 1);
+    }
+
+    /**
+     * Whether a promise reports the slots that candidate s has asked for. If its disk was replaced, it may have used
+     * this ballot before, and asked for others.
+     */
+    private static boolean answers(Node s, Promise m) {
+        return m.firstOpenSlot() == s.commitIndex() + 1;
+    }
+
+    /** The proposal with the higher ballot. A new leader must respect it, because it may be chosen (P2c). */
+    private static Proposal higher(Proposal p, Proposal q) {
+        return q.ballot() > p.ballot() ? q : p;
+    }
+
+    /** The proposals that a candidate knows of after one more promise, slot by slot. */
+    private static List<Proposal> merge(List<Proposal> adopted, List<Proposal> accepted) {
+        List<Proposal> merged = new ArrayList<>();
+        for (int i = 1; i <= Math.max(adopted.size(), accepted.size()); i++) {
+            merged.add(higher(elementAt(adopted, i), elementAt(accepted, i)));
+        }
+        return merged;
+    }
+
+    /**
+     * A new leader's proposal for a slot where it knows of p: the same command or, for a hole, a no-op, so that later
+     * slots can be applied.
+     */
+    private static Proposal proposed(long ballot, Proposal p) {
+        return new Proposal(ballot, p.command().orElse(NO_OP));
+    }
+
+    /** Commits slots in order, as long as a quorum has accepted the leader's proposal. */
+    private Node advanceCommitIndex(Node s) {
+        int chosen = 0;
+        while (chosen < s.acks().size() && Quorum.isMajority(s.acks().get(chosen), nodes)) {
+            chosen++;
+        }
+        if (chosen == 0) {
+            return s;
+        }
+        return s.withCommitIndex(s.commitIndex() + chosen)
+                .withAcks(PersistentList.from(s.acks()).after(chosen));
+    }
+
+    /** The last slot in which an earlier leader may have had a command chosen, if s has just become leader. */
+    private static long takenOver(Node s) {
+        return s.lastSlot();
+    }
+
+    /** A candidate leads once a quorum has promised its ballot. It makes new proposals for all open slots (PMS, §3). */
+    private Node lead(NodeId n, Node s) {
+        if (!Quorum.isMajority(s.promises(), nodes)) {
+            return s;
+        }
+        List<Proposal> proposals =
+                s.adopted().stream().map(p -> proposed(s.ballot(), p)).toList();
+        Node leader = s.withRole(LEADER)
+                .withLog(PersistentList.from(s.log())
+                        .first(Math.toIntExact(s.commitIndex() - s.snapshot().lastIndex()))
+                        .plusAll(proposals))
+                .withPromises(Set.of())
+                .withAdopted(List.of())
+                .withAcks(Collections.nCopies(proposals.size(), Set.of(n)));
+        return advanceCommitIndex(leader.withFloor(takenOver(leader)));
+    }
+
+    /**
+     * A follower's commit index after a heartbeat of this ballot. The leader proposes one command per slot, so a
+     * proposal that the follower has accepted in this ballot is the one that the leader knows to be chosen.
+     */
+    private static long learned(Node s, long ballot, long commitIndex) {
+        long k = s.commitIndex();
+        while (k < commitIndex && s.proposalAt(k + 1).ballot() == ballot) {
+            k++;
+        }
+        return k;
+    }
+
+    /** Leader n asks p to accept the command that n has in a slot, as a proposal of n's own ballot. */
+    private static Accept askToAccept(NodeId n, Node s, NodeId p, long slot) {
+        return new Accept(n, p, s.ballot(), slot, s.proposalAt(slot).command().orElseThrow());
+    }
+
+    /** The state of leader n after it has started one more round of reads. */
+    private Node begun(NodeId n, Node s) {
+        long round = s.reading().round();
+        return s.withReading(round == 0 ? Reading.first(peers(n)) : s.reading().withRound(round + 1));
+    }
+
+    /** The nodes that have confirmed leader n in this round or a later one. */
+    private Set<NodeId> heard(NodeId n, Node s, long round) {
+        return nodes.stream()
+                .filter(p -> p.equals(n) || s.reading().acked().get(p) >= round)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Confirms the rounds of reads that a quorum has answered, if the leader has committed all that earlier leaders may
+     * have.
+     */
+    private Node confirm(NodeId n, Node s) {
+        Reading reading = s.reading();
+        if (s.commitIndex() < s.floor()) {
+            return s;
+        }
+        long answered = Quorum.reached(
+                nodes, p -> p.equals(n) ? reading.round() : reading.acked().getOrDefault(p, 0L));
+        return s.withReading(reading.withConfirmed(Math.max(reading.confirmed(), answered)));
+    }
+
+    // ---------------------------------------------------------------------------------------------------------------
+    // The actions: one method for each event at a node.
+
+    /**
+     * Node n has not heard from a leader, and becomes a candidate in a new ballot: phase 1a for all slots (PMS, §3).
+     */
+    private Step<Node, Message> timeout(NodeId n, Node s) {
+        if (s.role() == LEADER || s.recovering()) {
+            return Step.to(s);
+        }
+        long firstOpenSlot = s.commitIndex() + 1;
+        Node candidate = follower(s)
+                .withBallot(ballots.next(n, s.ballot()))
+                .withRole(CANDIDATE)
+                .withPromises(Set.of(n))
+                .withAdopted(logAfter(s, s.commitIndex()));
+        return Step.toEach(lead(n, candidate), peers(n), p -> new Prepare(n, p, candidate.ballot(), firstOpenSlot));
+    }
+
+    /**
+     * Node n has not heard from a leader, and asks whether the others have lost theirs, too.
+     *
+     * <p>Suppose that n3 can send but not receive, and begins a ballot at each timeout. It never leads, but each of its
+     * ballots deposes the leader of n1 and n2. See {@code quorate show paxos-pre-vote}.
+     */
+    private Step<Node, Message> suspect(NodeId n, Node s) {
+        if (s.role() == LEADER || s.recovering()) {
+            return Step.to(s);
+        }
+        return Step.toEach(
+                follower(s).withRole(PRE_CANDIDATE).withPromises(Set.of(n)),
+                peers(n),
+                p -> new PreVote(n, p, s.ballot(), s.commitIndex() + 1));
+    }
+
+    /**
+     * Leader n steps down unless a quorum has answered a round of reads that it began an election timeout ago.
+     *
+     * <p>Suppose that leader n1 can send but not receive, and stays. It commits nothing, and its heartbeats keep n2 and
+     * n3 from electing another leader. See {@code quorate show paxos-deaf-leader}.
+     */
+    private Step<Node, Message> checkQuorum(NodeId n, Node s, long round) {
+        if (round > s.reading().round()) {
+            return Step.to(s);
+        }
+        return Step.to(Quorum.isMajority(heard(n, s, round), nodes) ? s : follower(s));
+    }
+
+    /**
+     * A client sends a command to node n. If n leads or still believes that it does, and its window is not full, it
+     * appends the command to its log.
+     */
+    private Step<Node, Message> clientRequest(NodeId n, Node s, Command c) {
+        if (s.role() != LEADER || !hasRoom(s)) {
+            return Step.to(s);
+        }
+        return Step.to(advanceCommitIndex(s.withLog(PersistentList.from(s.log()).plus(new Proposal(s.ballot(), c)))
+                .withAcks(PersistentList.from(s.acks()).plus(Set.of(n)))));
+    }
+
+    /** Leader n asks p to accept its proposal in a slot, for the first time or again: phase 2a. */
+    private static Step<Node, Message> sendAccept(NodeId n, Node s, NodeId p, long slot) {
+        if (s.role() != LEADER
+                || slot <= s.commitIndex()
+                || slot > s.lastSlot()
+                || s.acksOf(slot).contains(p)) {
+            return Step.to(s);
+        }
+        return Step.sending(s, askToAccept(n, s, p, slot));
+    }
+
+    /**
+     * Leader n sends a chosen slot to p, which lags behind, before p asks for it.
+     *
+     * <p>Suppose that n3 must ask for each window of slots. In that round trip, n1 and n2 can choose another window, so n3
+     * never catches up. See {@code quorate show paxos-send-ahead}.
+     */
+    private static Step<Node, Message> sendChosen(NodeId n, Node s, NodeId p, long slot) {
+        if (s.role() != LEADER || p.equals(n) || slot <= s.snapshot().lastIndex() || slot > s.commitIndex()) {
+            return Step.to(s);
+        }
+        return Step.sending(s, askToAccept(n, s, p, slot));
+    }
+
+    /** A client asks leader n for a read, which starts a new round. */
+    private Step<Node, Message> readIndex(NodeId n, Node s) {
+        if (s.role() != LEADER) {
+            return Step.to(s);
+        }
+        return Step.to(confirm(n, begun(n, s)));
+    }
+
+    /** Leader n tells p up to which slot the log is chosen. This is also the heartbeat. */
+    private static Step<Node, Message> sendCommit(NodeId n, Node s, NodeId p) {
+        if (s.role() != LEADER || p.equals(n)) {
+            return Step.to(s);
+        }
+        return Step.sending(
+                s,
+                new Commit(
+                        n,
+                        p,
+                        s.ballot(),
+                        s.commitIndex(),
+                        s.floor(),
+                        s.reading().round()));
+    }
+
+    /** The node has applied the slots up to {@code index} and replaces them by a snapshot (PML, §5.5). */
+    private Step<Node, Message> compact(Node s, long index) {
+        if (index <= s.snapshot().lastIndex() || index > s.commitIndex()) {
+            return Step.to(s);
+        }
+        return Step.to(compacted(s, index));
+    }
+
+    /** The node restarts with what it has on disk. */
+    private Step<Node, Message> restart(Node s) {
+        return Step.to(durable(s));
+    }
+
+    /**
+     * The node has lost its disk, and starts again with an empty one. Until it has learned all that may have been
+     * chosen before, it accepts proposals, but it makes no promises and does not become a candidate. The spec says why
+     * this is safe.
+     *
+     * @param ballot a higher ballot than any other node had seen when the disk was lost
+     */
+    private static Step<Node, Message> replace(long ballot) {
+        return Step.to(Node.INITIAL.withBallot(ballot).withRecovering(true));
+    }
+
+    // ---------------------------------------------------------------------------------------------------------------
+    // Message handlers.
+
+    /**
+     * An acceptor promises to take part in no lower ballot, and reports its accepted proposals: phase 1b. If it has
+     * compacted some of the open slots, it sends its snapshot instead. If the candidate lacks too many slots, it gets no
+     * answer, and another node will lead.
+     */
+    private Step<Node, Message> handlePrepare(NodeId n, Node old, Prepare m) {
+        Node s = adopt(old, m.ballot());
+        if (outdated(s, m.ballot())) {
+            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
+        }
+        if (!canTell(s, m.firstOpenSlot())) {
+            return Step.sending(s, new InstallSnapshot(n, m.from(), m.ballot(), s.snapshot()));
+        }
+        if (!mayPromise(s, m.firstOpenSlot())) {
+            return Step.to(s);
+        }
+        return Step.sending(s, new Promise(n, m.from(), m.ballot(), m.firstOpenSlot(), told(s, m.firstOpenSlot())));
+    }
+
+    /** A candidate counts the promises of its current ballot. */
+    private Step<Node, Message> handlePromise(NodeId n, Node s, Promise m) {
+        boolean counts = m.ballot() == s.ballot() && s.role() == CANDIDATE && answers(s, m);
+        if (!counts) {
+            return Step.to(s);
+        }
+        return Step.to(
+                lead(n, s.withPromises(plus(s.promises(), m.from())).withAdopted(merge(s.adopted(), m.accepted()))));
+    }
+
+    /**
+     * An acceptor accepts a proposal unless it has promised a higher ballot, or must first learn what is chosen in
+     * earlier slots: phase 2b.
+     */
+    private Step<Node, Message> handleAccept(NodeId n, Node old, Accept m) {
+        Node s = adopt(old, m.ballot());
+        if (outdated(s, m.ballot())) {
+            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
+        }
+        if (m.slot() > s.commitIndex() + window) {
+            return Step.to(s);
+        }
+        return Step.sending(
+                put(s, m.slot(), new Proposal(m.ballot(), m.command())),
+                new Accepted(n, m.from(), m.ballot(), m.slot()));
+    }
+
+    /** A leader counts the nodes that have accepted its proposal. */
+    private Step<Node, Message> handleAccepted(NodeId n, Node s, Accepted m) {
+        boolean counts = m.ballot() == s.ballot() && s.role() == LEADER && m.slot() > s.commitIndex();
+        if (!counts) {
+            return Step.to(s);
+        }
+        int i = Math.toIntExact(m.slot() - s.commitIndex() - 1);
+        Set<NodeId> acks = plus(s.acks().get(i), m.from());
+        return Step.to(confirm(
+                n, advanceCommitIndex(s.withAcks(PersistentList.from(s.acks()).with(i, acks)))));
+    }
+
+    /**
+     * A follower learns which slots are chosen, and asks for the commands that it is missing (PML, §4.2). If its disk
+     * was replaced, it may vote again once it has everything that this leader took over.
+     */
+    private static Step<Node, Message> handleCommit(NodeId n, Node old, Commit m) {
+        Node s = adopt(old, m.ballot());
+        long learned = learned(s, m.ballot(), m.commitIndex());
+        if (outdated(s, m.ballot())) {
+            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
+        }
+        Set<Message> answers = new LinkedHashSet<>();
+        if (learned < m.commitIndex()) {
+            answers.add(new CatchUp(n, m.from(), m.ballot(), learned + 1));
+        }
+        if (m.round() > 0) {
+            answers.add(new CommitReply(n, m.from(), m.ballot(), m.round()));
+        }
+        return new Step<>(
+                reassured(s).withCommitIndex(learned).withRecovering(s.recovering() && learned < m.floor()), answers);
+    }
+
+    /** A leader counts the answers to a round of reads. An answer also counts for all earlier rounds. */
+    private Step<Node, Message> handleCommitReply(NodeId n, Node s, CommitReply m) {
+        boolean counts = m.ballot() == s.ballot() && s.role() == LEADER;
+        if (!counts) {
+            return Step.to(s);
+        }
+        long acked = Math.max(s.reading().acked().get(m.from()), m.round());
+        return Step.to(confirm(n, s.withReading(s.reading().withAcked(m.from(), acked))));
+    }
+
+    /**
+     * A leader sends chosen slots to a follower that is missing them: its snapshot if necessary, and the slots after it
+     * as proposals of its own ballot.
+     */
+    private Step<Node, Message> handleCatchUp(NodeId n, Node s, CatchUp m) {
+        boolean counts = m.ballot() == s.ballot() && s.role() == LEADER;
+        if (!counts) {
+            return Step.to(s);
+        }
+        Set<Message> chosen = new LinkedHashSet<>();
+        if (m.firstOpenSlot() <= s.snapshot().lastIndex()) {
+            chosen.add(new InstallSnapshot(n, m.from(), s.ballot(), s.snapshot()));
+        }
+        long first = Math.max(m.firstOpenSlot(), s.snapshot().lastIndex() + 1);
+        for (long i = first; i <= Math.min(s.commitIndex(), first + window - 1); i++) {
+            chosen.add(askToAccept(n, s, m.from(), i));
+        }
+        return new Step<>(s, chosen);
+    }
+
+    /** A node that needs compacted slots installs a snapshot. A candidate then gives up its ballot and starts again. */
+    private static Step<Node, Message> handleInstallSnapshot(NodeId n, Node old, InstallSnapshot m) {
+        Node s = adopt(old, m.ballot());
+        if (outdated(s, m.ballot())) {
+            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
+        }
+        return Step.to(s.role() != LEADER && isNews(s, m.snapshot()) ? installed(s, m.snapshot()) : s);
+    }
+
+    /** The node learns of a higher ballot and no longer leads. Its own next ballot will be higher still (PMS, §2.5). */
+    private static Step<Node, Message> handleRefusal(Node s, Refusal m) {
+        return Step.to(adopt(s, m.ballot()));
+    }
+
+    /** A node answers a pre-vote. This changes nothing, so a node that asks in vain disturbs nobody. */
+    private Step<Node, Message> handlePreVote(NodeId n, Node s, PreVote m) {
+        if (outdated(s, m.ballot())) {
+            return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
+        }
+        return encourages(s, m) ? Step.sending(s, new PreVoteReply(n, m.from(), m.ballot())) : Step.to(s);
+    }
+
+    /** A pre-candidate begins a ballot once a quorum has said yes. */
+    private Step<Node, Message> handlePreVoteReply(NodeId n, Node s, PreVoteReply m) {
+        boolean counts = m.ballot() == s.ballot() && s.role() == PRE_CANDIDATE;
+        if (!counts) {
+            return Step.to(s);
+        }
+        Set<NodeId> agreed = plus(s.promises(), m.from());
+        return Quorum.isMajority(agreed, nodes) ? timeout(n, s) : Step.to(s.withPromises(agreed));
+    }
+
+    private Step<Node, Message> receive(NodeId n, Node s, Message m) {
+        if (m instanceof Prepare prepare) {
+            return handlePrepare(n, s, prepare);
+        } else if (m instanceof Promise promise) {
+            return handlePromise(n, s, promise);
+        } else if (m instanceof Accept accept) {
+            return handleAccept(n, s, accept);
+        } else if (m instanceof Accepted accepted) {
+            return handleAccepted(n, s, accepted);
+        } else if (m instanceof Commit commit) {
+            return handleCommit(n, s, commit);
+        } else if (m instanceof CommitReply reply) {
+            return handleCommitReply(n, s, reply);
+        } else if (m instanceof CatchUp lagging) {
+            return handleCatchUp(n, s, lagging);
+        } else if (m instanceof InstallSnapshot install) {
+            return handleInstallSnapshot(n, s, install);
+        } else if (m instanceof Refusal refusal) {
+            return handleRefusal(s, refusal);
+        } else if (m instanceof PreVote question) {
+            return handlePreVote(n, s, question);
+        } else {
+            return handlePreVoteReply(n, s, (PreVoteReply) m);
+        }
+    }
+
+    /** Whether a leader's window has room for another slot. */
+    boolean hasRoom(Node s) {
+        return s.lastSlot() < s.commitIndex() + window;
+    }
+}

@@ -1,0 +1,271 @@
+package dev.quorate.paxos.multi.complete;
+
+import static dev.quorate.paxos.multi.complete.Role.CANDIDATE;
+import static dev.quorate.paxos.multi.complete.Role.FOLLOWER;
+import static dev.quorate.paxos.multi.complete.Role.LEADER;
+
+import dev.quorate.core.NodeId;
+import dev.quorate.core.Quorum;
+import dev.quorate.core.Sets;
+import dev.quorate.core.Timing;
+import dev.quorate.paxos.multi.complete.Message.Accept;
+import dev.quorate.paxos.multi.complete.Message.CatchUp;
+import dev.quorate.paxos.multi.complete.Message.Commit;
+import dev.quorate.paxos.multi.complete.Message.InstallSnapshot;
+import dev.quorate.paxos.multi.complete.Message.Prepare;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The timers of Multi-Paxos, and when a leader sends. A leader proposes new commands after it has received all
+ * that arrived together. Before that, it says how far the log is chosen, because a follower accepts only a limited
+ * number of slots after that. With each heartbeat, it repeats the proposals that are older than the last heartbeat and
+ * not chosen yet, unless they are so long that they may still be on their way. It remembers how far it has proposed, so
+ * each node needs its own object.
+ */
+public final class MultiPaxosTiming implements Timing<Node, Event> {
+    private static final int ELECTION = 0;
+
+    /** Expires when a node begins a ballot for which it needs no pre-votes. */
+    private static final int STAND = 1;
+
+    private static final int CHECK_QUORUM = 2;
+    private static final int PROPOSAL = 3;
+    private static final int HEARTBEAT = 4;
+
+    /** The speed of the slowest link that the timers allow for, in bytes per microsecond, which is MB/s. */
+    private static final int SLOWEST_LINK = 4;
+
+    private final Set<NodeId> nodes;
+    private final int window;
+    private final MultiPaxosFlowControl flow;
+    private final long electionTimeout;
+    private final long heartbeatInterval;
+
+    /** The last slot that the leader has proposed to all nodes. */
+    private long proposed;
+
+    /** The value of {@code proposed} at the last heartbeat. */
+    private long proposedBefore;
+
+    /** The round of reads that the next check of the quorum is about; 0 before the first one. */
+    private long roundToCheck;
+
+    /** The peers that have accepted a proposal since that round began. Its question may wait behind long commands. */
+    private final Set<NodeId> accepting = new HashSet<>();
+
+    /** For how many microseconds nothing up to the first open slot was accepted or repeated, counted in heartbeats. */
+    private long silence;
+
+    /** The timers of a server, with the same times as Raft's. */
+    public MultiPaxosTiming(MultiPaxosComplete paxos) {
+        this(paxos, 500_000);
+    }
+
+    /**
+     * Timers with other times.
+     *
+     * @param electionTimeout the shortest election timeout, in microseconds; the longest is twice as long
+     */
+    public MultiPaxosTiming(MultiPaxosComplete paxos, long electionTimeout) {
+        nodes = paxos.nodes;
+        window = paxos.window;
+        this.electionTimeout = electionTimeout;
+        heartbeatInterval = electionTimeout / 5;
+        flow = new MultiPaxosFlowControl(window, electionTimeout);
+    }
+
+    @Override
+    public int timers() {
+        return 5;
+    }
+
+    @Override
+    public void started(Timers timers) {
+        // A single node need not wait for a leader.
+        long timeout = nodes.size() == 1 ? 0 : electionTimeout;
+        timers.start(ELECTION, timeout, 2 * timeout);
+    }
+
+    @Override
+    public void stepped(Node before, Event event, Node after, Timers timers) {
+        if (after.role() == LEADER) {
+            leads(before, event, after, timers);
+        } else {
+            follows(before, event, after, timers);
+        }
+    }
+
+    private void leads(Node before, Event event, Node after, Timers timers) {
+        if (before.role() != LEADER) {
+            proposed = after.commitIndex();
+            proposedBefore = proposed;
+            roundToCheck = 0;
+            flow.elected();
+            timers.stop(ELECTION);
+            timers.start(CHECK_QUORUM, electionTimeout, electionTimeout);
+            timers.start(PROPOSAL, 0, 0);
+            timers.start(HEARTBEAT, 0, 0);
+        } else if (event instanceof Event.Receive receive && receive.message() instanceof CatchUp lagging) {
+            flow.answered(lagging, after);
+            // The node asks for more when it learns the commit index. So it is told at once.
+            timers.start(PROPOSAL, 0, 0);
+        } else if (after.lastSlot() > proposed || event instanceof Event.ReadIndex) {
+            timers.start(PROPOSAL, 0, 0);
+        }
+        if (event instanceof Event.Receive receive
+                && receive.message() instanceof Message.Accepted accepted
+                && accepted.ballot() == after.ballot()) {
+            accepting.add(accepted.from());
+            // An answer for a later slot suggests that the first open one was lost.
+            silence = accepted.slot() <= before.commitIndex() + 1 ? 0 : silence;
+        }
+    }
+
+    private void follows(Node before, Event event, Node after, Timers timers) {
+        if (before.role() == LEADER) {
+            timers.stop(CHECK_QUORUM);
+            timers.stop(HEARTBEAT);
+            timers.stop(PROPOSAL);
+        }
+        if (before.role() == CANDIDATE && event instanceof Event.Receive receive && isAhead(receive.message(), after)) {
+            timers.start(STAND, 0, 0);
+        } else if (before.role() == LEADER
+                || (before.role() != CANDIDATE && after.role() == CANDIDATE)
+                || hasHope(event, after)) {
+            // Suppose that a promise reports megabytes. Without this time, each candidate gives up before it arrives.
+            long promise = after.ballot() > before.ballot() ? timeToSend(after, firstReported(event, after)) : 0;
+            timers.start(
+                    ELECTION, Math.max(electionTimeout, promise), Math.max(electionTimeout, promise) + electionTimeout);
+        }
+    }
+
+    /** The first slot in the promises for a new ballot, as far as a node can tell. */
+    private long firstReported(Event event, Node s) {
+        if (event instanceof Event.Receive receive
+                && receive.message() instanceof Prepare prepare
+                && s.lastSlot() < prepare.firstOpenSlot() + window) {
+            return prepare.firstOpenSlot();
+        }
+        return (s.role() == CANDIDATE ? s.commitIndex() : s.lastSlot()) + 1;
+    }
+
+    /** How many microseconds the slowest link needs for the commands from a slot on. */
+    private static long timeToSend(Node s, long first) {
+        long bytes = 0;
+        for (long slot = Math.max(first, s.snapshot().lastIndex() + 1); slot <= s.lastSlot(); slot++) {
+            bytes += s.proposalAt(slot)
+                    .command()
+                    .map(command -> command.name().length())
+                    .orElse(0);
+        }
+        return bytes / SLOWEST_LINK;
+    }
+
+    /**
+     * Whether a candidate has received a snapshot from a node that is ahead. That node may promise it the next ballot,
+     * so it can retry at once.
+     */
+    private static boolean isAhead(Message m, Node after) {
+        return m instanceof InstallSnapshot && m.ballot() == after.ballot() && after.role() == FOLLOWER;
+    }
+
+    /**
+     * Whether a node starts a full election timeout again: it has just tried to lead, heard from a leader, or promised
+     * a ballot to a node that may lead.
+     */
+    private static boolean hasHope(Event event, Node after) {
+        if (event instanceof Event.Receive receive) {
+            Message m = receive.message();
+            return m.ballot() == after.ballot()
+                    && (m instanceof Accept
+                            || m instanceof Commit
+                            || m instanceof Prepare
+                            || m instanceof InstallSnapshot);
+        }
+        return event instanceof Event.Timeout
+                || event instanceof Event.Suspect
+                || event instanceof Event.Restart
+                || event instanceof Event.Replace;
+    }
+
+    @Override
+    public void fetching(NodeId node, Set<NodeId> others) {
+        flow.fetching(others);
+    }
+
+    @Override
+    public boolean takes(Event receipt, long now) {
+        return !(receipt instanceof Event.Receive receive && receive.message() instanceof CatchUp lagging)
+                || flow.takes(lagging, now);
+    }
+
+    @Override
+    public void ended(int timer, Timers timers) {
+        if (timer == HEARTBEAT) {
+            timers.start(HEARTBEAT, heartbeatInterval, heartbeatInterval);
+        } else if (timer == CHECK_QUORUM) {
+            timers.start(CHECK_QUORUM, 2 * electionTimeout, 2 * electionTimeout);
+        }
+    }
+
+    @Override
+    public List<Event> due(NodeId node, int timer, Node state) {
+        List<Event> events = new ArrayList<>();
+        switch (timer) {
+            case ELECTION -> events.add(nodes.size() == 1 ? new Event.Timeout(node) : new Event.Suspect(node));
+            case STAND -> events.add(new Event.Timeout(node));
+            case CHECK_QUORUM -> checkQuorum(node, state, events);
+            case PROPOSAL -> {
+                flow.sendAhead(node, state, proposed, events);
+                sendCommits(node, events);
+                propose(node, state, Math.max(proposed, state.commitIndex()) + 1, state.lastSlot(), events);
+                proposed = state.lastSlot();
+            }
+            case HEARTBEAT -> {
+                flow.sendAhead(node, state, proposed, events);
+                sendCommits(node, events);
+                silence += heartbeatInterval;
+                // Long commands may still be on their way. Their copies would only keep the next ones waiting.
+                if (silence >= Math.min(electionTimeout, timeToSend(state, state.commitIndex() + 1))) {
+                    propose(node, state, state.commitIndex() + 1, proposedBefore, events);
+                    silence = 0;
+                }
+                proposedBefore = proposed;
+            }
+            default -> throw new IllegalArgumentException("unknown timer " + timer);
+        }
+        return events;
+    }
+
+    /** Checks the answers to the round that began with the last check. If there were enough, begins another one. */
+    private void checkQuorum(NodeId node, Node state, List<Event> events) {
+        if (roundToCheck > 0 && !Quorum.isMajority(Sets.plus(accepting, node), nodes)) {
+            events.add(new Event.CheckQuorum(node, roundToCheck));
+        }
+        accepting.clear();
+        events.add(new Event.ReadIndex(node));
+        roundToCheck = state.reading().round() + 1;
+    }
+
+    private void sendCommits(NodeId node, List<Event> events) {
+        for (NodeId p : nodes) {
+            if (!p.equals(node)) {
+                events.add(new Event.SendCommit(node, p));
+            }
+        }
+    }
+
+    /** Proposes these slots to the peers that have not accepted them. */
+    private void propose(NodeId node, Node state, long from, long to, List<Event> events) {
+        for (long slot = from; slot <= Math.min(to, state.lastSlot()); slot++) {
+            for (NodeId p : nodes) {
+                if (!state.acksOf(slot).contains(p)) {
+                    events.add(new Event.SendAccept(node, p, slot));
+                }
+            }
+        }
+    }
+}

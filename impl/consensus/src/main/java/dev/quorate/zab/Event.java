@@ -1,0 +1,31 @@
+package dev.quorate.zab;
+
+import dev.quorate.core.Command;
+import dev.quorate.core.NodeId;
+
+/** The events at a server: the spec's actions with their arguments. */
+public sealed interface Event {
+    /** The server at which the event happens. */
+    NodeId node();
+
+    /** The election is over at this server. It leads if {@code leader} is itself, and follows otherwise. */
+    record Elect(NodeId node, NodeId leader) implements Event {}
+
+    /** For too long, the server has not heard from its leader or, if it leads, from a quorum. */
+    record Timeout(NodeId node) implements Event {}
+
+    /** The server restarts with what it has on disk. */
+    record Restart(NodeId node) implements Event {}
+
+    /** A client sends a command to the server. */
+    record ClientRequest(NodeId node, Command command) implements Event {}
+
+    /** The server receives the next message on a connection. */
+    record Receive(NodeId node, Message message) implements Event {
+        public Receive {
+            if (!node.equals(message.to())) {
+                throw new IllegalArgumentException(node + " receives a message to " + message.to());
+            }
+        }
+    }
+}

@@ -1,9 +1,0 @@
-package dev.quorate.zab.paper;
-
-/** The phases of Zab. The paper numbers them from 0 to 3. */
-public enum Phase {
-    ELECTION,
-    DISCOVERY,
-    SYNCHRONIZATION,
-    BROADCAST
-}
