@@ -774,6 +774,16 @@ RoundsHaveBegun ==
           m.type = "CommitReply" /\ m.ballot = nodes[m.to].ballot /\ nodes[m.to].role = "Leader"
               => m.round <= nodes[m.to].reading.round
 
+\* A leader counts only the rounds that an answer names, and confirms one only if a quorum has answered it.
+ReadsAskAQuorum ==
+    [][\A n \in Node :
+          LET s == nodes[n].reading
+              t == nodes'[n].reading
+          IN  /\ \A p \in DOMAIN t.acked :
+                    t.acked[p] > (IF p \in DOMAIN s.acked THEN s.acked[p] ELSE 0) =>
+                       \E m \in network : m.type = "CommitReply" /\ m.from = p /\ m.to = n /\ m.round = t.acked[p]
+              /\ t.confirmed > s.confirmed => IsQuorum({n} \cup {p \in DOMAIN t.acked : t.acked[p] >= t.confirmed})]_vars
+
 \* A promise that may still arrive reports every proposal of a lower ballot that its sender has.
 PromisesAreTrue ==
     \A m \in network : m.type = "Promise" =>

@@ -190,6 +190,16 @@ RoundsHaveBegun ==
     /\ \A n \in Node : \A p \in DOMAIN nodes[n].acked : nodes[n].acked[p] <= nodes[n].round
     /\ \A m \in Arriving : m.type = "PingReply" => m.round <= nodes[m.to].round
 
+\* A leader counts only the rounds that an answer names, and confirms one only if a quorum has answered it.
+ReadsAskAQuorum ==
+    [][\A n \in Node :
+          LET s == nodes[n]
+              t == nodes'[n]
+          IN  /\ \A p \in DOMAIN t.acked :
+                    t.acked[p] > (IF p \in DOMAIN s.acked THEN s.acked[p] ELSE 0) =>
+                       \E m \in Arriving : m.type = "PingReply" /\ m.from = p /\ m.to = n /\ m.round = t.acked[p]
+              /\ t.confirmed > s.confirmed => IsQuorum({n} \cup {p \in DOMAIN t.acked : t.acked[p] >= t.confirmed})]_vars
+
 \* When a quorum has answered a round of reads, the leader has delivered everything that any server had
 \* delivered when the round began.
 ReadsLinearizable ==

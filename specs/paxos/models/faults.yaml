@@ -984,3 +984,10 @@ multi-paxos-complete/rules-votes-early:
   violates: KeepsRules
   size: medium
   distinct: 16561
+
+multi-paxos-complete/unanswered-round:
+  about: "Planted fault: a leader confirms a round of reads that no quorum has answered."
+  like: reads-two-leaders
+  with: Heard <- Everybody  PROPERTY ReadsAskAQuorum
+  violates: ReadsAskAQuorum
+  distinct: 20

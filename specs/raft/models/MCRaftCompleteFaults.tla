@@ -149,6 +149,13 @@ LateRefusal(s, term) == Adopt(s, term)
 \* For Answerers: no other node is asked.
 NobodyIsAsked(n, s, round) == Node
 
+\* For Campaign: a candidate counts the votes that it has only asked for.
+PresumedVotes(n, s, transfer) ==
+    Step(n, Tally(n, [Follower(s) EXCEPT !.currentTerm = @ + 1, !.votedFor = n, !.votesGranted = Node]), {})
+
+\* For HandleTimeoutNow: the message may be of an earlier term.
+OldTransfer(m) == Campaign(m.to, Adopt(nodes[m.to], m.term), TRUE)
+
 \* For HoldsLease: the lease continues during a leadership transfer.
 LeaseThroughTransfer(s) ==
     /\ s.role = "Leader"

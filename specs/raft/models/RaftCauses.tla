@@ -50,4 +50,28 @@ OneChangeAtATime ==
         IN  change > 0 =>
                /\ LastChange(log, change - 1) <= Len(committed)
                /\ \E i \in DOMAIN committed : committed[i].entry.term = EntryAt(log, change).term
+
+\* A leader counts only the rounds that an answer names, and confirms one only if a quorum has answered it.
+ReadsAskAQuorum ==
+    [][\A n \in Node :
+          LET s == nodes[n].leading
+              t == nodes'[n].leading
+          IN  /\ \A p \in DOMAIN t.acked :
+                    t.acked[p] > (IF p \in DOMAIN s.acked THEN s.acked[p] ELSE 0) =>
+                       \E m \in network : m.type = "AppendEntriesReply" /\ m.from = p /\ m.to = n /\ m.round = t.acked[p]
+              /\ t.confirmed > s.confirmed =>
+                    IsQuorum(Configuration(nodes'[n]), {n} \cup {p \in DOMAIN t.acked : t.acked[p] >= t.confirmed})]_vars
+
+\* A new leader has the votes of a quorum of its latest configuration.
+LeadersAreElected ==
+    [][\A n \in Node :
+          nodes[n].role # "Leader" /\ nodes'[n].role = "Leader" =>
+             LET votes == {m \in network : m.type = "RequestVoteReply" /\ m.to = n /\ m.granted /\ m.term = nodes'[n].currentTerm}
+             IN  IsQuorum(Configuration(nodes[n]), {n} \cup nodes[n].votesGranted \cup {m.from : m \in votes})]_vars
+
+\* Only the leader of the term before can let a candidate override leases.
+TransfersStayInTerm ==
+    [][\A m \in network' \ network :
+          m.type = "RequestVote" /\ m.transfer =>
+             \E asked \in network : asked.type = "TimeoutNow" /\ asked.to = m.from /\ asked.term = m.term - 1]_vars
 =============================================================================

@@ -984,3 +984,24 @@ raft-complete/rules-second-leader:
   with: INVARIANT NeverSecondCommitter
   violates: NeverSecondCommitter
   distinct: 583
+
+raft-complete/unanswered-round:
+  about: "Planted fault: a leader confirms a round of reads that no quorum has answered."
+  like: pairs-late
+  with: Chosen = {"ReadsSnapshots"}  Delayed = {}  Answerers <- NobodyIsAsked  PROPERTY ReadsAskAQuorum
+  violates: ReadsAskAQuorum
+  distinct: 26
+
+raft-complete/presumed-votes:
+  about: "Planted fault: a candidate leads before any vote has arrived."
+  like: pairs-late
+  with: Chosen = {"ReadsSnapshots"}  Delayed = {}  Campaign <- PresumedVotes  PROPERTY LeadersAreElected
+  violates: LeadersAreElected
+  distinct: 6
+
+raft-complete/old-transfer:
+  about: "Planted fault: a late TimeoutNow starts an election, although a later leader may hold a lease."
+  like: pairs-late
+  with: HandleTimeoutNow <- OldTransfer  CHECK_DEADLOCK FALSE  PROPERTY TransfersStayInTerm
+  violates: TransfersStayInTerm
+  distinct: 8699

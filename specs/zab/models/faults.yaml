@@ -1168,3 +1168,11 @@ zookeeper/skip-discovery:
   violates: RefinesZab
   distinct: 20
   depth: 7
+
+zab-complete/unanswered-round:
+  about: "Planted fault: a leader confirms a round of reads that no quorum has answered."
+  like: reads-three
+  module: MCZabCompleteReads
+  with: Confirm <- AskNobody  PROPERTY ReadsAskAQuorum
+  violates: ReadsAskAQuorum
+  distinct: 15

@@ -1,5 +1,6 @@
 package dev.quorate.suite.paxos;
 
+import dev.quorate.core.NodeId;
 import dev.quorate.harness.binding.ClusterStep;
 import dev.quorate.harness.binding.Simulation.Property;
 import dev.quorate.paxos.multi.complete.Event;
@@ -8,7 +9,10 @@ import dev.quorate.paxos.multi.complete.Node;
 import dev.quorate.paxos.multi.complete.Proposal;
 import dev.quorate.paxos.multi.complete.Reading;
 import dev.quorate.paxos.multi.complete.Role;
+import dev.quorate.suite.ReadRounds;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /** The properties of {@code MultiPaxosComplete.tla} that fail at the cause of a fault, before any harm. */
@@ -19,6 +23,7 @@ final class MultiPaxosCauses {
         return List.of(
                 Property.inEveryStep("RoundsHaveBegun", MultiPaxosCauses::roundsHaveBegun),
                 Property.inEveryStep("PromisesAreTrue", MultiPaxosCauses::promisesAreTrue),
+                Property.invariant("ReadsAskAQuorum", MultiPaxosCauses::readsAskAQuorum),
                 Property.invariant("TypeOK", m -> nodeOk(m.after(), window)),
                 Property.invariant(
                         "CommitsAreAccepted", m -> m.nodes().stream().allMatch(s -> commitsAreAccepted(s, m))));
@@ -79,5 +84,17 @@ final class MultiPaxosCauses {
                                             || s.ballot() > p.ballot()
                                             || s.recovering());
                         });
+    }
+
+    private static boolean readsAskAQuorum(ClusterStep<Node, Event, ?> m) {
+        Map<NodeId, Long> answer =
+                m.event() instanceof Event.Receive receive && receive.message() instanceof Message.CommitReply reply
+                        ? Map.of(reply.from(), reply.round())
+                        : Map.of();
+        return rounds(m.before()).askAQuorum(m.node(), answer, rounds(m.after()), Set.copyOf(m.names()));
+    }
+
+    private static ReadRounds rounds(Node s) {
+        return new ReadRounds(s.reading().acked(), s.reading().confirmed());
     }
 }

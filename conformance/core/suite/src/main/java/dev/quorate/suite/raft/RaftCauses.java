@@ -13,7 +13,9 @@ import dev.quorate.raft.complete.Message;
 import dev.quorate.raft.complete.Node;
 import dev.quorate.raft.complete.RaftComplete;
 import dev.quorate.raft.complete.Role;
+import dev.quorate.suite.ReadRounds;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,8 +26,11 @@ final class RaftCauses {
 
     static List<Property<Node, Event, Ghost<Entry>>> properties(RaftComplete code, int window) {
         return List.of(
+                Property.invariant("ReadsAskAQuorum", RaftCauses::readsAskAQuorum),
                 Property.invariant("TypeOK", m -> nodeOk(m.node(), m.after())),
                 Property.step("RoundsStayInTerm", (before, event, after) -> roundsStayInTerm(code, before, event)),
+                Property.step("LeadersAreElected", RaftCauses::leadersAreElected),
+                Property.step("TransfersStayInTerm", RaftCauses::transfersStayInTerm),
                 Property.inEveryStep("VotesAreRemembered", RaftCauses::votesAreRemembered),
                 Property.invariant("MatchedAgrees", m -> m.nodes().stream().allMatch(s -> matchedAgrees(s, m))),
                 Property.invariant("OneChangeAtATime", RaftCauses::oneChangeAtATime),
@@ -117,5 +122,41 @@ final class RaftCauses {
                         .map(m::state)
                         .allMatch(p -> p.currentTerm() > s.currentTerm()
                                 || s.log().lastIndex() <= p.log().lastIndex() + window);
+    }
+
+    private static boolean readsAskAQuorum(ClusterStep<Node, Event, ?> m) {
+        Map<NodeId, Long> answer = m.event() instanceof Event.Receive receive
+                        && receive.message() instanceof Message.AppendEntriesReply reply
+                ? Map.of(reply.from(), reply.round())
+                : Map.of();
+        return rounds(m.before())
+                .askAQuorum(
+                        m.node(),
+                        answer,
+                        rounds(m.after()),
+                        configuration(m.after()).voters());
+    }
+
+    private static ReadRounds rounds(Node s) {
+        return new ReadRounds(s.leading().acked(), s.leading().confirmed());
+    }
+
+    private static boolean leadersAreElected(Node before, Event event, Node after) {
+        if (before.role() == Role.LEADER || after.role() != Role.LEADER) {
+            return true;
+        }
+        Set<NodeId> votes = Sets.plus(before.votesGranted(), event.node());
+        if (event instanceof Event.Receive receive
+                && receive.message() instanceof Message.RequestVoteReply vote
+                && vote.granted()
+                && vote.term() == after.currentTerm()) {
+            votes = Sets.plus(votes, vote.from());
+        }
+        return configuration(before).isQuorum(votes);
+    }
+
+    private static boolean transfersStayInTerm(Node before, Event event, Node after) {
+        return !(event instanceof Event.Receive receive && receive.message() instanceof Message.TimeoutNow asked)
+                || after.currentTerm() <= Math.max(before.currentTerm(), asked.term() + 1);
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.suite.zab;
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.binding.ClusterStep;
 import dev.quorate.harness.binding.Simulation.Property;
+import dev.quorate.suite.ReadRounds;
 import dev.quorate.zab.complete.Event;
 import dev.quorate.zab.complete.Learner;
 import dev.quorate.zab.complete.Message;
@@ -10,13 +11,15 @@ import dev.quorate.zab.complete.Node;
 import dev.quorate.zab.complete.Phase;
 import dev.quorate.zab.complete.Stage;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The properties of {@code ZabCompleteProperties.tla} that fail at the cause of a fault, before any harm. */
 final class ZabCauses {
     private ZabCauses() {}
 
-    static <G> List<Property<Node, Event, G>> properties() {
+    static <G> List<Property<Node, Event, G>> properties(Set<NodeId> voters) {
         return List.of(
                 Property.step(
                         "InPlace",
@@ -26,6 +29,7 @@ final class ZabCauses {
                         "RoundsHaveBegun",
                         m -> m.after().acked().values().stream()
                                 .allMatch(round -> round <= m.after().round())),
+                Property.invariant("ReadsAskAQuorum", m -> readsAskAQuorum(m, voters)),
                 Property.invariant("TypeOK", m -> nodeOk(m.node(), m.after())),
                 Property.invariant(
                         "AcknowledgedIsHeld", m -> m.nodes().stream().allMatch(s -> acknowledgedIsHeld(s, m))));
@@ -72,5 +76,17 @@ final class ZabCauses {
                     || (p.currentEpoch() == leader.newEpoch()
                             && !p.history().lastZxid().precedes(each.getValue().zxid()));
         });
+    }
+
+    private static boolean readsAskAQuorum(ClusterStep<Node, Event, ?> m, Set<NodeId> voters) {
+        Map<NodeId, Long> answer =
+                m.event() instanceof Event.Receive receive && receive.message() instanceof Message.PingReply reply
+                        ? Map.of(reply.from(), reply.round())
+                        : Map.of();
+        return rounds(m.before()).askAQuorum(m.node(), answer, rounds(m.after()), voters);
+    }
+
+    private static ReadRounds rounds(Node s) {
+        return new ReadRounds(s.acked(), s.confirmed());
     }
 }

@@ -6,6 +6,7 @@ import static dev.quorate.zab.complete.Phase.ELECTION;
 import dev.quorate.core.Command;
 import dev.quorate.core.LinearizableReads;
 import dev.quorate.core.NodeId;
+import dev.quorate.core.Sets;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.binding.ChannelRules;
 import dev.quorate.harness.binding.ClientService;
@@ -131,7 +132,10 @@ public final class ZabCompleteBinding extends Binding<Node, Event, Message> {
                         "ReadsLinearizable",
                         m -> LOG.readsLinearizable(READS, m.ghostBefore().log(), m))
                 .checking(List.of(new Property<>(ZabCompleteProperties.NAMES, false, ZabCompleteProperties::broken)))
-                .checking(constants.isTrue(Constants.ALL_PROPERTIES) ? ZabCauses.properties() : List.of())
+                .checking(
+                        constants.isTrue(Constants.ALL_PROPERTIES)
+                                ? ZabCauses.properties(Sets.difference(constants.nodes("Node"), observers(constants)))
+                                : List.of())
                 .counting(
                         "leaders established",
                         (before, event, after) -> leads(event.node(), after) && before.phase() != BROADCAST)
