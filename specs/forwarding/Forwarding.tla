@@ -115,7 +115,7 @@ NoDuties ==
     [held     |-> {},       \* the questions that have arrived, and are not heard yet
      heard    |-> {},       \* the signs of life since the last Look
      renewing |-> {},       \* the sessions in the renewal that may be on its way
-     timers   |-> <<>>]     \* for each session: [stamp, since when it is silent, whether it is ending]
+     timers   |-> <<>>]     \* for each session: [stamp, since when it is silent, ending, excused by a pause]
 
 InitialNode ==
     [life     |-> 0,        \* distinguishes this process from earlier ones
@@ -199,14 +199,18 @@ IsStillHeard(c, v) == c.question.signs = {} \/ c.keeper = v.keeper.number
 Inherited(v, x) == Silence(v, x)
 
 \* The timer of session x now. It starts again after a sign of life. After a takeover or a pause of the
-\* leader, it goes on from the silence that the log has recorded.
-Timed(s, v, x, paused) ==
+\* leader, it goes on from the silence that the log has recorded. Only one pause excuses a silence in this
+\* way. During later ones, the timer stands still.
+Timed(s, v, x, pause) ==
     LET timer == TimerOf(s, v, x)
+        Started(at) == [stamp |-> v.sessions[x].stamp, since |-> at, ending |-> FALSE, excused |-> FALSE]
+        recorded == now - Inherited(v, x)
     IN  IF IsEnding(s, v, x) THEN timer
-        ELSE IF timer = None \/ x \in s.duties.heard \/ paused
-             THEN [stamp |-> v.sessions[x].stamp, ending |-> FALSE,
-                   since |-> IF x \in s.duties.heard THEN now ELSE now - Inherited(v, x)]
-             ELSE [timer EXCEPT !.ending = now - timer.since > v.sessions[x].timeout]
+        ELSE IF x \in s.duties.heard THEN Started(now)
+        ELSE IF timer = None THEN Started(recorded)
+        ELSE IF pause = 0 THEN [timer EXCEPT !.ending = now - timer.since > v.sessions[x].timeout]
+        ELSE [timer EXCEPT !.since = IF timer.excused /\ @ + pause < recorded THEN @ + pause ELSE recorded,
+                           !.excused = TRUE]
 
 \* The duties when the node learns of a leader. Timers are valid for one term.
 DutiesIn(n, s, l, t) ==
@@ -317,7 +321,7 @@ Hear(n) ==
         renew == IF mayRenew THEN ToRenew(v, s.duties.held) ELSE {}
         t == [s EXCEPT !.duties.held = @ \ ready, !.duties.heard = @ \cup UNION {q.signs : q \in ready},
                        !.duties.renewing = IF mayRenew THEN renew ELSE @]
-        Left(x) == Timed(t, v, x, FALSE).since + v.sessions[x].timeout - now
+        Left(x) == Timed(t, v, x, 0).since + v.sessions[x].timeout - now
     IN  Step(n, t, {Confirm(q, v.keeper.number, [x \in q.wanted \cap DOMAIN v.sessions |-> Left(x)]) : q \in ready}
                       \cup (IF renew = {} THEN {} ELSE {Decide(Renew(v.keeper.number, renew))}))
 
@@ -331,11 +335,11 @@ Confirmed(n, c) ==
 
 \* The leader takes over, or as the keeper ends the silent sessions and tidies up. Safe because a
 \* timer counts no time before the last confirmed sign of life. See SessionsLast and
-\* OnlyTheKeeperDecides.
-Look(n, paused, chores) ==
+\* OnlyTheKeeperDecides. pause: for how long the node believes that it did not run, or 0.
+Look(n, pause, chores) ==
     LET s == nodes[n]
         v == Seen(n)
-        timers == [x \in DOMAIN v.sessions |-> Timed(s, v, x, paused)]
+        timers == [x \in DOMAIN v.sessions |-> Timed(s, v, x, pause)]
         silent == {x \in DOMAIN timers : timers[x].ending /\ ~IsEnding(s, v, x)}
     IN  IF s.leader # n THEN Step(n, s, {})
         ELSE IF ~IsKeeper(s, v)
@@ -406,7 +410,7 @@ Next ==
                 \/ \E c \in Submittable : Submit(n, <<c>>)
                 \/ \E signs \in SUBSET Session, wanted \in SUBSET Session : Ask(n, signs, wanted)
                 \/ \E l \in {leader, None} : Learn(n, l, term)
-                \/ \E paused \in BOOLEAN, chores \in {<<>>} \cup {<<c>> : c \in Chores} : Look(n, paused, chores)
+                \/ \E pause \in 0..now + 1, chores \in {<<>>} \cup {<<c>> : c \in Chores} : Look(n, pause, chores)
                 \/ Resend(n) \/ Advance(n) \/ Hear(n) \/ RecordSilence(n)
                 \/ n # leader /\ Restart(n, nodes[n].life + 1)
           \/ \E m \in network :

@@ -63,9 +63,9 @@ AtNode(n) ==
     \/ /\ n \in Served /\ n # leader /\ nodes[n].life < MaxLife
        /\ Restart(n, nodes[n].life + 1) /\ Is(n, [type |-> "Restart", node |-> n, life |-> nodes[n].life + 1])
     \/ nodes[n].duties.held # {} /\ Hear(n) /\ Is(n, [type |-> "Hear", node |-> n, now |-> now, view |-> Seen(n)])
-    \/ \E paused \in {FALSE, Has("Pause")}, chores \in {<<>>} \cup {<<c>> : c \in Chores} :
-          /\ Has("Look") /\ Look(n, paused, chores)
-          /\ Is(n, [type |-> "Look", node |-> n, now |-> now, view |-> Seen(n), paused |-> paused, chores |-> chores])
+    \/ \E pause \in {0, IF Has("Pause") THEN 1 ELSE 0}, chores \in {<<>>} \cup {<<c>> : c \in Chores} :
+          /\ Has("Look") /\ Look(n, pause, chores)
+          /\ Is(n, [type |-> "Look", node |-> n, now |-> now, view |-> Seen(n), pause |-> pause, chores |-> chores])
     \/ Has("Checkpoint") /\ RecordSilence(n) /\ Is(n, [type |-> "RecordSilence", node |-> n, now |-> now, view |-> Seen(n)])
 
 \* Next within the bounds, each step with its name.

@@ -106,7 +106,7 @@ forwarding/no-renewal:
   with: MaxTerm = 2  MaxTime = 1  NeedsRenewal <- NoRenewal  INVARIANT SilenceIsNotOverstated
   violates: SilenceIsNotOverstated
   size: medium
-  distinct: 1488
+  distinct: 2310
   depth: 16
 
 forwarding/no-takeover:
@@ -136,7 +136,7 @@ forwarding/same-id:
   with: HasStamp <- HasId  INVARIANT SessionsLast
   violates: SessionsLast
   size: medium
-  distinct: 122
+  distinct: 171
   depth: 6
 
 forwarding/skipped:

@@ -48,10 +48,10 @@ public sealed interface Event {
     /**
      * The leader looks for what is due.
      *
-     * @param paused whether the process did not run for a while, and so could not hear the clients
+     * @param pause for how long the process did not run, and so could not hear the clients; 0 if it ran
      * @param chores commands that tidy up
      */
-    record Look(NodeId node, long now, View view, boolean paused, List<Command> chores) implements Event {}
+    record Look(NodeId node, long now, View view, long pause, List<Command> chores) implements Event {}
 
     /** The leader tells the log for how long sessions have been silent. */
     record RecordSilence(NodeId node, long now, View view) implements Event {}

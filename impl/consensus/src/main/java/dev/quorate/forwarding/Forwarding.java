@@ -91,7 +91,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         } else if (event instanceof Event.Confirmed e) {
             return confirmed(n, s, e.confirm(), e.view());
         } else if (event instanceof Event.Look e) {
-            return look(n, s, e.now(), e.view(), e.paused(), e.chores());
+            return look(n, s, e.now(), e.view(), e.pause(), e.chores());
         } else if (event instanceof Event.RecordSilence e) {
             return recordSilence(n, s, e.now(), e.view());
         }
@@ -218,17 +218,26 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         return clock - v.silences().since().getOrDefault(x, clock);
     }
 
-    /** The timer of a session now. It starts again after a sign of life, a takeover, and a pause of the leader. */
-    private static Timer timed(Node s, View v, long x, Session session, long now, boolean paused) {
+    /**
+     * The timer of a session now. It starts again after a sign of life, a takeover, and the leader's first pause in a
+     * silence, because the client may have to connect again. Suppose that it did so after each pause, and that a backup
+     * stalls the leader every night. A dead client's lease of two days would never end. So later pauses only do not count.
+     */
+    private static Timer timed(Node s, View v, long x, Session session, long now, long pause) {
         Optional<Timer> timer = timerOf(s, x, session);
         if (timer.isPresent() && timer.get().ending()) {
             return timer.get();
         } else if (s.duties().heard().contains(x)) {
-            return new Timer(session.stamp(), now, false);
-        } else if (timer.isEmpty() || paused) {
-            return new Timer(session.stamp(), now - inherited(v, x), false);
+            return new Timer(session.stamp(), now, false, false);
+        } else if (timer.isEmpty()) {
+            return new Timer(session.stamp(), now - inherited(v, x), false, false);
         }
-        return new Timer(session.stamp(), timer.get().since(), now - timer.get().since() > session.timeout());
+        Timer t = timer.get();
+        if (pause == 0) {
+            return new Timer(t.stamp(), t.since(), now - t.since() > session.timeout(), t.excused());
+        }
+        long recorded = now - inherited(v, x);
+        return new Timer(t.stamp(), t.excused() ? Math.min(t.since() + pause, recorded) : recorded, false, true);
     }
 
     /** Timers are valid for one term. */
@@ -378,7 +387,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
             for (long x : q.wanted()) {
                 Session session = v.sessions().get(x);
                 if (session != null) {
-                    remaining.put(x, timed(t, v, x, session, now, false).since() - now + session.timeout());
+                    remaining.put(x, timed(t, v, x, session, now, 0).since() - now + session.timeout());
                 }
             }
             toLog.add(new Confirm(q, v.keeper().number(), Collections.unmodifiableMap(remaining)));
@@ -394,7 +403,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
     }
 
     /** The leader takes over, or as the keeper ends the silent sessions and tidies up. */
-    private static Step<Node, Message> look(NodeId n, Node s, long now, View v, boolean paused, List<Command> chores) {
+    private static Step<Node, Message> look(NodeId n, Node s, long now, View v, long pause, List<Command> chores) {
         if (!s.leader().equals(Optional.of(n))) {
             return Step.to(s);
         }
@@ -403,7 +412,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         Set<Message> due = new LinkedHashSet<>();
         if (isKeeper(s, v)) {
             v.sessions().forEach((x, session) -> {
-                Timer timer = timed(s, v, x, session, now, paused);
+                Timer timer = timed(s, v, x, session, now, pause);
                 timers.put(x, timer);
                 if (timer.ending() && !isEnding(s, v, x)) {
                     due.add(new Decide(new Expire(keeper, x, timer.stamp())));

@@ -61,8 +61,9 @@ public record Node(
      *
      * @param since when the timer was started
      * @param ending whether the leader has decided to end the session
+     * @param excused whether a pause of the leader has started it again since the last sign of life
      */
-    public record Timer(long stamp, long since, boolean ending) {}
+    public record Timer(long stamp, long since, boolean ending, boolean excused) {}
 
     Node withServing(boolean changed) {
         return new Node(life, leader, term, changed, writes, reads, duties);

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  *       keep succeeding. Beside a node that only some can reach, one healthy node is enough: that node may
  *       lead, or complete a quorum that the others cannot see.
  *   <li>{@code LeaderStays}: from then on, the majority begins no new term.
- *   <li>{@code SessionsEnd}: the lease or session of a dead client ends, even if no leader lasts as long as it does.
+ *   <li>{@code SessionsEnd}: the lease or session of a dead client ends, even if no leader runs that long at a stretch.
  *   <li>{@code CatchUp}: a node that recovers catches up under load, in a time that depends only on the bytes that it has
  *       missed. The cluster then keeps working if another minority fails.
  * </ul>
@@ -83,7 +83,9 @@ public final class ProgressCheck {
 
         Runnable switchOff(int node);
 
-        /** The faults that only this kind of node can have, by descriptions such as "is paused". */
+        Runnable pause(int node);
+
+        /** The faults that only this kind of node can have, by descriptions such as "has a full disk". */
         Map<String, IntFunction<Runnable>> ownFaults();
 
         String name(int node);
@@ -157,6 +159,7 @@ public final class ProgressCheck {
         if (random.nextInt(4) == 0) {
             demandCatchUp(all);
             cluster.killClient().ifPresent(this::changeLeadersUntil);
+            cluster.killClient().ifPresent(this::pauseUntil);
         }
         isWriting = false;
     }
@@ -172,6 +175,21 @@ public final class ProgressCheck {
                 cluster.tell("leaders restarted", cluster.name(leader) + " leads, and restarts");
                 cluster.switchOff(leader).run();
             });
+            demandWrites(all, 1);
+        }
+    }
+
+    /** Pauses all nodes again and again, as a host that they share can. None misses the leader, so it stays. */
+    private void pauseUntil(BooleanSupplier hasEnded) {
+        for (int pauses = 0; !hasEnded.getAsBoolean(); pauses++) {
+            if (pauses == TIMEOUTS) {
+                throw cluster.stuck(
+                        "SessionsEnd", "a dead client's lease or session has outlived %d pauses".formatted(pauses));
+            }
+            cluster.tell("pauses of all nodes", "all are paused");
+            List<Runnable> ends = all.stream().map(cluster::pause).toList();
+            environment.await(() -> false, timeout + timeout / 5);
+            ends.forEach(Runnable::run);
             demandWrites(all, 1);
         }
     }
@@ -216,6 +234,7 @@ public final class ProgressCheck {
     private Runnable sicken(int node, boolean onlyLinks) {
         Map<String, IntFunction<Runnable>> faults = new TreeMap<>(cluster.ownFaults());
         faults.put("is down", cluster::switchOff);
+        faults.put("is paused", cluster::pause);
         faults.put("is deaf", sick -> cut(sick, () -> true, () -> false));
         faults.put("is mute", sick -> cut(sick, () -> false, () -> true));
         faults.put(BROKEN_LINKS, sick -> {

@@ -89,11 +89,11 @@ record SickServers(
 
     @Override
     public Map<String, IntFunction<Runnable>> ownFaults() {
-        return Map.of(
-                "is paused", this::pause, "has a full disk", this::fillDisk, "has a hanging disk", this::hangDisk);
+        return Map.of("has a full disk", this::fillDisk, "has a hanging disk", this::hangDisk);
     }
 
-    private Runnable pause(int node) {
+    @Override
+    public Runnable pause(int node) {
         return server(node).life().orElseThrow().process.stop();
     }
 

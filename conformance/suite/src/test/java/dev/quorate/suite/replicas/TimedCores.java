@@ -123,7 +123,12 @@ final class TimedCores implements ProgressCheck.Subject {
 
     @Override
     public Map<String, IntFunction<Runnable>> ownFaults() {
-        return Map.of("is paused", node -> all.get(node).pause());
+        return Map.of();
+    }
+
+    @Override
+    public Runnable pause(int node) {
+        return all.get(node).pause();
     }
 
     @Override

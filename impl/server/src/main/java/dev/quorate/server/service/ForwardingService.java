@@ -316,8 +316,8 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
                 || !lookedFor.equals(Optional.of(view.keeper()))
                 || (keeps && chores.isUrgent(machine.state()))) {
             List<C> due = keeps ? chores.due(machine.state(), millis.getAsLong()) : List.of();
-            boolean paused = now - lookedAt > AWAY;
-            if (paused || !lookedFor.equals(Optional.of(view.keeper()))) {
+            long pause = now - lookedAt > AWAY ? now - lookedAt : 0;
+            if (pause > 0 || !lookedFor.equals(Optional.of(view.keeper()))) {
                 timedSince = now;
                 checkpointAt = now + LOOK;
             }
@@ -327,7 +327,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
                     self,
                     now,
                     view,
-                    paused,
+                    pause,
                     due.stream().map(rules.commands()::write).toList()));
             checkpoint(view);
         }
