@@ -191,8 +191,8 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
         if (2 * here.size() <= voters.size()) {
             // Nothing could be committed after this change, not even its own end.
             return refused("after this change, only " + here.size() + " of " + voters.size()
-                    + " voters would take part, which is no majority; first start the other servers, or free"
-                    + " space on their disks");
+                    + " voters would take part, which is no majority; first start the other servers, or see"
+                    + " whether their disks are full or hang");
         }
         return replica.mailbox().offer(new Input.Configure(node, role)) ? new Response.Begun() : OVERLOADED;
     }

@@ -73,7 +73,7 @@ public sealed interface Response {
         AWAY,
         /** It has a new data folder, and waits until somebody adds or replaces it. */
         NEW,
-        /** It was added or replaced, but does not take part yet. Or its disk is full. */
+        /** It was added or replaced, but does not take part yet. Or its disk is full, or hangs. */
         JOINING,
         /** It votes or learns, but the cluster does not know its data folder. */
         UNKNOWN

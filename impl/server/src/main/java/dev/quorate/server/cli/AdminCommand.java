@@ -73,7 +73,7 @@ final class AdminCommand {
         String condition = switch (member.condition()) {
             case CONNECTED -> "connected";
             case AWAY -> "not connected";
-            case JOINING -> "connected, but not up to date, or its disk is full; see quorate admin status";
+            case JOINING -> "connected, but not up to date, or its disk is full or hangs; see quorate admin status";
             case UNKNOWN -> "its data folder is not known";
             case NEW ->
                 isMember

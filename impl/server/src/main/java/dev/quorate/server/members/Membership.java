@@ -36,6 +36,9 @@ public final class Membership implements Service, Transport.Handler {
     private static final long NOTICE_MICROS = 1_000_000;
     private static final int MAX_APPLICANTS = 100;
 
+    /** A server without a notice for this long takes no turns. Its disk may hang, while its connections stay open. */
+    private static final long SILENT_MICROS = 3 * NOTICE_MICROS;
+
     private final NodeId self;
     private final Founding founding;
     private final ServerConnections network;
@@ -77,7 +80,7 @@ public final class Membership implements Service, Transport.Handler {
      * The data folder with which each server fully takes part, by its own account. Its generation would not do: two
      * leaders may admit the same folder one after the other, and the server keeps the first number.
      */
-    private final Map<NodeId, Long> joinedWith = new ConcurrentHashMap<>();
+    private final Map<NodeId, Account> joinedWith = new ConcurrentHashMap<>();
 
     /** Whether the others were told that they cannot count on this server. */
     private boolean toldImpaired;
@@ -92,6 +95,11 @@ public final class Membership implements Service, Transport.Handler {
 
     /** How many tasks in the mailbox wait behind such messages. */
     private int sweeps;
+
+    /** When the present turn began. */
+    private long turnAt;
+
+    private record Account(long folder, long heardAt) {}
 
     /**
      * Creates the membership of a server.
@@ -156,8 +164,9 @@ public final class Membership implements Service, Transport.Handler {
 
     /** Whether another member fully takes part with the data folder that it has now. Any thread may ask. */
     public boolean takesPart(NodeId id) {
-        Optional<Member> member = roster.member(id);
-        return member.filter(known -> !known.isRemoved() && known.folder() == joinedWith.getOrDefault(id, 0L))
+        Account account = joinedWith.get(id);
+        return roster.member(id)
+                .filter(known -> !known.isRemoved() && account != null && known.folder() == account.folder())
                 .isPresent();
     }
 
@@ -308,9 +317,11 @@ public final class Membership implements Service, Transport.Handler {
 
     @Override
     public long turn(long now) {
+        turnAt = now;
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
         }
+        joinedWith.values().removeIf(account -> now - account.heardAt() > SILENT_MICROS);
         if (joined && replica.isEmpty() && !roster.members().get(self).isFounder()) {
             // The replica begins after this turn. Only then is it known in which term.
             return now;
@@ -359,7 +370,7 @@ public final class Membership implements Service, Transport.Handler {
             untold.add(notice.from());
         }
         if (notice.hasJoined() && !notice.impaired()) {
-            joinedWith.put(notice.from(), notice.sender().folder());
+            joinedWith.put(notice.from(), new Account(notice.sender().folder(), turnAt));
         } else {
             joinedWith.remove(notice.from());
         }

@@ -94,6 +94,15 @@ class MembershipTest {
         }
     }
 
+    @Test
+    void aServerDoesNotTakePartWhileItSendsNoNotices() {
+        hears(TWO, FOUNDED);
+        one.turn(2_500_000);
+        assertTrue(one.takesPart(TWO), "one notice may get lost");
+        one.turn(3_500_000);
+        assertFalse(one.takesPart(TWO));
+    }
+
     /** If server 1 leads, {@code admin replace} finds nothing to replace. */
     @Test
     void aFounderThatOnlySomeMembersAcceptSaysWhatHelps() {
