@@ -42,6 +42,14 @@ public interface Timing<S, E> {
         return true;
     }
 
+    /**
+     * Whether the messages of a timer's step are not worth sending. A server then loses them, as any network may, and gives
+     * the same event to the node again. So this must not hold for a step that changes nothing.
+     */
+    default boolean skips(S before, E event, S after) {
+        return false;
+    }
+
     /** The timers of one node. */
     interface Timers {
         /**

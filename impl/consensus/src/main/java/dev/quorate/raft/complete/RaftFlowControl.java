@@ -3,6 +3,7 @@ package dev.quorate.raft.complete;
 import dev.quorate.core.NodeId;
 import dev.quorate.raft.complete.Message.AppendEntriesReply;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -16,6 +17,9 @@ import java.util.Set;
 final class RaftFlowControl {
     /** Maximum length of the unacknowledged entries before another batch is sent. */
     private static final int IN_FLIGHT_CHARACTERS = 8 << 20;
+
+    /** A batch of less than this length does not delay a snapshot. */
+    private static final int FEW_CHARACTERS = 16 << 10;
 
     /**
      * The search for the prefix that a leader shares with a member.
@@ -35,12 +39,16 @@ final class RaftFlowControl {
     /** For each leader, the members that are fetching its snapshot. They cannot use the entries after it yet. */
     private final Map<NodeId, Set<NodeId>> fetching = new HashMap<>();
 
+    /** For each leader, the members that have not answered since it has sent them its snapshot. */
+    private final Map<NodeId, Set<NodeId>> installing = new HashMap<>();
+
     RaftFlowControl(int window) {
         this.window = window;
     }
 
     void elected(NodeId n) {
         searches.remove(n);
+        installing.remove(n);
     }
 
     void fetching(NodeId n, Set<NodeId> members) {
@@ -48,7 +56,10 @@ final class RaftFlowControl {
     }
 
     /** Takes note of a leader's step. */
-    void stepped(Event event, Node leader) {
+    void stepped(Node before, Event event, Node leader) {
+        if (event instanceof Event.SendAppendEntries send && needsSnapshot(before, send.peer())) {
+            installing(event.node()).add(send.peer());
+        }
         Map<NodeId, Search> open = searches(event.node());
         if (event instanceof Event.SendAppendEntries send && open.containsKey(send.peer())) {
             Search search = open.get(send.peer());
@@ -57,6 +68,7 @@ final class RaftFlowControl {
         } else if (event instanceof Event.Receive receive
                 && receive.message() instanceof AppendEntriesReply reply
                 && reply.term() == leader.currentTerm()) {
+            installing(event.node()).remove(reply.from());
             if (reply.success()) {
                 open.remove(reply.from());
             } else if (reply.matchTerm()
@@ -64,6 +76,26 @@ final class RaftFlowControl {
                 open.put(reply.from(), new Search(reply.matchTerm(), true));
             }
         }
+    }
+
+    /**
+     * Whether a step has sent long entries to a member that still lacks the snapshot before them. Suppose that they were
+     * not skipped. Each heartbeat has entries, so the member would refuse the same ones in each round trip, and the pieces
+     * of the snapshot would wait behind them. The heartbeat itself must stay: a quorum may need the refusal.
+     */
+    boolean wouldDelaySnapshot(Node before, Event.SendAppendEntries send, Node after) {
+        NodeId p = send.peer();
+        return installing(send.node()).contains(p)
+                && !needsSnapshot(before, p)
+                && isLong(after, next(before, p) - 1, next(after, p), FEW_CHARACTERS);
+    }
+
+    private static boolean needsSnapshot(Node leader, NodeId p) {
+        return next(leader, p) <= leader.log().snapshot().lastIndex();
+    }
+
+    private static long next(Node leader, NodeId p) {
+        return leader.leading().nextIndex().getOrDefault(p, Long.MAX_VALUE);
     }
 
     /** Whether leader n has a probe for member p, or entries within the window. */
@@ -85,15 +117,24 @@ final class RaftFlowControl {
     }
 
     private static boolean isFull(Node leader, NodeId p) {
-        int characters = 0;
-        long index = Math.max(
+        long known = Math.max(
                 leader.leading().matchIndex().get(p), leader.log().snapshot().lastIndex());
-        while (++index < leader.leading().nextIndex().get(p) && characters < IN_FLIGHT_CHARACTERS) {
+        return isLong(leader, known, next(leader, p), IN_FLIGHT_CHARACTERS);
+    }
+
+    /** Whether the entries between two indexes, without these, have at least this length. */
+    private static boolean isLong(Node leader, long after, long before, int length) {
+        int characters = 0;
+        for (long index = after + 1; index < before && characters < length; index++) {
             characters += leader.log().entryAt(index) instanceof Entry.Client client
                     ? client.command().name().length()
                     : 0;
         }
-        return characters >= IN_FLIGHT_CHARACTERS;
+        return characters >= length;
+    }
+
+    private Set<NodeId> installing(NodeId n) {
+        return installing.computeIfAbsent(n, leader -> new HashSet<>());
     }
 
     private Map<NodeId, Search> searches(NodeId n) {

@@ -78,7 +78,7 @@ public final class RaftTiming implements Timing<Node, Event> {
                 timers.start(HEARTBEAT, 0, 0);
                 timers.start(CHECK_QUORUM, electionMax, electionMax);
             }
-            flow.stepped(event, after);
+            flow.stepped(before, event, after);
             leads(event, after, timers);
         } else if (led) {
             for (int timer = HEARTBEAT; timer <= TRANSFER; timer++) {
@@ -152,6 +152,11 @@ public final class RaftTiming implements Timing<Node, Event> {
                 .filter(which)
                 .<Event>map(p -> new Event.SendAppendEntries(node, p))
                 .toList();
+    }
+
+    @Override
+    public boolean skips(Node before, Event event, Node after) {
+        return event instanceof Event.SendAppendEntries send && flow.wouldDelaySnapshot(before, send, after);
     }
 
     @Override

@@ -125,9 +125,19 @@ public final class ProtocolDriver<S, E, M> {
         for (int timer = 0; timer < adapter.timing().timers(); timer++) {
             while (alarms.ends(timer)) {
                 adapter.timing().ended(timer, alarms);
-                adapter.timing().due(self, timer, state).forEach(this::step);
+                adapter.timing().due(self, timer, state).forEach(this::stepUntilWorthSending);
             }
         }
+    }
+
+    private void stepUntilWorthSending(E event) {
+        int earlier = outbox.size();
+        S before;
+        do {
+            outbox.subList(earlier, outbox.size()).clear();
+            before = state;
+            step(event);
+        } while (adapter.timing().skips(before, event, state));
     }
 
     /** Tells the core which servers are fetching this node's snapshot. */
