@@ -33,8 +33,14 @@ final class SnapshotTransfers implements Service {
     private static final int PIECE = 1;
     private static final int GONE = 2;
 
-    /** Maximum number of pieces that are requested and not written yet. */
+    /** How many pieces may be requested and not written yet, at first and on a slow link. */
     private static final int WINDOW = 8;
+
+    /** The same on a fast link. */
+    private static final int MAX_WINDOW = 32;
+
+    /** In between, the window has one piece for every so many bytes that arrive in a second. */
+    private static final long RATE_PER_PIECE = 256 << 10;
 
     /** After this many microseconds without a new piece, pieces are requested again for the first time. */
     private static final long RETRY = 500_000;
@@ -91,6 +97,7 @@ final class SnapshotTransfers implements Service {
         private final SnapshotReference snapshot;
         private final SnapshotStore.Receipt receipt;
         private final List<ByteBuffer> arrived = new ArrayList<>();
+        private final long begun = now;
         private NodeId from;
 
         /** The length of the file; unknown until the first piece arrives. */
@@ -146,12 +153,18 @@ final class SnapshotTransfers implements Service {
                 retry = Math.min(2 * retry, GIVE_UP / 2);
                 requested = received;
             }
-            while (!stalled && requested < Math.min(size, written + (long) WINDOW * pieceBytes)) {
+            while (!stalled && requested < Math.min(size, written + window() * pieceBytes)) {
                 begin(REQUEST, snapshot).number(requested);
                 network.send(from, encoder.toBytes());
                 requested += pieceBytes;
                 lastRequest = now;
             }
+        }
+
+        /** On a slow link, a wide window would only delay the other messages. */
+        private long window() {
+            long perSecond = written * 1000 / (1 + (now - begun) / 1000);
+            return Math.max(WINDOW, Math.min(MAX_WINDOW, perSecond / RATE_PER_PIECE));
         }
 
         void save() {
@@ -220,7 +233,7 @@ final class SnapshotTransfers implements Service {
             in.check(offset >= 0, "an offset of 0 or more");
             in.end();
             asked.put(from, new Asked(snapshot, now));
-            if (requests.stream().filter(one -> one.from().equals(from)).count() < 2 * WINDOW) {
+            if (requests.stream().filter(one -> one.from().equals(from)).count() < 2 * MAX_WINDOW) {
                 requests.add(new Request(from, snapshot, offset));
             }
             return;

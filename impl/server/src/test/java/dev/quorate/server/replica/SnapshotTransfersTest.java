@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A replica receives a snapshot although the leader changes, and each leader has another one. */
 class SnapshotTransfersTest {
@@ -40,7 +42,9 @@ class SnapshotTransfersTest {
         }
     });
 
+    private long stepMicros = STEP;
     private long now;
+    private int requested;
     private int arrived;
 
     private static SnapshotStore store() {
@@ -62,9 +66,10 @@ class SnapshotTransfersTest {
     }
 
     private void step() {
-        now += STEP;
+        now += stepMicros;
         sender.turn(now);
         receiver.turn(now);
+        requested += requests.size();
         deliver(requests, THREE, sender);
         arrived += pieces.size();
         deliver(pieces, ONE, receiver);
@@ -98,6 +103,19 @@ class SnapshotTransfersTest {
             step();
             assertTrue(arrived < PIECES + PIECES / 4, "the transfer has begun again");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, 8", "1, 32"})
+    void theWindowWidensOnlyOnAFastLink(long micros, int window) {
+        stepMicros = micros;
+        int widest = 0;
+        receiver.fetch(first, ONE);
+        while (!has(first)) {
+            step();
+            widest = Math.max(widest, requested - arrived);
+        }
+        assertTrue(widest > window / 4 && widest <= window, "pieces in flight: " + widest);
     }
 
     @Test
