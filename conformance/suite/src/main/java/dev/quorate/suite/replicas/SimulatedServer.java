@@ -234,6 +234,8 @@ final class SimulatedServer {
         Replica.Options limits = every == 0
                 ? Replica.Options.DEFAULT
                 : new Replica.Options(64, 1 << 16, 1000, Math.max(2, every), every / 4, pieceBytes);
+        // With a quota, the log is kept for a server that catches up. Other runs need compaction to race with that.
+        limits = environment.settings.get(Setting.SICK) > 0 ? limits.withQuota(64 << 20) : limits;
         // No spec explains a log that does not begin at the beginning.
         long headStart = protocol.folder().isPresent() ? 0 : (long) environment.settings.get(Setting.HEAD_START);
         return (applied == 0 ? limits : limits.withApplied(applied)).withHeadStart(headStart);

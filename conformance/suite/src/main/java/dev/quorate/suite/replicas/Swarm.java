@@ -13,8 +13,6 @@ final class Swarm {
     /** The probability that a run has a kind of fault. Each run draws one of these first. */
     private static final double[] DENSITIES = {0.15, 0.15, 0.3, 0.6};
 
-    private static final int LONG_LOG = 400;
-
     private final SplittableRandom random;
     private final double density;
 
@@ -31,9 +29,7 @@ final class Swarm {
             double value = swarm.draw(setting);
             drawn = profile.isOpen(setting) ? drawn.with(setting, value) : drawn;
         }
-        // Under load, a shorter log is replaced within a round trip. A server may then lag behind until it is needed.
-        boolean isTooShort = profile.isOpen(Setting.COMPACT_EVERY) && drawn.get(Setting.COMPACT_EVERY) < LONG_LOG;
-        return drawn.get(Setting.SICK) > 0 && isTooShort ? drawn.with(Setting.COMPACT_EVERY, 0) : drawn;
+        return drawn;
     }
 
     private double draw(Setting setting) {
@@ -62,7 +58,7 @@ final class Swarm {
             case GIVE_UP -> oneOf(0, 0, 0.1);
             case BACKLOG -> maybe(0, 30, 300);
             case APPLIED -> oneOf(0, 0, 1);
-            case COMPACT_EVERY -> oneOf(0, 40, 40, LONG_LOG);
+            case COMPACT_EVERY -> oneOf(0, 40, 40, 400);
             // A short run crosses the ends of int and of unsigned int.
             case HEAD_START -> oneOf(0, 0, 0x1p31 - 4, 0x1p32 - 4);
             // Such runs take much longer.

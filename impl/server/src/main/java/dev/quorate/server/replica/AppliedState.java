@@ -54,7 +54,7 @@ public final class AppliedState<S, A> {
     }
 
     /** An entry weighs one, plus one for every so many characters. */
-    private static final int CHARACTERS = 256;
+    static final int CHARACTERS = 256;
 
     /** Is told what is applied, in order, by the thread that applies it. */
     public interface Listener<S, A> {

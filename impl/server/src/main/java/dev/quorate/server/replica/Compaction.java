@@ -32,6 +32,9 @@ final class Compaction {
     private Optional<Written> written = Optional.empty();
     private int timeout;
 
+    /** The weight of the applied entries that this replica's own snapshots have replaced. */
+    private long replaced;
+
     /** A snapshot on disk that covers the log up to an index. */
     record Written(long index, SnapshotReference reference) {}
 
@@ -62,6 +65,15 @@ final class Compaction {
         } catch (DiskException | DiskFullException | UncheckedIOException e) {
             LOG.warn("{}: could not write a snapshot, will try again later: {}", node, e.getMessage());
         }
+    }
+
+    /**
+     * Whether the log fits into the part of the quota that the state does not use. Without a quota, no memory is known to be
+     * free.
+     */
+    boolean canWait() {
+        return options.quota() < Long.MAX_VALUE
+                && (machine.weight() - replaced) * AppliedState.CHARACTERS < options.quota() - machine.bytes();
     }
 
     /**
@@ -113,6 +125,7 @@ final class Compaction {
 
     /** The last snapshot has replaced a part of the log, or is not needed any more. */
     void done() {
+        replaced = machine.weight() - machine.sinceMark();
         written = Optional.empty();
     }
 }

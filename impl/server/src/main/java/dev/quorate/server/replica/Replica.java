@@ -129,6 +129,7 @@ public final class Replica<S, E, M> implements Turns {
     private final AppliedState<?, ?> machine;
     private final Compaction compaction;
     private final SnapshotTransfers transfers;
+    private final CatchUps catchUps;
     private final HeldMessages<S, E, M> held;
     private final StateLoader loader;
     private final SnapshotCleanup cleanup;
@@ -197,11 +198,13 @@ public final class Replica<S, E, M> implements Turns {
         compaction =
                 new Compaction(self, machine, snapshots, options, random, new BackgroundTask<>(background, this::wake));
         transfers = new SnapshotTransfers(self, snapshots, network, options.pieceBytes(), pace, background, this::wake);
+        catchUps = new CatchUps(machine);
         held = new HeldMessages<>(self, adapter, snapshots, transfers, driver.alarms());
         loader = new StateLoader(
                 self, machine, snapshots, options.headStart(), new BackgroundTask<>(background, this::wake));
         cleanup = new SnapshotCleanup(self, snapshots, new BackgroundTask<>(background, this::wake));
-        this.services = Stream.concat(Stream.of(transfers), services.stream()).toList();
+        this.services =
+                Stream.concat(Stream.of(transfers, catchUps), services.stream()).toList();
         requests = new ClientRequests<>(self, adapter, driver, machine, compaction, options);
         S state = driver.state();
         checkpointed = driver.status().snapshotIndex();
@@ -325,7 +328,7 @@ public final class Replica<S, E, M> implements Turns {
             Decoder in = new Decoder(input.payload());
             Service.Kind kind = Service.Kind.read(in);
             if (kind != Service.Kind.PROTOCOL) {
-                services.stream().filter(one -> one.kind() == kind).forEach(one -> one.receive(input.from(), in));
+                services.stream().filter(one -> one.kind() == kind).forEach(one -> deliver(input, one));
                 return;
             }
             envelope = Envelope.read(in, adapter.codec());
@@ -356,10 +359,17 @@ public final class Replica<S, E, M> implements Turns {
         }
     }
 
+    private static void deliver(Input.Received input, Service service) {
+        Decoder in = new Decoder(input.payload());
+        Service.Kind.read(in);
+        service.receive(input.from(), in);
+    }
+
     // Snapshots.
 
     private void help() {
         Set<NodeId> others = transfers.fetching();
+        catchUps.fetching(others);
         if (helping || !others.isEmpty()) {
             driver.fetching(others);
         }
@@ -391,12 +401,17 @@ public final class Replica<S, E, M> implements Turns {
         mailbox.wake();
     }
 
+    /**
+     * Suppose that the log were compacted while another replica fetches the snapshot. That one would then lack the next
+     * entries, and need the next snapshot, perhaps for ever. So compaction waits, as in etcd, but only while there is room.
+     */
     private void compact() {
         compaction.poll();
         if (driver.status().snapshotIndex() <= machine.applied()) {
             compaction.mark(helping);
         }
-        Optional<Compaction.Written> due = compaction.due();
+        Optional<Compaction.Written> due =
+                compaction.due().filter(next -> !(catchUps.need(next.index()) && compaction.canWait()));
         if (due.isPresent() && due.get().index() <= driver.status().commitIndex()) {
             machine.referTo(due.get().reference());
             driver.step(adapter.log().compact(self, due.get().index()));

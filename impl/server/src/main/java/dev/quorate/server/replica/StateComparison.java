@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StateComparison implements Service {
     private static final Logger LOG = LoggerFactory.getLogger(StateComparison.class);
-    private static final long EVERY_MICROS = 5_000_000;
+    static final long EVERY_MICROS = 5_000_000;
 
     private final NodeId self;
     private final Supplier<Set<NodeId>> members;

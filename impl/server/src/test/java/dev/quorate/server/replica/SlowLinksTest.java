@@ -5,13 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
+import dev.quorate.etcd.KeyRange;
+import dev.quorate.etcd.Request.DeleteRange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A server that lags behind is needed for the majority, and its link is slow. All times are virtual. */
+/** A server that lags behind must catch up, and its link is slow. All times are virtual. */
 class SlowLinksTest {
+    private static final Replica.Options SHORT_LOG = new Replica.Options(4096, 4 << 20, 20_000, 400, 100, 4000);
+
     @ParameterizedTest
     @EnumSource
     void largeCommandsArrive(TestAdapters engines) {
@@ -31,6 +35,71 @@ class SlowLinksTest {
             assertTrue(cluster.until(() -> cluster.at(behind).value("k119").isPresent(), 90 * SECOND));
             assertTrue(cluster.at(behind).restored > 0);
         }
+    }
+
+    /** With Raft, this also fails if heartbeats fill the link with the entries after the snapshot. */
+    @ParameterizedTest
+    @EnumSource
+    void oneSnapshotIsEnoughAlthoughClientsKeepWriting(TestAdapters engines) {
+        try (Replicas cluster = new Replicas(engines, SHORT_LOG.withQuota(10_000_000), 1)) {
+            Replicas.Running behind = returnUnderLoad(cluster);
+            for (int i = 0; i < 600; i++) {
+                write(cluster);
+            }
+            assertEquals(1, behind.restored);
+            assertTrue(cluster.leader().machine.applied() - behind.machine.applied() < 10, "it has caught up");
+            assertTrue(logLength(cluster) < 50, "the log is compacted again");
+        }
+    }
+
+    @Test
+    void theLogIsKeptOnlyWithinTheQuota() {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, SHORT_LOG.withQuota(1_600_000), 1)) {
+            returnUnderLoad(cluster);
+            for (int i = 0; i < 100; i++) {
+                write(cluster);
+                assertTrue(logLength(cluster) <= 60, "entries: " + logLength(cluster));
+            }
+        }
+    }
+
+    @Test
+    void theLogIsNotKeptForAServerThatIsGone() {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, SHORT_LOG.withQuota(10_000_000), 1)) {
+            NodeId gone = cluster.id(returnUnderLoad(cluster));
+            for (int i = 0; i < 400; i++) {
+                write(cluster);
+                if (i == 80) {
+                    assertTrue(logLength(cluster) > 80, "the log is kept at first");
+                    cluster.stop(gone);
+                }
+            }
+            assertTrue(logLength(cluster) < 50);
+        }
+    }
+
+    private static long logLength(Replicas cluster) {
+        ReplicaStatus leader = cluster.leader().replica.status();
+        return leader.lastIndex() - leader.snapshotIndex();
+    }
+
+    /** Adds 10 kB to the log, and nothing to the state. Such writes fill two thirds of a link. */
+    private static void write(Replicas cluster) {
+        cluster.leader().submit(cluster.command(new DeleteRange(KeyRange.of("x".repeat(10_000)), false)), () -> {});
+        cluster.pass(SECOND / 20);
+    }
+
+    /** A server returns that has missed a state of 1 MB. */
+    private static Replicas.Running returnUnderLoad(Replicas cluster) {
+        NodeId leader = cluster.id(cluster.leader());
+        NodeId away = TestAdapters.NODES.get(TestAdapters.NODES.indexOf(leader) == 0 ? 1 : 0);
+        cluster.stop(away);
+        for (int i = 0; i < 100; i++) {
+            cluster.apply(cluster.put("k" + i, "x".repeat(10_000)));
+        }
+        cluster.limitLinks(300_000);
+        cluster.start(away);
+        return cluster.at(away);
     }
 
     /** Its follower is gone, so it must look for another one. A new term shows that it has given up. */
