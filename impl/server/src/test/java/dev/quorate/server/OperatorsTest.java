@@ -14,6 +14,7 @@ import com.google.protobuf.Empty;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.AdminClient;
 import dev.quorate.server.admin.Connector;
+import dev.quorate.server.admin.MemberChanges;
 import dev.quorate.server.admin.Request.MemberStep;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
@@ -121,6 +122,11 @@ class OperatorsTest {
             assertThrows(IllegalArgumentException.class, () -> admin.backup(OutputStream.nullOutputStream()));
         }
         assertEquals(1, admin.members().members().size());
+        MemberChanges changes = new MemberChanges(admin, doing -> {}, Duration.ZERO);
+        assertEquals(
+                "server " + NOBODY + " is no member; it may have been removed already",
+                assertThrows(IllegalArgumentException.class, () -> changes.remove(NOBODY))
+                        .getMessage());
         for (Runnable change :
                 List.<Runnable>of(() -> admin.transfer(NOBODY), () -> admin.change(ONE, MemberStep.LEAVE))) {
             String why =

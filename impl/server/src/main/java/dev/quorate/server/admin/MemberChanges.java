@@ -80,7 +80,9 @@ public final class MemberChanges {
     /** Removes a member. */
     public void remove(NodeId id) {
         checkChangeable();
-        find(id);
+        if (status(client.members(), id).isEmpty()) {
+            throw new IllegalArgumentException("server " + id + " is no member; it may have been removed already");
+        }
         follow(all -> is(all, id, Role.REMOVED) ? Optional.empty() : step(LEAVING, id, MemberStep.LEAVE));
         client.change(id, MemberStep.FORGET);
         follow(all -> status(all, id)

@@ -118,7 +118,21 @@ public final class ClientRequests<S, E> {
         }
         S before = driver.state();
         driver.step(event.get());
-        reply.accept(driver.state().equals(before) ? new Reply.NotLeader(leader()) : new Reply.Begun());
+        if (!driver.state().equals(before) || (leads() && transfer.to().equals(self))) {
+            reply.accept(new Reply.Begun());
+        } else if (leads() && !isVoter(transfer.to())) {
+            reply.accept(new Reply.Refused(
+                    "server " + NodeNames.server(transfer.to()) + " is no voter; see `quorate admin list`"));
+        } else {
+            reply.accept(new Reply.NotLeader(leader()));
+        }
+    }
+
+    private boolean isVoter(NodeId node) {
+        return adapter.features()
+                .configuration(driver.state())
+                .map(now -> now.voters().contains(node))
+                .orElse(true);
     }
 
     void applied(Command command) {

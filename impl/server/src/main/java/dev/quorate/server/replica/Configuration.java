@@ -27,6 +27,10 @@ public record Configuration(Set<NodeId> voters, Set<NodeId> learners, boolean co
         return members;
     }
 
+    boolean contains(NodeId node) {
+        return voters.contains(node) || learners.contains(node);
+    }
+
     /** The members that are data folders of a server, including lost ones. */
     public List<NodeId> nodesOf(NodeId server) {
         return members().stream()

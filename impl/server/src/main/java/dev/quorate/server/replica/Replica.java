@@ -504,6 +504,9 @@ public final class Replica<S, E, M> implements Turns {
         if (full) {
             all.add("the disk is full, so all commands fail");
         }
+        if (configuration.filter(now -> !now.contains(self)).isPresent()) {
+            all.add("it is no member, as far as its log goes; see `quorate admin list`");
+        }
         requests.alarm().ifPresent(all::add);
         services.forEach(service -> all.addAll(service.alarms()));
         return all;

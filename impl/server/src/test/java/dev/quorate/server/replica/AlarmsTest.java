@@ -37,6 +37,18 @@ class AlarmsTest {
     }
 
     @Test
+    void aServerThatIsNoMemberSaysSo() {
+        try (Replicas cluster = cluster(TestAdapters.RAFT, OPTIONS)) {
+            cluster.apply(cluster.put("k", "v"));
+            Running removed = cluster.leader();
+            removed.replica.mailbox().offer(new Input.Configure(cluster.id(removed), Configuration.Role.REMOVED));
+            cluster.pass(2 * SECOND);
+            cluster.all()
+                    .forEach(one -> assertEquals(one == removed, alarms(one).contains("no member")));
+        }
+    }
+
+    @Test
     void aStateNearItsQuotaIsAnAlarm() {
         try (Replicas cluster = cluster(TestAdapters.RAFT, OPTIONS.withQuota(10 * VALUE))) {
             for (int key = 0; key < 7; key++) {

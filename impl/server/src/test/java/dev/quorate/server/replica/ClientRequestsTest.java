@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.Command;
+import dev.quorate.core.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,21 @@ class ClientRequestsTest {
             commands.forEach(command -> leader.submit(command, () -> {}));
             cluster.pass(Replicas.SECOND);
             assertEquals(commands, List.copyOf(leader.applied.values()));
+        }
+    }
+
+    @Test
+    void aLeaderThatCannotHandOverDoesNotDenyThatItLeads() {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
+            Replicas.Running leader = cluster.leader();
+            List<Reply> replies = new ArrayList<>();
+            for (NodeId to : List.of(cluster.id(leader), new NodeId("9"))) {
+                leader.replica.mailbox().offer(new Input.Transfer(to, replies::add));
+            }
+            cluster.pass(Replicas.SECOND);
+            assertEquals(
+                    List.of(new Reply.Begun(), new Reply.Refused("server 9 is no voter; see `quorate admin list`")),
+                    replies);
         }
     }
 
