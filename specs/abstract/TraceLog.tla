@@ -6,7 +6,7 @@
 (* The module works for any protocol, and all trace specs extend it.       *)
 (*                                                                         *)
 (* TLC evaluates the operators in Java, in the class                       *)
-(* dev.quorate.checker.isolated.TraceOperators, which reads the log. The    *)
+(* dev.quorate.checker.isolated.TraceOperators, which reads the log. The   *)
 (* definitions here only say what the operators mean. TLC cannot evaluate  *)
 (* most of them as they are written. So without a log, TLC fails, and does *)
 (* not report that an empty log is a behaviour.                            *)

@@ -9,7 +9,7 @@
 (* Wait-free coordination for Internet-scale systems" (USENIX ATC 2010,    *)
 (* sections 2.3 and 4.4).  There is no Java class, because clients are not *)
 (* part of the protocol.  In Java, the simulator has them                  *)
-(* (dev.quorate.harness.simulation.LogFrontend).                       *)
+(* (dev.quorate.harness.simulation.LogFrontend).                           *)
 (*                                                                         *)
 (* Where it departs from ZooKeeper, and why:                               *)
 (*  - A client that has lost its server may continue at any server that    *)

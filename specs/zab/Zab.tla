@@ -5,7 +5,7 @@
 (*                                                                         *)
 (* After F. Junqueira, B. Reed, M. Serafini, "Zab: High-performance        *)
 (* broadcast for primary-backup systems" (DSN 2011); the steps in its      *)
-(* section IV are cited. The Java class is dev.quorate.zab.Zab: one  *)
+(* section IV are cited. The Java class is dev.quorate.zab.Zab: one        *)
 (* method per action, same names, same order. ZabComplete.tla adds         *)
 (* snapshots, observers, reads, and ZooKeeper's shorter synchronization.   *)
 (*                                                                         *)

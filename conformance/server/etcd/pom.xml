@@ -12,6 +12,11 @@
   <name>Quorate: tests with etcd's clients</name>
   <description>etcd's clients, Kubernetes' requests, and a real etcd as an oracle</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>

@@ -13,6 +13,11 @@
   <name>Quorate peers</name>
   <description>Other systems under our load; each a module, since they need different versions of the same libraries</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
   <modules>
     <module>zookeeper</module>
     <module>jraft</module>

@@ -13,6 +13,8 @@
   <description>ZooKeeper's own tests, other clients' tests, and ZooKeeper's server as an oracle</description>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.install.skip>true</maven.install.skip>
     <curator.version>5.9.0</curator.version>
     <!-- ZooKeeper's own tests have no tag. The first tier runs none, and the others list their classes. -->
     <surefire.groups>any()</surefire.groups>

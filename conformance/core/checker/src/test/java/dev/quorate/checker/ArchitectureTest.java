@@ -24,4 +24,13 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("tlc2..", "tla2sany..", "util..");
+
+    /** Any other class would get the JVM's own TLC, without our corrections. */
+    @ArchTest
+    static final ArchRule ONLY_THEY_USE_ISOLATED_CLASSES = noClasses()
+            .that()
+            .resideOutsideOfPackages("..isolated..", CHECKER + "process")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("..isolated..");
 }

@@ -12,6 +12,7 @@ import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.process.TlcRun;
+import dev.quorate.checker.process.TlcSearch;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
@@ -101,7 +102,7 @@ public class NarrowModelsTest {
         Checks checks = Repository.checks(TlcOptions.DEFAULT.withWorkers(1));
         Search byEngine = checks.steps(model, SpecSteps.Kind.PROTOCOL, line -> {});
         Search byTlc =
-                Search.byTlc(new TlcRun(model, checks.library(), checks.tlc()), Optional.of(SpecSteps.Kind.PROTOCOL));
+                TlcSearch.of(new TlcRun(model, checks.library(), checks.tlc()), Optional.of(SpecSteps.Kind.PROTOCOL));
         assertEquals(counts(StepChecker.of(model), byEngine), counts(StepChecker.of(model), byTlc));
 
         StepChecker buggy =

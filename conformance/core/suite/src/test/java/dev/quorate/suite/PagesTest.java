@@ -51,8 +51,9 @@ class PagesTest {
         Pattern word = Pattern.compile("(?i)\\b(prove[dns]?|proofs?)\\b");
         Pattern text = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
         List<String> found = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(Repository.ROOT.resolve("conformance"))) {
-            for (Path file : files.filter(each -> each.toString().matches(".*/src/main/.*\\.(java|js|html)"))
+        try (Stream<Path> files = Repository.files().stream()) {
+            for (Path file : files.filter(
+                            each -> each.toString().matches(".*/conformance/.*/src/main/.*\\.(java|js|html)"))
                     .filter(
                             each -> !each.toString()
                                     .matches(
@@ -125,6 +126,6 @@ class PagesTest {
                 && Repository.ROOT
                         .relativize(file.normalize())
                         .toString()
-                        .matches("(conformance/(?!core/)|impl/(?!consensus/))\\w+/.*");
+                        .matches("(conformance/(?!core/)|impl/(?!consensus/))\\w+(/.*)?");
     }
 }

@@ -340,7 +340,7 @@ final class ServeCommand implements Callable<Integer> {
     private Tracing tracing(Set<NodeId> members) {
         return ServiceLoader.load(Tracing.Provider.class)
                 .findFirst()
-                .orElseThrow(() -> new UsageException("--trace: needs conformance/core/suite on the class path"))
+                .orElseThrow(() -> new UsageException("--trace: needs conformance/server on the class path"))
                 .to(trace, members);
     }
 

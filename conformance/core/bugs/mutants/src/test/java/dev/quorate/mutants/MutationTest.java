@@ -123,7 +123,7 @@ class MutationTest {
     void badInputIsReportedInOneMessage() {
         Run.of("mutants", "raft", "--only", "code", "--resumable", "target").assertEnds(2, "--resumable has no effect");
         Run.of("mutants", "raaft").assertEnds(2, "there is no Java code for \"raaft\"");
-        Run.of("mutants", "storage/Raft").assertEnds(2, "there is no class \"Raft\" in impl/server/");
+        Run.of("mutants", "histories/Raft").assertEnds(2, "there is no class \"Raft\" in conformance/core/histories/");
         Run.of("mutants", "--only", "spec", "histories").assertEnds(2, "histories has no spec");
         Run.of("mutants", "--only", "tests").assertEnds(2, "--only");
     }

@@ -144,8 +144,7 @@ public record CodeChecks(Checks checks, Traces traces) {
         Trace trace = Itf.read(committed);
         // Another TLC may find another counterexample. It has the same length, unless it ends in a loop. The engine,
         // too, may find another loop if the graph has several.
-        boolean mustBeTheSame = checks.usesBundledTlc()
-                && (trace.loop().isEmpty() || outcome.byTlc().isPresent());
+        boolean mustBeTheSame = checks.usesBundledTlc() && trace.loop().isEmpty();
         boolean same = mustBeTheSame
                 ? Itf.print(trace).equals(Itf.print(traceOf(model, result)))
                 : trace.loop().isPresent() == result.loop().isPresent()

@@ -67,7 +67,6 @@ public final class ProtocolLayers {
     ProtocolLayers(Catalog catalog, Traces traces) {
         this.catalog = catalog;
         this.traces = traces;
-        // A search saves no traces, so it needs no folder for them.
         checks = new Checks(catalog.library(), TlcOptions.DEFAULT.withWorkers(1), Path.of("target"));
     }
 

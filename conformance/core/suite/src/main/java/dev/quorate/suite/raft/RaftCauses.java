@@ -30,7 +30,9 @@ final class RaftCauses {
                 Property.invariant("TypeOK", m -> nodeOk(m.node(), m.after())),
                 Property.step("RoundsStayInTerm", (before, event, after) -> roundsStayInTerm(code, before, event)),
                 Property.step("LeadersAreElected", RaftCauses::leadersAreElected),
-                Property.step("TransfersStayInTerm", RaftCauses::transfersStayInTerm),
+                Property.step(
+                        "TransfersStayInTerm",
+                        (before, event, after) -> transfersStayInTerm(code, before, event, after)),
                 Property.inEveryStep("VotesAreRemembered", RaftCauses::votesAreRemembered),
                 Property.invariant("MatchedAgrees", m -> m.nodes().stream().allMatch(s -> matchedAgrees(s, m))),
                 Property.invariant("OneChangeAtATime", RaftCauses::oneChangeAtATime),
@@ -155,8 +157,13 @@ final class RaftCauses {
         return configuration(before).isQuorum(votes);
     }
 
-    private static boolean transfersStayInTerm(Node before, Event event, Node after) {
-        return !(event instanceof Event.Receive receive && receive.message() instanceof Message.TimeoutNow asked)
-                || after.currentTerm() <= Math.max(before.currentTerm(), asked.term() + 1);
+    private static boolean transfersStayInTerm(RaftComplete code, Node before, Event event, Node after) {
+        boolean isAsked = event instanceof Event.Receive receive
+                && receive.message() instanceof Message.TimeoutNow asked
+                && asked.term() == after.currentTerm() - 1;
+        return isAsked
+                || after.currentTerm() == before.currentTerm()
+                || code.step(before, event).messages().stream()
+                        .noneMatch(sent -> sent instanceof Message.RequestVote request && request.transfer());
     }
 }

@@ -126,4 +126,9 @@ class ClaimsCommandTest {
     private static Run run(String... arguments) {
         return Run.of(arguments);
     }
+
+    @Test
+    void withoutTheProverAProvedClaimIsUndecided() {
+        Run.of("claims", "consensus/votes-at-any-size").assertEnds(3, "the prover is not on the class path");
+    }
 }

@@ -126,6 +126,8 @@ class LauncherTest {
             judge -- python3 raft.py --replicas     | core-suite judge
             verify raft                             | core-suite prover
             verify --fresh --output "a b" --size=x  | core-suite prover server
+            verify --library= --library ""          | core-suite prover server
+            verify @arguments                       | core-suite prover server
             verify --report site                    | core-suite course prover server
             conform                                 | core-suite server
             conform raft-complete 1.ndjson          | core-suite server

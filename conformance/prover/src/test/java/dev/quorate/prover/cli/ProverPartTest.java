@@ -1,0 +1,15 @@
+package dev.quorate.prover.cli;
+
+import dev.quorate.suite.cli.Run;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProverPartTest {
+    @Tag("long")
+    @Test
+    void verifyRunsTheProofsOfItsModels(@TempDir Path output) {
+        Run.of("verify", "raft-rules/proof", "--output", output.toString()).assertEnds(0, "1 of 1 proved for any size");
+    }
+}
