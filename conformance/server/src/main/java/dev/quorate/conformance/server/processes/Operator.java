@@ -146,7 +146,8 @@ final class Operator implements AutoCloseable {
         arguments.add(cluster.servers().stream()
                 .map(one -> "127.0.0.1:" + one.peerPort())
                 .collect(Collectors.joining(",")));
-        arguments.add(String.valueOf(server + 1));
+        // On a starved machine, loading its classes would use up the usual time of each new process.
+        arguments.addAll(List.of("--timeout", "60s", String.valueOf(server + 1)));
         try (ChildProcess command = new ChildProcess(
                 "admin " + change,
                 ChildProcess.java(ChildProcess.SHORT_LIVED, program.classPath(), QuorateProgram.MAIN, arguments),

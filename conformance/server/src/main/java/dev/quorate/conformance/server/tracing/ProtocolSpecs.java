@@ -43,7 +43,7 @@ public record ProtocolSpecs<S, E, M>(ProtocolAdapter<S, E, M> adapter) {
         if (message instanceof ServerMessage.ElectionMessage) {
             return Optional.of(ServerTransition.ELECTION);
         }
-        boolean isOfConnection = message instanceof ServerMessage.Heartbeat || message instanceof ServerMessage.HangUp;
+        boolean isOfConnection = message instanceof ServerMessage && !(message instanceof ServerMessage.ZabMessage);
         return isOfConnection ? Optional.empty() : Optional.of(first());
     }
 }

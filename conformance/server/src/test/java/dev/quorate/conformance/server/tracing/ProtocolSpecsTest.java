@@ -1,0 +1,24 @@
+package dev.quorate.conformance.server.tracing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.quorate.core.NodeId;
+import dev.quorate.server.protocols.SupportedProtocols;
+import dev.quorate.zab.zookeeper.ServerEvent;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ProtocolSpecsTest {
+    /** With Zab's clock, it would tell the leader of a closed connection before that connection's last messages arrive. */
+    @Test
+    void aReportOfConnectivityBelongsToNoSpec() {
+        NodeId one = new NodeId("1");
+        var zab = SupportedProtocols.zab(Set.of(one, new NodeId("2")), 5, () -> 1, commands -> commands);
+        var step = zab.protocol().step(zab.protocol().initial(one), new ServerEvent.ReportConnectivity(one, Set.of()));
+        assertEquals(
+                List.of(Optional.empty()),
+                step.messages().stream().map(new ProtocolSpecs<>(zab)::of).toList());
+    }
+}
