@@ -9,6 +9,7 @@ import dev.quorate.server.wire.RecordFormats;
 import dev.quorate.zab.complete.History;
 import dev.quorate.zab.complete.Message;
 import dev.quorate.zab.complete.Node;
+import dev.quorate.zab.complete.Phase;
 import dev.quorate.zab.complete.Transaction;
 import dev.quorate.zab.zookeeper.ConnectionId;
 import dev.quorate.zab.zookeeper.PeerConnections;
@@ -35,6 +36,18 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
 
         /** Another server's history has replaced the whole history. */
         record Adopted(History history) implements DiskRecord {}
+
+        /** A follower begins to receive an initial history, which starts as its own. */
+        record InitialBegun() implements DiskRecord {}
+
+        /**
+         * The next record changes the initial history, which a restart forgets. It is written as it arrives, because it may
+         * be too long for one record.
+         */
+        record OfInitial() implements DiskRecord {}
+
+        /** The initial history has replaced the history. */
+        record InitialAdopted() implements DiskRecord {}
     }
 
     private static final RecordFormats FORMATS = new RecordFormats()
@@ -72,7 +85,10 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
             DiskRecord.Epochs.class,
             DiskRecord.Transactions.class,
             DiskRecord.Compacted.class,
-            DiskRecord.Adopted.class);
+            DiskRecord.Adopted.class,
+            DiskRecord.InitialBegun.class,
+            DiskRecord.OfInitial.class,
+            DiskRecord.InitialAdopted.class);
 
     @Override
     public ByteFormat<ServerMessage> messages() {
@@ -89,8 +105,21 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
             RECORDS.write(out, epochs(t));
         }
         if (!isSame(s.history(), t.history())) {
-            RECORDS.write(out, change(s.history(), event, t.history()));
+            boolean adopts = t.history().length() > 0 && isSame(s.initialHistory(), t.history());
+            RECORDS.write(out, adopts ? new DiskRecord.InitialAdopted() : change(s.history(), event, t.history()));
         }
+        if (s.phase() == Phase.DISCOVERY
+                && t.phase() == Phase.SYNCHRONIZATION
+                && isSame(t.initialHistory(), t.history())) {
+            RECORDS.write(out, new DiskRecord.InitialBegun());
+        } else if (!isSame(s.initialHistory(), t.initialHistory())) {
+            writeInitial(out, change(s.initialHistory(), event, t.initialHistory()));
+        }
+    }
+
+    private static void writeInitial(Encoder out, DiskRecord change) {
+        RECORDS.write(out, new DiskRecord.OfInitial());
+        RECORDS.write(out, change);
     }
 
     private static DiskRecord change(History before, ServerEvent event, History after) {
@@ -129,10 +158,17 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
     public ServerState replay(ServerState s, Decoder in) {
         DiskRecord record = RECORDS.read(in);
         History history = s.zab().history();
+        History initial = s.zab().initialHistory();
         if (record instanceof DiskRecord.Epochs epochs) {
-            return server(epochs, history);
+            return server(epochs, history, initial);
+        } else if (record instanceof DiskRecord.InitialBegun) {
+            return server(epochs(s.zab()), history, history);
+        } else if (record instanceof DiskRecord.OfInitial) {
+            return server(epochs(s.zab()), history, replay(initial, RECORDS.read(in), in));
+        } else if (record instanceof DiskRecord.InitialAdopted) {
+            return server(epochs(s.zab()), initial, initial);
         }
-        return server(epochs(s.zab()), replay(history, record, in));
+        return server(epochs(s.zab()), replay(history, record, in), initial);
     }
 
     private static History replay(History history, DiskRecord record, Decoder in) {
@@ -144,23 +180,33 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
             in.check(compacted.index() > first && compacted.index() <= history.length(), "an index in the history");
             return history.compacted(compacted.index(), commands -> compacted.state());
         }
+        in.check(record instanceof DiskRecord.Adopted, "a change of a history");
         return ((DiskRecord.Adopted) record).history();
     }
 
-    private static ServerState server(DiskRecord.Epochs epochs, History history) {
+    private static ServerState server(DiskRecord.Epochs epochs, History history, History initial) {
         return new ServerState(
-                Node.onDisk(epochs.accepted(), epochs.current(), history, epochs.replaced()),
+                Node.onDisk(epochs.accepted(), epochs.current(), history, epochs.replaced())
+                        .withInitialHistory(initial),
                 dev.quorate.zab.election.Node.INITIAL,
                 PeerConnections.none(0));
     }
 
     @Override
     public Stream<Consumer<Encoder>> checkpoint(ServerState s) {
-        History history = s.zab().history();
+        History initial = s.zab().initialHistory();
+        Stream<DiskRecord> own =
+                Stream.concat(Stream.of(epochs(s.zab())), records(s.zab().history()));
+        Stream<DiskRecord> received = initial.length() == 0 ? Stream.empty() : records(initial);
         return Stream.concat(
-                        Stream.of(epochs(s.zab()), new DiskRecord.Adopted(new History(history.snapshot(), List.of()))),
-                        LongStream.rangeClosed(history.snapshot().lastIndex() + 1, history.length())
-                                .mapToObj(i -> new DiskRecord.Transactions(i - 1, List.of(history.at(i)))))
-                .map(record -> out -> RECORDS.write(out, record));
+                own.map(record -> out -> RECORDS.write(out, record)),
+                received.map(record -> out -> writeInitial(out, record)));
+    }
+
+    private static Stream<DiskRecord> records(History history) {
+        return Stream.concat(
+                Stream.of(new DiskRecord.Adopted(new History(history.snapshot(), List.of()))),
+                LongStream.rangeClosed(history.snapshot().lastIndex() + 1, history.length())
+                        .mapToObj(i -> new DiskRecord.Transactions(i - 1, List.of(history.at(i)))));
     }
 }

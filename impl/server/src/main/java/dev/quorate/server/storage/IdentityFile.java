@@ -20,9 +20,10 @@ import java.util.regex.Pattern;
 record IdentityFile(FolderIdentity identity, long secret, long format) {
     /**
      * Format 4 adds the decisions of leaders to the log. A release that reads only format 3 would skip them. Format 5 has
-     * members that are named after their data folders. Format 6 records for how long sessions have been silent.
+     * members that are named after their data folders. Format 6 records for how long sessions have been silent. Format 7
+     * has the history that a follower of Zab is receiving.
      */
-    static final int FORMAT = 6;
+    static final int FORMAT = 7;
 
     private static final int OLDEST_FORMAT = 3;
 

@@ -424,9 +424,9 @@ class StorageTest {
         }
         Path identity = folder().resolve("identity");
         String text = Files.readString(identity);
-        Files.writeString(identity, text.replace("format 6", "format 7"));
+        Files.writeString(identity, text.replace("format 7", "format 8"));
         assertTrue(
-                refused(IDENTITY).startsWith(identity + " has format 7, but this release reads format 6; start the"));
+                refused(IDENTITY).startsWith(identity + " has format 8, but this release reads format 7; start the"));
         Files.writeString(identity, text);
         for (String name : List.of("log-0000000000000000002", "checkpoint-0000000000000000001")) {
             Path file = folder().resolve(name);

@@ -1,0 +1,70 @@
+package dev.quorate.server.protocols;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.core.Command;
+import dev.quorate.core.NodeId;
+import dev.quorate.server.wire.Decoder;
+import dev.quorate.server.wire.Encoder;
+import dev.quorate.zab.Zxid;
+import dev.quorate.zab.complete.Event;
+import dev.quorate.zab.complete.History;
+import dev.quorate.zab.complete.Message;
+import dev.quorate.zab.complete.Node;
+import dev.quorate.zab.complete.Phase;
+import dev.quorate.zab.complete.Transaction;
+import dev.quorate.zab.complete.ZabComplete;
+import dev.quorate.zab.zookeeper.PeerConnections;
+import dev.quorate.zab.zookeeper.ServerEvent;
+import dev.quorate.zab.zookeeper.ServerState;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ZabCodecTest {
+    private static final NodeId LEADER = new NodeId("1");
+    private static final NodeId FOLLOWER = new NodeId("2");
+    private static final Command COMMAND = new Command("x".repeat(1000));
+
+    private final ZabCodec codec = new ZabCodec();
+    private final ZabComplete zab = new ZabComplete(Set.of(LEADER, FOLLOWER), Set.of(), 1, 1, all -> all);
+    private Node state = zab.initial(FOLLOWER).withLeader(Optional.of(LEADER)).withPhase(Phase.DISCOVERY);
+    private ServerState onDisk = server(zab.initial(FOLLOWER));
+
+    @Test
+    void aLongHistoryIsWrittenInShortRecordsAndAdoptedAtOnce() {
+        receive(new Message.NewEpoch(LEADER, FOLLOWER, 2));
+        for (int i = 1; i <= 20; i++) {
+            receive(new Message.Diff(LEADER, FOLLOWER, List.of(new Transaction(new Zxid(1, i), COMMAND))));
+            if (i == 10) {
+                checkpoint();
+            }
+        }
+        assertEquals(History.EMPTY, onDisk.zab().history());
+        receive(new Message.NewLeader(LEADER, FOLLOWER, 2));
+        assertEquals(20, state.history().length());
+        assertEquals(state.history(), onDisk.zab().history());
+    }
+
+    private void receive(Message message) {
+        ServerState before = server(state);
+        state = zab.step(state, new Event.Receive(FOLLOWER, message)).state();
+        Encoder record = new Encoder();
+        // The codec treats all events but a compaction alike.
+        codec.changes(before, new ServerEvent.KeepAlive(FOLLOWER), server(state), record);
+        assertTrue(record.view().remaining() < 2 * COMMAND.name().length(), message::toString);
+        onDisk = codec.replayAll(onDisk, new Decoder(record.view()));
+    }
+
+    private void checkpoint() {
+        Encoder records = new Encoder();
+        codec.checkpoint(server(state)).forEach(record -> record.accept(records));
+        onDisk = codec.replayAll(server(zab.initial(FOLLOWER)), new Decoder(records.view()));
+    }
+
+    private static ServerState server(Node node) {
+        return new ServerState(node, dev.quorate.zab.election.Node.INITIAL, PeerConnections.none(0));
+    }
+}
