@@ -7,7 +7,7 @@
 (* Source: D. Ongaro's thesis, chapter 5 (compaction) and section 10.2     *)
 (* (batches and pipelining).                                               *)
 (***************************************************************************)
-EXTENDS RaftElections, RaftReads
+EXTENDS RaftByteLimits, RaftElections, RaftReads
 
 \* Must a follower that needs the entry at this index get the snapshot? Replaceable.
 IsCompacted(log, index) == index <= log.snapshot.lastIndex
@@ -37,11 +37,12 @@ NextAfterRefusal(s, m) == Min(s.leading.nextIndex[m.from], AgreesAtMost(s.log, m
 
 \* The number of entries to send to p: those that p may be missing, as far as flow control allows.
 \* If the log is longer than the window, the leader first waits until p has answered and told
-\* where its log ends.
+\* where its log ends. Long commands also count by their size.
 Batch(s, p) ==
-    LET room == s.leading.matchIndex[p] + Window + 1 - s.leading.nextIndex[p]
-        available == LastIndex(s.log) + 1 - s.leading.nextIndex[p]
-    IN  Max(0, Min(MaxBatch, Min(room, available)))
+    LET next == s.leading.nextIndex[p]
+        room == s.leading.matchIndex[p] + Window + 1 - next
+        available == LastIndex(s.log) + 1 - next
+    IN  Fitting(s.log, s.leading.matchIndex[p], next, Max(0, Min(MaxBatch, Min(room, available))))
 
 -----------------------------------------------------------------------------
 \* What can happen at a node.

@@ -46,6 +46,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     private final Configuration initial;
     private final int maxBatch;
     private final int window;
+    private final ByteLimits bytes;
     private final UnaryOperator<List<Command>> condense;
 
     /**
@@ -56,7 +57,12 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
      * @param window the maximum number of entries in flight to a follower; at least 1
      * @param condense replaces the commands of a snapshot by fewer ones that lead to the same state
      */
-    public RaftComplete(Set<NodeId> initialVoters, int maxBatch, int window, UnaryOperator<List<Command>> condense) {
+    public RaftComplete(
+            Set<NodeId> initialVoters,
+            int maxBatch,
+            int window,
+            ByteLimits bytes,
+            UnaryOperator<List<Command>> condense) {
         if (initialVoters.isEmpty() || maxBatch < 1 || window < 1) {
             throw new IllegalArgumentException("a cluster needs a voter, a batch and a window: " + initialVoters + ", "
                     + maxBatch + ", " + window);
@@ -64,7 +70,13 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         initial = new Configuration(initialVoters, Set.of());
         this.maxBatch = maxBatch;
         this.window = window;
+        this.bytes = bytes;
         this.condense = condense;
+    }
+
+    /** A cluster with a server's limits on bytes. */
+    public RaftComplete(Set<NodeId> initialVoters, int maxBatch, int window, UnaryOperator<List<Command>> condense) {
+        this(initialVoters, maxBatch, window, ByteLimits.DEFAULT, condense);
     }
 
     /** A cluster whose snapshots keep all commands, as in the spec. */
@@ -412,7 +424,8 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
         long next = s.leading().nextIndex().get(p);
         long room = s.leading().matchIndex().get(p) + window + 1 - next;
         long available = s.log().lastIndex() + 1 - next;
-        return Math.max(0, Math.min(maxBatch, Math.min(room, available)));
+        long most = Math.max(0, Math.min(maxBatch, Math.min(room, available)));
+        return bytes.fitting(s.log(), s.leading().matchIndex().get(p), next, most);
     }
 
     /** A client sends a command to leader n, which ignores it during a leadership transfer. */

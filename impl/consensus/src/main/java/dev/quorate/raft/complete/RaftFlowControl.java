@@ -15,8 +15,6 @@ import java.util.Set;
  * a probe, until it accepts one. Otherwise each of the refusals of a whole window would cause another window.
  */
 final class RaftFlowControl {
-    /** Maximum length of the unacknowledged entries before another batch is sent. */
-    private static final int IN_FLIGHT_CHARACTERS = 8 << 20;
 
     /** A batch of less than this length does not delay a snapshot. */
     private static final int FEW_CHARACTERS = 16 << 10;
@@ -87,7 +85,7 @@ final class RaftFlowControl {
         NodeId p = send.peer();
         return installing(send.node()).contains(p)
                 && !needsSnapshot(before, p)
-                && isLong(after, next(before, p) - 1, next(after, p), FEW_CHARACTERS);
+                && ByteLimits.DEFAULT.reach(FEW_CHARACTERS, after.log(), next(before, p), next(after, p) - 1);
     }
 
     private static boolean needsSnapshot(Node leader, NodeId p) {
@@ -117,20 +115,8 @@ final class RaftFlowControl {
     }
 
     private static boolean isFull(Node leader, NodeId p) {
-        long known = Math.max(
-                leader.leading().matchIndex().get(p), leader.log().snapshot().lastIndex());
-        return isLong(leader, known, next(leader, p), IN_FLIGHT_CHARACTERS);
-    }
-
-    /** Whether the entries between two indexes, without these, have at least this length. */
-    private static boolean isLong(Node leader, long after, long before, int length) {
-        int characters = 0;
-        for (long index = after + 1; index < before && characters < length; index++) {
-            characters += leader.log().entryAt(index) instanceof Entry.Client client
-                    ? client.command().name().length()
-                    : 0;
-        }
-        return characters >= length;
+        return ByteLimits.DEFAULT.isFull(
+                leader.log(), leader.leading().matchIndex().get(p), next(leader, p));
     }
 
     private Set<NodeId> installing(NodeId n) {

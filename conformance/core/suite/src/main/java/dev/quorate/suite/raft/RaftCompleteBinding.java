@@ -1,11 +1,13 @@
 package dev.quorate.suite.raft;
 
+import dev.quorate.core.Command;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.binding.ClientService;
 import dev.quorate.harness.binding.Constants;
 import dev.quorate.harness.binding.LogView;
 import dev.quorate.harness.binding.Simulation;
 import dev.quorate.harness.binding.WalkRules;
+import dev.quorate.raft.complete.ByteLimits;
 import dev.quorate.raft.complete.Configuration;
 import dev.quorate.raft.complete.Entry;
 import dev.quorate.raft.complete.Event;
@@ -18,6 +20,7 @@ import dev.quorate.raft.complete.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** {@link RaftComplete} and {@code specs/raft/RaftComplete.tla}. */
 public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
@@ -40,7 +43,14 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
 
     /** Where a model says nothing else, the limits are those of {@code TraceRaftComplete.cfg}. */
     private static RaftComplete code(Constants constants) {
-        return new RaftComplete(constants.role("InitialVoters"), constants.number("MaxBatch", 8), window(constants));
+        List<Command> large = constants.has("Large") ? constants.elements("Large", Command.class) : List.of();
+        ByteLimits bytes = new ByteLimits(command -> large.contains(command) ? 1 : 0, 1, 2);
+        return new RaftComplete(
+                constants.role("InitialVoters"),
+                constants.number("MaxBatch", 8),
+                window(constants),
+                bytes,
+                UnaryOperator.identity());
     }
 
     private static int window(Constants constants) {

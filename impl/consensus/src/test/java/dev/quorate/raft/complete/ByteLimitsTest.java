@@ -1,0 +1,36 @@
+package dev.quorate.raft.complete;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.quorate.core.Command;
+import dev.quorate.core.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ByteLimitsTest {
+    @Test
+    void heartbeatsToASilentFollowerAreEmptyAfterEightMegabytes() {
+        NodeId leader = new NodeId("n1");
+        NodeId learner = new NodeId("n2");
+        RaftComplete raft = new RaftComplete(Set.of(leader), 32, 1024);
+        Node s = raft.step(raft.initial(leader), new Event.Timeout(leader)).state();
+        s = raft.step(s, new Event.ChangeMembership(leader, learner, Configuration.Membership.LEARNER))
+                .state();
+        Command half = new Command("x".repeat(1 << 19));
+        for (int i = 0; i < 40; i++) {
+            s = raft.step(s, new Event.ClientRequest(leader, half)).state();
+        }
+        List<Integer> batches = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            var step = raft.step(s, new Event.SendAppendEntries(leader, learner));
+            step.messages()
+                    .forEach(sent ->
+                            batches.add(((Message.AppendEntries) sent).entries().size()));
+            s = step.state();
+        }
+        // The first batch also has the change of the membership.
+        assertEquals(List.of(3, 2, 2, 2, 2, 2, 2, 2, 0, 0), batches);
+    }
+}
