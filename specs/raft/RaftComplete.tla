@@ -11,6 +11,7 @@
 (*    CompactedLog     a log whose first entries were replaced by a snapshot*)
 (*    Configurations   the members of a cluster                            *)
 (*    RaftNodes        the state of a node, and the messages               *)
+(*    RaftByteLimits   how much a leader sends to a follower               *)
 (*    RaftElections    elections                                           *)
 (*    RaftReads        reads that need no log entry                        *)
 (*    RaftReplication  replication and snapshots                           *)

@@ -55,6 +55,7 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
      * @param initialVoters the initial members; not empty
      * @param maxBatch the maximum number of entries in a message; at least 1
      * @param window the maximum number of entries in flight to a follower; at least 1
+     * @param bytes the limits on their size; {@link RaftTiming} needs {@link ByteLimits#DEFAULT}
      * @param condense replaces the commands of a snapshot by fewer ones that lead to the same state
      */
     public RaftComplete(
