@@ -112,9 +112,18 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
                 && t.phase() == Phase.SYNCHRONIZATION
                 && isSame(t.initialHistory(), t.history())) {
             RECORDS.write(out, new DiskRecord.InitialBegun());
-        } else if (!isSame(s.initialHistory(), t.initialHistory())) {
+        } else if (!isSame(s.initialHistory(), t.initialHistory()) && !isSame(t.initialHistory(), History.EMPTY)) {
+            // Its end needs no record, and must have none: a server also restarts because its disk is full.
             writeInitial(out, change(s.initialHistory(), event, t.initialHistory()));
         }
+    }
+
+    @Override
+    public boolean abandonsRecords(ServerState before, ServerState after) {
+        History initial = before.zab().initialHistory();
+        return initial.length() > 0
+                && isSame(after.zab().initialHistory(), History.EMPTY)
+                && !isSame(initial, after.zab().history());
     }
 
     private static void writeInitial(Encoder out, DiskRecord change) {
@@ -166,7 +175,7 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
         } else if (record instanceof DiskRecord.OfInitial) {
             return server(epochs(s.zab()), history, replay(initial, RECORDS.read(in), in));
         } else if (record instanceof DiskRecord.InitialAdopted) {
-            return server(epochs(s.zab()), initial, initial);
+            return server(epochs(s.zab()), initial, History.EMPTY);
         }
         return server(epochs(s.zab()), replay(history, record, in), initial);
     }

@@ -26,6 +26,7 @@ final class Persistence<S, E, M> {
     private final Pace pace;
     private final BackgroundTask<Boolean> writing;
     private final Encoder encoder = new Encoder();
+    private boolean hasAbandonedRecords;
 
     /** @param pace how fast checkpoints are written */
     Persistence(
@@ -50,9 +51,11 @@ final class Persistence<S, E, M> {
         try {
             AtomicReference<S> state = new AtomicReference<>(adapter.protocol().initial(node));
             storage.replay(record -> state.set(adapter.codec().replayAll(state.get(), new Decoder(record))));
-            return adapter.protocol()
+            S restarted = adapter.protocol()
                     .step(state.get(), adapter.log().restart(node))
                     .state();
+            hasAbandonedRecords = adapter.codec().abandonsRecords(state.get(), restarted);
+            return restarted;
         } catch (MalformedException | IllegalArgumentException e) {
             throw new DiskException("cannot restore " + node + ": its records are intact, but they are not from "
                     + adapter.name() + " (" + e.getMessage() + ")");
@@ -70,9 +73,15 @@ final class Persistence<S, E, M> {
     /** Records what a step has changed. After the next {@link #sync}, either all of it is on disk or nothing. */
     void stepped(S before, E event, S after) {
         adapter.codec().changes(before, event, after, encoder.clear());
+        hasAbandonedRecords |= adapter.codec().abandonsRecords(before, after);
         if (encoder.view().hasRemaining()) {
             storage.append(encoder.view());
         }
+    }
+
+    /** Whether a checkpoint would free space, even without a new snapshot. */
+    boolean hasAbandonedRecords() {
+        return hasAbandonedRecords && storage.position() > 0;
     }
 
     void sync() {
@@ -94,6 +103,7 @@ final class Persistence<S, E, M> {
         }
         try {
             long position = storage.roll();
+            hasAbandonedRecords = false;
             writing.start(() -> {
                 storage.saveCheckpoint(position, records(state));
                 return true;

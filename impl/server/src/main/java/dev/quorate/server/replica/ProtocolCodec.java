@@ -47,4 +47,9 @@ public interface ProtocolCodec<S, E, M> {
 
     /** The format of the messages. */
     ByteFormat<M> messages();
+
+    /** Whether a step makes many records useless, although no snapshot replaces them. A checkpoint then frees their space. */
+    default boolean abandonsRecords(S before, S after) {
+        return false;
+    }
 }

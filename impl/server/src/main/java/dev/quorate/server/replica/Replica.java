@@ -464,7 +464,7 @@ public final class Replica<S, E, M> implements Turns {
             cleanup.turn(this::neededSnapshots);
         }
         long snapshot = driver.status().snapshotIndex();
-        if (snapshot > checkpointed && disk.checkpoint(state)) {
+        if ((snapshot > checkpointed || (!full && disk.hasAbandonedRecords())) && disk.checkpoint(state)) {
             checkpointed = snapshot;
         }
     }

@@ -1,6 +1,7 @@
 package dev.quorate.server.protocols;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.Command;
@@ -46,6 +47,34 @@ class ZabCodecTest {
         receive(new Message.NewLeader(LEADER, FOLLOWER, 2));
         assertEquals(20, state.history().length());
         assertEquals(state.history(), onDisk.zab().history());
+    }
+
+    @Test
+    void aRestartWritesNothingAndTheNextAttemptBeginsWithTheOwnHistory() {
+        receive(new Message.NewEpoch(LEADER, FOLLOWER, 2));
+        receive(new Message.Diff(LEADER, FOLLOWER, List.of(new Transaction(new Zxid(1, 1), COMMAND))));
+        receive(new Message.NewLeader(LEADER, FOLLOWER, 2));
+        assertFalse(restartAbandonsRecords());
+        receive(new Message.NewEpoch(LEADER, FOLLOWER, 3));
+        receive(new Message.Diff(LEADER, FOLLOWER, List.of(new Transaction(new Zxid(1, 2), COMMAND))));
+        assertTrue(restartAbandonsRecords());
+        receive(new Message.NewEpoch(LEADER, FOLLOWER, 4));
+        receive(new Message.Diff(LEADER, FOLLOWER, List.of(new Transaction(new Zxid(2, 1), COMMAND))));
+        receive(new Message.NewLeader(LEADER, FOLLOWER, 4));
+        assertEquals(2, state.history().length());
+        assertEquals(state.history(), onDisk.zab().history());
+    }
+
+    private boolean restartAbandonsRecords() {
+        ServerState before = server(state);
+        state = zab.step(state, new Event.Restart(FOLLOWER))
+                .state()
+                .withLeader(Optional.of(LEADER))
+                .withPhase(Phase.DISCOVERY);
+        Encoder record = new Encoder();
+        codec.changes(before, new ServerEvent.KeepAlive(FOLLOWER), server(state), record);
+        assertEquals(0, record.view().remaining());
+        return codec.abandonsRecords(before, server(state));
     }
 
     private void receive(Message message) {
