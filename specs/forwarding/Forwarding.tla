@@ -333,9 +333,9 @@ Confirmed(n, c) ==
     IN  Step(n, nodes[n], IF IsStillHeard(c, Seen(n))
                           THEN {Confirmation(n, q.from, q.life, q.number, applied[n], c.remaining)} ELSE {})
 
-\* The leader takes over, or as the keeper ends the silent sessions and tidies up. Safe because a
-\* timer counts no time before the last confirmed sign of life. See SessionsLast and
-\* OnlyTheKeeperDecides. pause: for how long the node believes that it did not run, or 0.
+\* The leader takes over, or as the keeper ends the silent sessions and tidies up. `pause` says for how
+\* long it believes that it did not run, or is 0. Safe because a timer counts no time before the last
+\* confirmed sign of life. See SessionsLast and OnlyTheKeeperDecides.
 Look(n, pause, chores) ==
     LET s == nodes[n]
         v == Seen(n)

@@ -14,7 +14,7 @@ final class CatchUps implements Service {
     /** A replica that is not heard for this many microseconds is gone. One of its reports may get lost. */
     private static final long SILENT = 5 * StateComparison.EVERY_MICROS / 2;
 
-    /** A replica has caught up if it lacks at most one in so many of the entries between two of its reports. */
+    /** A replica has caught up if it lacks at most 1 / NEAR of the entries between two of its reports. */
     private static final int NEAR = 10;
 
     private final AppliedState<?, ?> machine;

@@ -39,7 +39,7 @@ final class SnapshotTransfers implements Service {
     /** The same on a fast link. */
     private static final int MAX_WINDOW = 32;
 
-    /** In between, the window has one piece for every so many bytes that arrive in a second. */
+    /** In between, the window has as many pieces as the bytes per second, divided by this. */
     private static final long RATE_PER_PIECE = 256 << 10;
 
     /** After this many microseconds without a new piece, pieces are requested again for the first time. */
