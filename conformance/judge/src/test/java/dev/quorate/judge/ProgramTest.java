@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Programs that speak the line protocol, and programs that get it wrong. */
 @DisabledOnOs(OS.WINDOWS)
 class ProgramTest {
-    private static final Path EXAMPLE = Path.of("judge", "raft.py");
+    private static final Path EXAMPLE = Path.of("raft.py");
     private static final String HELLO = "{\"id\":1,\"version\":1,\"delivery\":\"calls\",\"features\":[],\"sizes\":[3]}";
 
     @TempDir
