@@ -20,11 +20,11 @@ record Handover(Turns replica, MemberRequests members) {
 
     /**
      * Asks these peers one after the other while this server leads. Waits up to a second for each, and returns
-     * even if no peer takes over.
+     * even if no peer takes over. Learners are refused at once.
      */
     void toOneOf(List<NodeId> candidates) {
         for (NodeId peer : candidates) {
-            if (!replica.status().leads() || !begins(peer) || hasLeft()) {
+            if (!replica.status().leads() || (begins(peer) && hasLeft(peer))) {
                 return;
             }
         }
@@ -33,13 +33,13 @@ record Handover(Turns replica, MemberRequests members) {
     private boolean begins(NodeId peer) {
         CompletableFuture<Response> reply = new CompletableFuture<>();
         members.transfer(peer, reply::complete);
-        LOG.info("{}: asked {} to take over the leadership", replica.status().node(), peer);
         return reply.completeOnTimeout(null, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                         .join()
                 instanceof Response.Begun;
     }
 
-    private boolean hasLeft() {
+    private boolean hasLeft(NodeId peer) {
+        LOG.info("{}: asked {} to take over the leadership", replica.status().node(), peer);
         long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
         while (replica.status().leads() && System.nanoTime() < until) {
             Uninterruptibles.sleepUninterruptibly(LOOK_MILLIS, TimeUnit.MILLISECONDS);

@@ -18,8 +18,10 @@ import dev.quorate.server.replica.Configuration;
 import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.ReplicaStatus;
+import dev.quorate.server.replica.Reply;
 import dev.quorate.server.replica.Turns;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,7 @@ class MemberRequestsTest {
     @CsvSource({"true, JOINING", "false, CONNECTED"})
     void aServerDoesNotCallItselfUpToDateBeforeItIs(boolean recovering, Condition condition) {
         Roster roster = new Roster(Set.of(SELF), Map.of(SELF, new Member(2, 7, "localhost:1", 3)));
-        Mailbox<Input> mailbox = new Mailbox<>(1);
+        Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
         Membership membership =
                 new Membership(SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, mailbox);
         MemberRequests requests =
@@ -58,7 +60,7 @@ class MemberRequestsTest {
         NodeId other = new NodeId("2");
         Roster roster = new Roster(
                 Set.of(SELF, other), Map.of(SELF, new Member(1, 7, "a:1", 0), other, new Member(2, 8, "b:1", -1)));
-        Mailbox<Input> mailbox = new Mailbox<>(1);
+        Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
         MemberRequests requests = new MemberRequests(
                 new Membership(SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, mailbox),
                 new Replaced(mailbox, false, Optional.of(new Configuration(Set.of(SELF), Set.of(other), true))),
@@ -88,6 +90,21 @@ class MemberRequestsTest {
         assertRefused(Cause.INVALID, "server 3 has lost its data", requests.found(code));
     }
 
+    @Test
+    void aHandoverGoesOnAfterAServerThatCannotLead() {
+        MemberRequests requests = firstOfThree();
+        Mailbox<Input> mailbox = requests.replica().mailbox();
+        List<Input> asked = new ArrayList<>();
+        mailbox.onWake(() -> {
+            mailbox.drain(asked, 1);
+            ((Input.Transfer) asked.get(asked.size() - 1)).reply().accept(new Reply.Refused("no voter"));
+        });
+
+        new Handover(requests.replica(), requests).toOneOf(List.of(TWO, THREE));
+
+        assertEquals(2, asked.size());
+    }
+
     private static void assertRefused(Cause cause, String why, Response response) {
         Response.Refused refused = assertInstanceOf(Response.Refused.class, response);
         assertEquals(cause, refused.cause());
@@ -97,7 +114,7 @@ class MemberRequestsTest {
     /** A leader. The two others are connected, but have not said that they take part. */
     private static MemberRequests firstOfThree() {
         Roster roster = Roster.founded(Map.of(SELF, "a:1", TWO, "b:1", THREE, "c:1"), id -> Long.parseLong(id.name()));
-        Mailbox<Input> mailbox = new Mailbox<>(1);
+        Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
         return new MemberRequests(
                 new Membership(SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, mailbox),
                 new Replaced(mailbox, false, Optional.of(new Configuration(roster.founders(), Set.of(), true))),

@@ -7,11 +7,22 @@ import java.util.function.Consumer;
 
 /** An input of a replica. The replica thread calls each reply callback once; the callback must not block. */
 public sealed interface Input {
+
+    /** What it counts in the {@link Mailbox}. The client ports limit their own requests. */
+    default int bytes() {
+        return 0;
+    }
+
     /**
      * A message from another server, as it was given to {@link Replica.Network#send}. Its first byte is the
      * {@link Service.Kind}.
      */
-    record Received(NodeId from, ByteBuffer payload) implements Input {}
+    record Received(NodeId from, ByteBuffer payload) implements Input {
+        @Override
+        public int bytes() {
+            return payload.capacity();
+        }
+    }
 
     /**
      * A command for the log. It is lost if this replica does not lead, or stops leading; it is safe to submit it again.

@@ -3,7 +3,9 @@ package dev.quorate.server.replica;
 import java.util.Collection;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToIntFunction;
 
 /**
  * A bounded queue of inputs for a replica. Any thread may add an item. One thread takes everything that is waiting, so
@@ -12,10 +14,18 @@ import java.util.concurrent.locks.LockSupport;
  * @param <T> the type of the items
  */
 public final class Mailbox<T> {
+    /** While this many bytes wait, only small items are taken in. Each thread that adds may exceed it by one item. */
+    static final long MAX_BYTES = 64 << 20;
+
+    /** Votes and acknowledgements are smaller than this, so long commands cannot crowd them out. */
+    private static final int SMALL_BYTES = 1024;
+
     private final int capacity;
+    private final ToIntFunction<? super T> bytesOf;
     private final Parking parking;
     private final ConcurrentLinkedQueue<T> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger size = new AtomicInteger();
+    private final AtomicLong bytes = new AtomicLong();
 
     /** The thread that is waiting for an item, or is about to. */
     private volatile Thread waiting;
@@ -28,14 +38,16 @@ public final class Mailbox<T> {
      * Creates an empty mailbox.
      *
      * @param capacity maximum number of items
+     * @param bytesOf the memory that an item holds, unless its sender limits that
      */
-    public Mailbox(int capacity) {
-        this(capacity, new Parking() {});
+    public Mailbox(int capacity, ToIntFunction<? super T> bytesOf) {
+        this(capacity, bytesOf, new Parking() {});
     }
 
     /** A mailbox that blocks and wakes threads in another way, for tests. */
-    public Mailbox(int capacity, Parking parking) {
+    public Mailbox(int capacity, ToIntFunction<? super T> bytesOf, Parking parking) {
         this.capacity = capacity;
+        this.bytesOf = bytesOf;
         this.parking = parking;
     }
 
@@ -52,6 +64,10 @@ public final class Mailbox<T> {
 
     /** Adds an item. Returns false if the mailbox is full. */
     public boolean offer(T item) {
+        int itsBytes = bytesOf.applyAsInt(item);
+        if (itsBytes > SMALL_BYTES && bytes.get() >= MAX_BYTES) {
+            return false;
+        }
         // Reserve a place before adding. The size never exceeds the capacity, so a refused item cannot block others.
         int before;
         do {
@@ -60,6 +76,7 @@ public final class Mailbox<T> {
                 return false;
             }
         } while (!size.compareAndSet(before, before + 1));
+        bytes.addAndGet(itsBytes);
         queue.add(item);
         wakeIfWaiting(waiting);
         return true;
@@ -72,6 +89,7 @@ public final class Mailbox<T> {
             into.add(item);
             // Free each place at once, so that others can add items meanwhile.
             size.decrementAndGet();
+            bytes.addAndGet(-bytesOf.applyAsInt(item));
         }
     }
 

@@ -99,7 +99,7 @@ public final class Replica<S, E, M> implements Turns {
 
         /** Creates a mailbox with room for the inputs of several turns. */
         public Mailbox<Input> mailbox() {
-            return new Mailbox<>(2 * waiting + turn);
+            return new Mailbox<>(2 * waiting + turn, Input::bytes);
         }
 
         /** Options without a limit on the state. */
@@ -264,7 +264,10 @@ public final class Replica<S, E, M> implements Turns {
             started = true;
             driver.start();
         }
-        mailbox.drain(inbox, options.turn() - inbox.size());
+        // With a slow disk, what earlier turns have left over would grow without a limit.
+        if (inbox.stream().mapToLong(Input::bytes).sum() < Options.DEFAULT.turnBytes()) {
+            mailbox.drain(inbox, options.turn() - inbox.size());
+        }
         if (full && now - fullAt >= FULL_MICROS) {
             lookForSpace(now);
         }

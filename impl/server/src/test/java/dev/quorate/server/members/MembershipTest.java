@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.peers.Introduction;
 import dev.quorate.server.peers.Refusal;
+import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.Service;
 import dev.quorate.server.wire.Decoder;
@@ -37,7 +38,7 @@ class MembershipTest {
     private final ServerConnections silent = (ServerConnections) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {ServerConnections.class}, (proxy, method, arguments) -> null);
     private final Membership one =
-            new Membership(ONE, FOUNDED, Optional.of(FOUNDED), silent, roster -> {}, new Mailbox<>(10));
+            new Membership(ONE, FOUNDED, Optional.of(FOUNDED), silent, roster -> {}, new Mailbox<>(10, Input::bytes));
 
     @Test
     void aServerThatAnotherOneHasAdmittedIsNoApplicantAnyMore() {
@@ -107,7 +108,8 @@ class MembershipTest {
     @Test
     void aFounderThatOnlySomeMembersAcceptSaysWhatHelps() {
         Roster own = new Roster(FOUNDED.founders(), Map.of(THREE, new Member(0, 3, "c:1", 0)));
-        Membership three = new Membership(THREE, own, Optional.empty(), silent, roster -> {}, new Mailbox<>(10));
+        Membership three =
+                new Membership(THREE, own, Optional.empty(), silent, roster -> {}, new Mailbox<>(10, Input::bytes));
         three.refused(TWO, new Refusal(Refusal.Reason.FOLDER, Refusals.otherData(THREE)));
         hear(three, new Notice(ONE, FOUNDED, 1, false, false));
         assertTrue(three.trouble().contains("empty its data folder once more"), three.trouble());

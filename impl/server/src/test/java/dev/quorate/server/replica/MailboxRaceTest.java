@@ -35,7 +35,7 @@ class MailboxRaceTest {
     /** A mailbox that never gets full. */
     @Param(name = "item", gen = IntGen.class, conf = "1:3")
     public static class WithRoom {
-        private final Mailbox<Integer> mailbox = new Mailbox<>(100);
+        private final Mailbox<Integer> mailbox = new Mailbox<>(100, item -> 0);
 
         @Operation
         public boolean offer(@Param(name = "item") int item) {
@@ -131,7 +131,7 @@ class MailboxRaceTest {
     @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = NEWER)
     void aMailboxNeverExceedsItsCapacity() {
         Lincheck.runConcurrentTest(200, () -> {
-            Mailbox<Integer> mailbox = new Mailbox<>(1);
+            Mailbox<Integer> mailbox = new Mailbox<>(1, item -> 0);
             fillsTheLastPlace(() -> mailbox.offer(1));
         });
     }
@@ -189,7 +189,7 @@ class MailboxRaceTest {
     }
 
     private static final class Sound implements Box {
-        private final Mailbox<Integer> mailbox = new Mailbox<>(2, new Monitor());
+        private final Mailbox<Integer> mailbox = new Mailbox<>(2, item -> 0, new Monitor());
 
         @Override
         public void offer(int item) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request.DeleteRange;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,26 @@ class SlowLinksTest {
                 }
             }
             assertTrue(logLength(cluster) < 50);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void messagesDoNotPileUpBeforeAHangingDisk(TestAdapters engines) {
+        try (Replicas cluster = new Replicas(engines, Replica.Options.DEFAULT, 1)) {
+            cluster.pass(5 * SECOND);
+            NodeId hanging =
+                    TestAdapters.NODES.get(TestAdapters.NODES.indexOf(cluster.id(cluster.leader())) == 0 ? 1 : 0);
+            cluster.pause(hanging);
+            for (int i = 0; i < 70; i++) {
+                cluster.apply(cluster.put("k", "x".repeat(1 << 20)));
+            }
+            List<Input> waiting = new ArrayList<>();
+            cluster.at(hanging).replica.mailbox().drain(waiting, Integer.MAX_VALUE);
+            assertTrue(waiting.stream().mapToLong(Input::bytes).sum() < Mailbox.MAX_BYTES + (2 << 20));
+            cluster.resume(hanging);
+            cluster.apply(cluster.put("last", "x"));
+            assertTrue(cluster.until(() -> cluster.at(hanging).value("last").isPresent(), 20 * SECOND));
         }
     }
 

@@ -53,7 +53,7 @@ public final class MailboxRaces {
     }
 
     private static void handOver() {
-        Mailbox<Integer> mailbox = new Mailbox<>(2, new Monitor());
+        Mailbox<Integer> mailbox = new Mailbox<>(2, item -> 0, new Monitor());
         Thread one = new Thread(() -> mailbox.offer(1));
         Thread other = new Thread(() -> mailbox.offer(2));
         one.start();
