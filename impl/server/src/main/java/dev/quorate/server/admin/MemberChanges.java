@@ -4,6 +4,7 @@ import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Request.MemberStep;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.admin.Response.MemberStatus;
+import dev.quorate.server.members.Membership;
 import dev.quorate.server.replica.Configuration.Role;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,6 +22,9 @@ import java.util.function.Function;
 public final class MemberChanges {
     private static final long LOOK_MILLIS = 100;
     private static final String LEAVING = "removing it from the quorum";
+
+    /** After this time, no server believes any more that a silent one takes part. */
+    private static final long MISSED_MILLIS = (Membership.SILENT_MICROS + Membership.NOTICE_MICROS) / 1000;
 
     /** The cluster, as an operator reaches it. */
     public interface Cluster {
@@ -70,6 +74,12 @@ public final class MemberChanges {
     /** Lets a member take part again that runs with an empty data folder, because it has lost its disk. */
     public void replace(NodeId id) {
         MemberStatus member = find(id);
+        if (member.role() == Role.VOTER && member.condition() == Condition.CONNECTED) {
+            // Either all is done, or the leader has not missed the old process yet.
+            progress.accept("making sure that it takes part with its present data folder");
+            client.pause(MISSED_MILLIS);
+            member = find(id);
+        }
         if (member.role() == Role.VOTER && member.condition() == Condition.AWAY) {
             throw new IllegalArgumentException(
                     "server " + id + " is not connected; start it with an empty data folder first");

@@ -33,11 +33,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class Membership implements Service, Transport.Handler {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
-    private static final long NOTICE_MICROS = 1_000_000;
+    public static final long NOTICE_MICROS = 1_000_000;
     private static final int MAX_APPLICANTS = 100;
 
     /** A server without a notice for this long takes no turns. Its disk may hang, while its connections stay open. */
-    private static final long SILENT_MICROS = 3 * NOTICE_MICROS;
+    public static final long SILENT_MICROS = 3 * NOTICE_MICROS;
 
     private final NodeId self;
     private final Founding founding;
