@@ -90,6 +90,9 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private long askAt = Long.MIN_VALUE;
     private long lookedAt;
 
+    /** Whether the last look followed a pause. */
+    private boolean wasAway;
+
     /** When the keeper has changed, or this leader has come back from a pause. */
     private long timedSince;
 
@@ -317,6 +320,12 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
                 || (keeps && chores.isUrgent(machine.state()))) {
             List<C> due = keeps ? chores.due(machine.state(), millis.getAsLong()) : List.of();
             long pause = now - lookedAt > AWAY ? now - lookedAt : 0;
+            if (pause > 0 && wasAway && keeps) {
+                // Every turn may take this long. If all that time were pauses, no session would ever end.
+                step(new Event.Look(self, now, view, pause - AWAY, List.of()));
+                pause = 0;
+            }
+            wasAway = keeps && now - lookedAt > AWAY;
             if (pause > 0 || !lookedFor.equals(Optional.of(view.keeper()))) {
                 timedSince = now;
                 checkpointAt = now + LOOK;

@@ -237,6 +237,26 @@ class TreeTest {
 
     @ParameterizedTest
     @EnumSource
+    void aSessionEndsAlthoughEveryTurnOfTheLeaderIsLikeAPause(TestAdapters engines) {
+        try (Replicas cluster = cluster(engines)) {
+            Running leader = cluster.leader();
+            Port port = new Port(cluster, leader);
+            Client silent = new Client(port);
+            silent.create("/silent", CreateMode.EPHEMERAL);
+            silent.finish();
+            cluster.pass(Replicas.SECOND);
+            for (int turn = 0; turn < 8; turn++) {
+                cluster.jump(cluster.id(leader), 1_100_000);
+                cluster.resume(cluster.id(leader));
+                cluster.pass(1);
+            }
+            cluster.pass(Replicas.SECOND);
+            assertFalse(Reads.exists(leader.service.machine().state(), "/silent", List.of()) instanceof Answer.Exists);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aClientThatIsCutOffContinuesAtAnotherServer(TestAdapters engines) {
         try (Replicas cluster = cluster(engines)) {
             NodeId leader = cluster.id(cluster.leader());
