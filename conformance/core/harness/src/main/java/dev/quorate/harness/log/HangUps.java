@@ -21,6 +21,9 @@ import java.util.Set;
  * which messages these are. After the close, it may still receive a message that was sent earlier, and its own earlier
  * messages may still arrive. To match the spec, a merged log must contain the steps in this order: a message that is
  * received was sent after the receiver's last close, and is received before the sender's next one.
+ *
+ * <p>No such order exists if the receiver has heard from a third node, in between, of a step after the close. The logs
+ * are then refused, although the protocol is right: the spec has no half-closed connections.
  */
 final class HangUps {
     /** For specs without connections. */
