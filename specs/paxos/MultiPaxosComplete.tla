@@ -556,19 +556,17 @@ HandleCommitReply(m) ==
                 THEN Confirm(n, [s EXCEPT !.reading.acked[m.from] = Max(@, Answered(s, m))])
                 ELSE s, {})
 
-\* A leader sends chosen slots to a follower that is missing them: its snapshot if necessary, and
-\* the first slots after it as proposals of its own ballot. Safe because every proposal in a higher
+\* A leader sends chosen slots to a follower that is missing them: its snapshot if necessary, or
+\* else the first slots as proposals of its own ballot. Safe because every proposal in a higher
 \* ballot than the one in which a command was chosen has the same command. See ChosenStays.
 HandleCatchUp(m) ==
     LET n == m.to
         s == nodes[n]
         counts == m.ballot = s.ballot /\ s.role = "Leader"
-        snapshots == IF m.firstOpenSlot > s.snapshot.lastIndex THEN {}
-                     ELSE {InstallSnapshot(n, m.from, s.ballot, s.snapshot)}
-        first == Max(m.firstOpenSlot, s.snapshot.lastIndex + 1)
-    IN  Step(n, s, IF counts
-                   THEN snapshots \cup {AskToAccept(n, s, m.from, i) : i \in first..Min(s.commitIndex, first + Window - 1)}
-                   ELSE {})
+        first == m.firstOpenSlot
+        answer == IF first <= s.snapshot.lastIndex THEN {InstallSnapshot(n, m.from, s.ballot, s.snapshot)}
+                  ELSE {AskToAccept(n, s, m.from, i) : i \in first..Min(s.commitIndex, first + Window - 1)}
+    IN  Step(n, s, IF counts THEN answer ELSE {})
 
 \* A node that needs compacted slots installs a snapshot. A candidate then gives up its ballot,
 \* because it has asked for slots that no longer exist. Safe because a snapshot covers only chosen

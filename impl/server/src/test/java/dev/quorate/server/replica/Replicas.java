@@ -38,9 +38,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** Runs three replicas in one thread, with a simulated clock and network. Each message takes 0.2 ms. */
+/** Runs three replicas in one thread, with a simulated clock and network. At first, a message takes 0.2 ms. */
 final class Replicas implements AutoCloseable {
-    private static final long DELAY = 200;
+
     static final long SECOND = 1_000_000;
 
     private final TestAdapters engines;
@@ -59,11 +59,13 @@ final class Replicas implements AutoCloseable {
     private final Map<List<NodeId>, Long> busyUntil = new HashMap<>();
 
     private long bytesPerSecond = Long.MAX_VALUE;
+    private long delay = 200;
 
     private final Set<Set<NodeId>> cut = new HashSet<>();
     private final Set<NodeId> paused = new HashSet<>();
     private long now;
     private int sent;
+    private long sentBytes;
     private int longest;
     private long longestTurn;
     private long inTasks;
@@ -225,6 +227,10 @@ final class Replicas implements AutoCloseable {
         return sent;
     }
 
+    long sentBytes() {
+        return sentBytes;
+    }
+
     /** The length of the longest message that a replica has sent. */
     int longest() {
         return longest;
@@ -282,6 +288,11 @@ final class Replicas implements AutoCloseable {
         this.bytesPerSecond = bytesPerSecond;
     }
 
+    /** Lets each message take longer from now on. */
+    void delayLinks(long micros) {
+        delay += micros;
+    }
+
     /** Cuts a replica off from all others. */
     void isolate(NodeId id) {
         TestAdapters.NODES.forEach(other -> cut.add(Set.copyOf(List.of(id, other))));
@@ -301,12 +312,13 @@ final class Replicas implements AutoCloseable {
 
     private void send(NodeId from, NodeId to, byte[] payload) {
         sent++;
+        sentBytes += payload.length;
         longest = Math.max(longest, payload.length);
         if (running.containsKey(to) && !cut.contains(Set.copyOf(List.of(from, to)))) {
             long start = Math.max(now, busyUntil.getOrDefault(List.of(from, to), now));
             long end = start + payload.length * SECOND / bytesPerSecond;
             busyUntil.put(List.of(from, to), end);
-            underWay.add(new Packet(sent, end + DELAY, from, to, ByteBuffer.wrap(payload)));
+            underWay.add(new Packet(sent, end + delay, from, to, ByteBuffer.wrap(payload)));
         }
     }
 
@@ -317,7 +329,7 @@ final class Replicas implements AutoCloseable {
             if (now >= end) {
                 return false;
             }
-            advance();
+            advance(Long.MAX_VALUE);
         }
         return true;
     }
@@ -326,8 +338,15 @@ final class Replicas implements AutoCloseable {
         until(() -> false, micros);
     }
 
-    /** Advances the time to the next event. */
-    private void advance() {
+    /** Unlike {@link #pass}, does not go on to the next event. */
+    void passExactly(long micros) {
+        for (long end = now + micros; now < end; ) {
+            advance(end);
+        }
+    }
+
+    /** Advances the time to the next event, but not beyond a limit. */
+    private void advance(long limit) {
         List<Running> active = running.values().stream()
                 .filter(one -> !paused.contains(one.id))
                 .toList();
@@ -335,7 +354,7 @@ final class Replicas implements AutoCloseable {
         if (!underWay.isEmpty()) {
             next = Math.min(next, underWay.peek().arrival());
         }
-        now = Math.max(now + 1, next);
+        now = Math.max(now + 1, Math.min(limit, next));
         while (!underWay.isEmpty() && underWay.peek().arrival() <= now) {
             Packet packet = underWay.poll();
             Running to = running.get(packet.to());

@@ -552,19 +552,22 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
     }
 
     /**
-     * A leader sends chosen slots to a follower that is missing them: its snapshot if necessary, and the slots after it
+     * A leader sends chosen slots to a follower that is missing them: its snapshot if necessary, or else the slots
      * as proposals of its own ballot.
+     *
+     * <p>Suppose that the next slots came with the snapshot. A server fetches a snapshot in pieces, and ignores those slots
+     * meanwhile. If they are long, the pieces wait behind them until the follower gives up and asks again.
      */
     private Step<Node, Message> handleCatchUp(NodeId n, Node s, CatchUp m) {
         boolean counts = m.ballot() == s.ballot() && s.role() == LEADER;
         if (!counts) {
             return Step.to(s);
         }
-        Set<Message> chosen = new LinkedHashSet<>();
-        if (m.firstOpenSlot() <= s.snapshot().lastIndex()) {
-            chosen.add(new InstallSnapshot(n, m.from(), s.ballot(), s.snapshot()));
+        long first = m.firstOpenSlot();
+        if (first <= s.snapshot().lastIndex()) {
+            return Step.sending(s, new InstallSnapshot(n, m.from(), s.ballot(), s.snapshot()));
         }
-        long first = Math.max(m.firstOpenSlot(), s.snapshot().lastIndex() + 1);
+        Set<Message> chosen = new LinkedHashSet<>();
         for (long i = first; i <= Math.min(s.commitIndex(), first + window - 1); i++) {
             chosen.add(askToAccept(n, s, m.from(), i));
         }

@@ -38,6 +38,23 @@ final class MultiPaxosFlowControl {
         long fullAt;
 
         long next = Long.MAX_VALUE;
+
+        /** Whether it lacks chosen slots that are not even in flight. */
+        boolean isFarBehind;
+
+        /** The leader's round of reads when it last sent chosen slots. */
+        long sentInRound;
+
+        /** The last round that it has answered. */
+        long answeredRound;
+
+        /**
+         * Whether it has got a heartbeat that was sent after all slots. Suppose that only time counted. The heartbeats in a long
+         * queue would each cause a request and another copy, and the copies would keep the queue long.
+         */
+        boolean hasHeardAll() {
+            return answeredRound > sentInRound;
+        }
     }
 
     private final int window;
@@ -65,7 +82,8 @@ final class MultiPaxosFlowControl {
     boolean takes(CatchUp request, long now) {
         Follower f = followers.computeIfAbsent(request.from(), p -> new Follower());
         long slot = request.firstOpenSlot();
-        if (fetching.contains(request.from()) || (slot == f.asked && now - f.askedAt < patience)) {
+        if (fetching.contains(request.from())
+                || (slot == f.asked && (now - f.askedAt < patience || !f.hasHeardAll()))) {
             return false;
         }
         boolean isInFlight = f.mode != Mode.PROBING && slot > f.asked && slot < f.next;
@@ -78,10 +96,37 @@ final class MultiPaxosFlowControl {
     void answered(CatchUp request, Node leader) {
         Follower f = followers.get(request.from());
         if (f != null && request.ballot() == leader.ballot()) {
-            f.mode = f.asked >= f.next ? Mode.SENDING_AHEAD : Mode.PROBING;
+            boolean getsAll = f.asked > leader.snapshot().lastIndex() && f.asked + window > leader.commitIndex();
+            // The proposals that it was spared must follow, or it would have another hole.
+            f.mode = f.asked >= f.next || (getsAll && f.isFarBehind) ? Mode.SENDING_AHEAD : Mode.PROBING;
             f.fullAt = 0;
+            f.sentInRound = leader.reading().round();
             f.next = Math.min(f.asked + window, leader.commitIndex() + 1);
+            f.isFarBehind = !getsAll;
         }
+    }
+
+    void heard(Message.CommitReply reply) {
+        if (followers.containsKey(reply.from())) {
+            followers.get(reply.from()).answeredRound = reply.round();
+        }
+    }
+
+    /** Node p has accepted an open slot. So a request for much earlier ones was an old message. */
+    void keepsUp(NodeId p) {
+        if (followers.containsKey(p)) {
+            followers.get(p).isFarBehind = false;
+        }
+    }
+
+    /**
+     * Whether a proposal is worth sending to p. Suppose that a node far behind got each new one. It would ignore them, and ask
+     * for them later. So it could never catch up while clients fill half of its link.
+     *
+     * @param isRepeated whether the other nodes did not get it chosen. Then it is worth a try
+     */
+    boolean canUse(NodeId p, boolean isRepeated) {
+        return !fetching.contains(p) && (isRepeated || !followers.containsKey(p) || !followers.get(p).isFarBehind);
     }
 
     /**
@@ -98,6 +143,7 @@ final class MultiPaxosFlowControl {
             }
             long last = lastInFlight(leader, f.asked);
             f.fullAt = f.asked;
+            f.sentInRound = leader.reading().round();
             for (int sent = 0; f.next <= last; sent++) {
                 // A follower accepts only one window of slots before it learns that they are chosen.
                 if (sent % window == 0) {
@@ -108,6 +154,7 @@ final class MultiPaxosFlowControl {
             if (f.next > leader.commitIndex()) {
                 // The open slots were proposed when they were beyond its window.
                 f.mode = Mode.ALL_SENT;
+                f.isFarBehind = false;
                 events.add(new Event.SendCommit(n, p));
                 for (long slot = f.next; slot <= proposed; slot++) {
                     if (!leader.acksOf(slot).contains(p)) {

@@ -38,6 +38,12 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     /** The speed of the slowest link that the timers allow for, in bytes per microsecond, which is MB/s. */
     private static final int SLOWEST_LINK = 4;
 
+    /** If elections fail again and again, they allow for a link that is up to this many times slower. */
+    private static final int MAX_BACKOFF = 8;
+
+    /** A proposal is repeated only after this many times its time on that link. Loss is rarer than a queue. */
+    private static final int REPEAT_MARGIN = 4;
+
     private final Set<NodeId> nodes;
     private final int window;
     private final MultiPaxosFlowControl flow;
@@ -58,6 +64,9 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
 
     /** For how many microseconds nothing up to the first open slot was accepted or repeated, counted in heartbeats. */
     private long silence;
+
+    /** How many ballots this node has joined since it has last known a leader. */
+    private int ballotsWithoutLeader;
 
     /** The timers of a server, with the same times as Raft's. */
     public MultiPaxosTiming(MultiPaxosComplete paxos) {
@@ -91,6 +100,11 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
 
     @Override
     public void stepped(Node before, Event event, Node after, Timers timers) {
+        if (after.role() == LEADER || (event instanceof Event.Receive receive && receive.message() instanceof Commit)) {
+            ballotsWithoutLeader = 0;
+        } else if (after.ballot() > before.ballot()) {
+            ballotsWithoutLeader++;
+        }
         if (after.role() == LEADER) {
             leads(before, event, after, timers);
         } else {
@@ -119,8 +133,15 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
                 && receive.message() instanceof Message.Accepted accepted
                 && accepted.ballot() == after.ballot()) {
             accepting.add(accepted.from());
+            if (accepted.slot() > before.commitIndex()) {
+                flow.keepsUp(accepted.from());
+            }
             // An answer for a later slot suggests that the first open one was lost.
             silence = accepted.slot() <= before.commitIndex() + 1 ? 0 : silence;
+        } else if (event instanceof Event.Receive receive
+                && receive.message() instanceof Message.CommitReply reply
+                && reply.ballot() == after.ballot()) {
+            flow.heard(reply);
         }
     }
 
@@ -136,7 +157,10 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
                 || (before.role() != CANDIDATE && after.role() == CANDIDATE)
                 || hasHope(event, after)) {
             // Suppose that a promise reports megabytes. Without this time, each candidate gives up before it arrives.
-            long promise = after.ballot() > before.ballot() ? timeToSend(after, firstReported(event, after)) : 0;
+            // The time grows, because the link may be slower than expected, and still carry earlier promises.
+            long promise = after.ballot() > before.ballot()
+                    ? Math.min(ballotsWithoutLeader, MAX_BACKOFF) * timeToSend(after, firstReported(event, after))
+                    : 0;
             timers.start(
                     ELECTION, Math.max(electionTimeout, promise), Math.max(electionTimeout, promise) + electionTimeout);
         }
@@ -229,7 +253,8 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
                 sendCommits(node, events);
                 silence += heartbeatInterval;
                 // Long commands may still be on their way. Their copies would only keep the next ones waiting.
-                if (silence >= Math.min(electionTimeout, timeToSend(state, state.commitIndex() + 1))) {
+                if (silence
+                        >= Math.min(2 * electionTimeout, REPEAT_MARGIN * timeToSend(state, state.commitIndex() + 1))) {
                     propose(node, state, state.commitIndex() + 1, proposedBefore, events);
                     silence = 0;
                 }
@@ -262,7 +287,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     private void propose(NodeId node, Node state, long from, long to, List<Event> events) {
         for (long slot = from; slot <= Math.min(to, state.lastSlot()); slot++) {
             for (NodeId p : nodes) {
-                if (!state.acksOf(slot).contains(p)) {
+                if (!state.acksOf(slot).contains(p) && flow.canUse(p, slot <= proposed)) {
                     events.add(new Event.SendAccept(node, p, slot));
                 }
             }
