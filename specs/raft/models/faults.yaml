@@ -1004,4 +1004,4 @@ raft-complete/old-transfer:
   like: pairs-late
   with: HandleTimeoutNow <- OldTransfer  CHECK_DEADLOCK FALSE  PROPERTY TransfersStayInTerm
   violates: TransfersStayInTerm
-  distinct: 8699
+  distinct: 8666

@@ -570,10 +570,13 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
 
     /**
      * Whether p may become a voter. As long as it lacks much of the log, the leader might need its vote for a quorum, and
-     * commit nothing (thesis, section 4.2.1).
+     * commit nothing (thesis, section 4.2.1). A few entries may be long, and a snapshot has any size.
      */
     private boolean hasCaughtUp(Node s, NodeId p) {
-        return s.log().lastIndex() - s.leading().matchIndex().getOrDefault(p, 0L) <= window;
+        long matched = s.leading().matchIndex().getOrDefault(p, 0L);
+        return s.log().lastIndex() - matched <= window
+                && matched >= s.log().snapshot().lastIndex()
+                && !bytes.isFull(s.log(), matched, s.log().lastIndex() + 1);
     }
 
     /** An administrator asks leader n to make p a voter or a learner, or to remove it. This ends all leases. */

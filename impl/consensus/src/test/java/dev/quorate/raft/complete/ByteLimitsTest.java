@@ -33,4 +33,21 @@ class ByteLimitsTest {
         // The first batch also has the change of the membership.
         assertEquals(List.of(3, 2, 2, 2, 2, 2, 2, 2, 0, 0), batches);
     }
+
+    @Test
+    void anEmptyNodeBecomesNoVoterIfAShortLogStandsForManyBytes() {
+        NodeId leader = new NodeId("n1");
+        RaftComplete raft = new RaftComplete(Set.of(leader), 32, 1024);
+        Node first = raft.step(raft.initial(leader), new Event.Timeout(leader)).state();
+        Event add = new Event.ChangeMembership(leader, new NodeId("n2"), Configuration.Membership.VOTER);
+        assertEquals(
+                first.log().lastIndex() + 1, raft.step(first, add).state().log().lastIndex());
+
+        for (Event growth : List.of(
+                new Event.Compact(leader, 1), new Event.ClientRequest(leader, new Command("x".repeat(8 << 20))))) {
+            Node grown = raft.step(first, growth).state();
+            assertEquals(
+                    grown.log().lastIndex(), raft.step(grown, add).state().log().lastIndex());
+        }
+    }
 }
