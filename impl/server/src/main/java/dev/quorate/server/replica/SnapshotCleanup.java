@@ -3,6 +3,7 @@ package dev.quorate.server.replica;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -41,7 +42,10 @@ final class SnapshotCleanup {
         }
         if (due && deleting.isIdle()) {
             due = false;
-            snapshots.keep(needed.get());
+            Set<Command> kept = new HashSet<>(needed.get());
+            // If a synchronization of Zab has broken off, the next one needs the same snapshot.
+            snapshots.newest().ifPresent(kept::add);
+            snapshots.keep(kept);
             deleting.start(() -> {
                 snapshots.deleteRemoved();
                 return true;

@@ -156,6 +156,13 @@ public final class SnapshotStore {
         }
     }
 
+    /** The snapshot that covers the most. */
+    Optional<Command> newest() {
+        return present.stream()
+                .max(Comparator.comparingLong(
+                        one -> SnapshotReference.parse(List.of(one)).applied()));
+    }
+
     /** Removes all snapshots except these. Their files stay until {@link #deleteRemoved}. */
     public void keep(Collection<Command> references) {
         present.retainAll(references);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.core.NodeId;
 import dev.quorate.etcd.Request.Put;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.StateMachine;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +63,21 @@ class SnapshotStoreTest {
         SnapshotStore again = open(data);
         assertTrue(again.has(List.of(snapshot.command())));
         assertEquals(contents, again.read(machine, snapshot));
+    }
+
+    @Test
+    void aCleanupKeepsTheNewestSnapshotEvenIfNothingRefersToIt() {
+        SnapshotStore store = open(data);
+        SnapshotFile<State> newer =
+                new SnapshotFile<>(new SnapshotFile.Header(2 * COMMANDS, machine.summary(state)), state);
+        store.write(machine, contents);
+        store.write(machine, newer);
+        SnapshotCleanup cleanup =
+                new SnapshotCleanup(new NodeId("1"), store, new BackgroundTask<>(Runnable::run, () -> {}));
+        cleanup.checkpointed();
+        cleanup.turn(Set::of);
+        assertFalse(open(data).has(List.of(snapshot.command())));
+        assertTrue(open(data).has(List.of(newer.header().reference().command())));
     }
 
     @Test
