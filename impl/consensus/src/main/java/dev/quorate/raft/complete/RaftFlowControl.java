@@ -96,6 +96,14 @@ final class RaftFlowControl {
         return leader.leading().nextIndex().getOrDefault(p, Long.MAX_VALUE);
     }
 
+    /**
+     * Whether p's last answer was a refusal. Suppose that each round of reads went to p all the same. Each of the many refusals
+     * on their way would let the next round carry the same batch again.
+     */
+    boolean refuses(NodeId n, NodeId p) {
+        return searches(n).containsKey(p);
+    }
+
     /** Whether leader n has a probe for member p, or entries within the window. */
     boolean hasMore(NodeId n, Node leader, NodeId p) {
         Search search = searches(n).get(p);

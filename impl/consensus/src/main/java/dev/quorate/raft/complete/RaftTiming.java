@@ -26,6 +26,9 @@ public final class RaftTiming implements Timing<Node, Event> {
     private static final int CHECK_QUORUM = 3;
     private static final int TRANSFER = 4;
 
+    /** Expires when a round of reads has begun. */
+    private static final int READ = 5;
+
     private final RaftFlowControl flow;
     private final boolean isAlone;
     private final long electionMin;
@@ -60,7 +63,7 @@ public final class RaftTiming implements Timing<Node, Event> {
 
     @Override
     public int timers() {
-        return 5;
+        return 6;
     }
 
     @Override
@@ -81,7 +84,7 @@ public final class RaftTiming implements Timing<Node, Event> {
             flow.stepped(before, event, after);
             leads(event, after, timers);
         } else if (led) {
-            for (int timer = HEARTBEAT; timer <= TRANSFER; timer++) {
+            for (int timer = HEARTBEAT; timer <= READ; timer++) {
                 timers.stop(timer);
             }
             timers.start(ELECTION, electionMin, electionMax);
@@ -96,7 +99,7 @@ public final class RaftTiming implements Timing<Node, Event> {
      */
     private void leads(Event event, Node after, Timers timers) {
         if (event instanceof Event.ReadIndex) {
-            timers.start(HEARTBEAT, 0, 0);
+            timers.start(READ, 0, 0);
         } else if (event instanceof Event.ClientRequest || event instanceof Event.ChangeMembership) {
             timers.start(SEND, 0, 0);
         } else if (event instanceof Event.Receive
@@ -140,6 +143,7 @@ public final class RaftTiming implements Timing<Node, Event> {
             case ELECTION -> List.of(new Event.Timeout(node));
             case HEARTBEAT -> send(node, state, p -> true);
             case SEND -> send(node, state, p -> flow.maySend(node, state, p));
+            case READ -> send(node, state, p -> !flow.refuses(node, p));
             case CHECK_QUORUM -> List.of(new Event.CheckQuorum(node));
             case TRANSFER -> List.of(new Event.AbortTransfer(node));
             default -> throw new IllegalArgumentException("no timer " + timer);
