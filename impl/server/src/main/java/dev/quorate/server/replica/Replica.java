@@ -156,6 +156,9 @@ public final class Replica<S, E, M> implements Turns {
     /** When the disk was last found to be full. */
     private long fullAt;
 
+    /** What was applied when the disk last refused a snapshot. Until that grows, nobody can count on this replica. */
+    private long stuckAt = -1;
+
     /** The index of the last snapshot for which a checkpoint was started. */
     private long checkpointed;
 
@@ -270,6 +273,11 @@ public final class Replica<S, E, M> implements Turns {
         }
         if (full && now - fullAt >= FULL_MICROS) {
             lookForSpace(now);
+        }
+        if (transfers.hasFailed()) {
+            // Its refusals would keep a leader in office that can commit nothing.
+            stuckAt = machine.applied();
+            takeBack("no space for a snapshot");
         }
         try {
             compact();
@@ -499,13 +507,15 @@ public final class Replica<S, E, M> implements Turns {
         }
         status = now;
         configuration = adapter.features().configuration(state);
-        impaired = full || driver.status().recovering();
+        impaired = full || stuckAt == machine.applied() || driver.status().recovering();
     }
 
     private List<String> alarms() {
         List<String> all = new ArrayList<>();
         if (full) {
             all.add("the disk is full, so all commands fail");
+        } else if (stuckAt == machine.applied()) {
+            all.add("the disk had no space for the snapshot that it needs");
         }
         if (configuration.filter(now -> !now.contains(self)).isPresent()) {
             all.add("it is no member, as far as its log goes; see `quorate admin list`");

@@ -78,6 +78,7 @@ final class SnapshotTransfers implements Service {
     private long otherSince = Long.MAX_VALUE;
 
     private boolean progressed;
+    private boolean failed;
 
     // For the snapshots that others need.
     private final BackgroundTask<List<Answer>> reading;
@@ -308,6 +309,13 @@ final class SnapshotTransfers implements Service {
         return has;
     }
 
+    /** Whether the disk has refused a snapshot since the last call. */
+    boolean hasFailed() {
+        boolean has = failed;
+        failed = false;
+        return has;
+    }
+
     private void end() {
         fetch.ifPresent(one -> abandoned = Optional.of(one.receipt));
         fetch = Optional.empty();
@@ -329,6 +337,8 @@ final class SnapshotTransfers implements Service {
         } catch (DiskException | DiskFullException | UncheckedIOException e) {
             LOG.warn("{}: could not save a snapshot from another server, will try again: {}", self, e.getMessage());
             pausedUntil = now + PAUSE;
+            // A damaged copy may be the fault of its sender.
+            failed = !(e instanceof DiskException);
             end();
         }
         if (fetch.isPresent() && !fetch.get().stalled && saving.isIdle() && now - fetch.get().lastNews > GIVE_UP) {

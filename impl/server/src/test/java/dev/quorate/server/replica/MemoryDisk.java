@@ -19,6 +19,9 @@ final class MemoryDisk implements Disk {
     /** Whether each write fails for lack of space. */
     volatile boolean full;
 
+    /** Whether there is space only in the files that exist, such as the log. */
+    volatile boolean nearlyFull;
+
     /** A disk with the same files. */
     MemoryDisk copy() {
         MemoryDisk copy = new MemoryDisk();
@@ -38,7 +41,10 @@ final class MemoryDisk implements Disk {
     }
 
     @Override
-    public DiskFile open(Path file) {
+    public DiskFile open(Path file) throws NoSpaceException {
+        if (nearlyFull && !files.containsKey(file)) {
+            throw new NoSpaceException("full");
+        }
         return files.computeIfAbsent(file, f -> new File());
     }
 

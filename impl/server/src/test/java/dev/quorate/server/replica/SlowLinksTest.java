@@ -2,6 +2,7 @@ package dev.quorate.server.replica;
 
 import static dev.quorate.server.replica.Replicas.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
@@ -9,6 +10,7 @@ import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request.DeleteRange;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -79,8 +81,10 @@ class SlowLinksTest {
         }
     }
 
+    /** Zab proposes without a window. */
+    @Tag("long")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "ZAB")
     void messagesDoNotPileUpBeforeAHangingDisk(TestAdapters engines) {
         try (Replicas cluster = new Replicas(engines, Replica.Options.DEFAULT, 1)) {
             cluster.pass(5 * SECOND);
@@ -96,6 +100,40 @@ class SlowLinksTest {
             cluster.resume(hanging);
             cluster.apply(cluster.put("last", "x"));
             assertTrue(cluster.until(() -> cluster.at(hanging).value("last").isPresent(), 20 * SECOND));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aServerWithoutSpaceForASnapshotDoesNotPassForHealthy(TestAdapters engines) {
+        try (Replicas cluster = new Replicas(engines, SHORT_LOG, 1)) {
+            Replicas.Running behind = returnUnderLoad(cluster);
+            MemoryDisk disk = cluster.disks.get(cluster.id(behind));
+            disk.nearlyFull = true;
+            assertTrue(cluster.until(behind.replica::isImpaired, 10 * SECOND));
+            assertFalse(cluster.until(
+                    () -> !behind.replica.isImpaired()
+                            || behind.replica.status().alarms().isEmpty(),
+                    10 * SECOND));
+            disk.nearlyFull = false;
+            assertTrue(
+                    cluster.until(() -> behind.value("k99").isPresent() && !behind.replica.isImpaired(), 30 * SECOND));
+        }
+    }
+
+    @Test
+    void roundsOfReadsDoNotCarryABatchAgainAndAgain() {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
+            Replicas.Running behind = returnUnderLoad(cluster);
+            cluster.limitLinks(10_000_000);
+            cluster.delayLinks(50_000);
+            long before = cluster.sentBytes();
+            for (int millis = 0; millis < 2000; millis++) {
+                cluster.leader().replica.mailbox().offer(new Input.Read(reply -> {}));
+                cluster.passExactly(1000);
+            }
+            assertTrue(behind.value("k99").isPresent());
+            assertTrue(cluster.sentBytes() - before < 3_000_000, "bytes for 1 MB: " + (cluster.sentBytes() - before));
         }
     }
 
