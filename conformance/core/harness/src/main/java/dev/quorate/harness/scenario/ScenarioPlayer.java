@@ -102,11 +102,13 @@ final class ScenarioPlayer<S, E, M> {
             }
             last = next;
         }
+        ScenarioPlayer<S, E, M> player;
         try {
-            return new ScenarioPlayer<>(file, binding.world(constants).checkingOnly(checked), last).play(constants);
+            player = new ScenarioPlayer<>(file, binding.world(constants).checkingOnly(checked), last);
         } catch (BadInputException e) {
-            throw e.getMessage().startsWith(file.name() + ":") ? e : file.wrong(last, e.getMessage());
+            throw file.wrong(last, e.getMessage());
         }
+        return player.play(constants);
     }
 
     private Playback play(Map<String, Value> constants) {
