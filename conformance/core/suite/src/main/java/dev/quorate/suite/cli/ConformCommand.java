@@ -92,7 +92,7 @@ final class ConformCommand implements Callable<Integer> {
 
     private int models() {
         Catalog catalog = inputs.catalog();
-        List<Model> selected = inputs.models(catalog);
+        List<Model> selected = inputs.modelsWithBindings(catalog);
         List<Model> models = selected.stream().filter(CodeChecks::canConform).toList();
         if (models.isEmpty()) {
             throw new BadInputException(reason(selected.get(0)));

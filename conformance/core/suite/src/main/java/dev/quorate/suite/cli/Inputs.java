@@ -9,12 +9,14 @@ import dev.quorate.checker.model.Project;
 import dev.quorate.checker.model.Size;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.trace.Traces;
+import dev.quorate.harness.transition.StepChecker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -141,6 +143,20 @@ public final class Inputs {
 
     List<Model> models(Catalog catalog) {
         return catalog.select(selectors, size);
+    }
+
+    /** The models for a check of code. Without a part's binding, only the spec would be checked, and all would seem well. */
+    List<Model> modelsWithBindings(Catalog catalog) {
+        List<Model> models = models(catalog);
+        Set<String> bound = Help.boundSpecs(home());
+        for (Model model : models) {
+            if (bound.contains(model.spec())
+                    && StepChecker.bindingOf(model.spec()).isEmpty()) {
+                throw new BadInputException("the Java code of " + model.spec()
+                        + " is not on the class path; use ./quorate, and name this spec");
+            }
+        }
+        return models;
     }
 
     Shard shard() {

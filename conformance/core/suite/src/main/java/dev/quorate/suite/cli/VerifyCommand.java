@@ -69,7 +69,7 @@ final class VerifyCommand implements Callable<Integer> {
         report.check();
         Catalog catalog = inputs.catalog();
         Shard shard = inputs.shard();
-        List<Model> all = inputs.models(catalog);
+        List<Model> all = inputs.modelsWithBindings(catalog);
         List<Model> models = shard.of(all, console).stream()
                 .sorted(Comparator.comparingInt(VerifyCommand::rank))
                 .toList();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
 import dev.quorate.conformance.server.machines.MachineModelsTest;
+import dev.quorate.suite.cli.Help;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -151,6 +152,7 @@ class LauncherTest {
     @Test
     void eachStateMachineLoadsThisModule() throws Exception {
         assertFalse(MachineModelsTest.SPECS.isEmpty());
+        assertEquals(MachineModelsTest.SPECS, Help.boundSpecs(Repository.ROOT));
         for (String spec : MachineModelsTest.SPECS) {
             assertTrue(launch("verify raft " + spec).contains("conformance-server.jar"), spec);
         }
