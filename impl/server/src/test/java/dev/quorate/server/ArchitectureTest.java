@@ -3,11 +3,19 @@ package dev.quorate.server;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Checks which packages depend on which: the disk, the network and the client library can be used alone. */
 @AnalyzeClasses(packages = "dev.quorate.server", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -53,4 +61,19 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("dev.quorate.server", "dev.quorate.server.storage..", "dev.quorate.raft..");
+
+    @ArchTest
+    static void eachClassWithALockMeetsLincheck(JavaClasses all) throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+            List<String> tests =
+                    files.map(file -> file.getFileName().toString()).toList();
+            assertEquals(
+                    List.of(),
+                    all.stream()
+                            .filter(type -> type.getMethods().stream()
+                                    .anyMatch(method -> method.getModifiers().contains(JavaModifier.SYNCHRONIZED)))
+                            .filter(type -> !tests.contains(type.getSimpleName() + "RaceTest.java"))
+                            .toList());
+        }
+    }
 }

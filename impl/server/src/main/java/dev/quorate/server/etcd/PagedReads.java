@@ -46,12 +46,12 @@ final class PagedReads implements FrontEnd.Listener {
         return new Found(present.revision(), page.keys(), page.count(), page.more());
     }
 
-    private synchronized Optional<State> kept(long revision) {
+    synchronized Optional<State> kept(long revision) {
         return Optional.ofNullable(revision < oldest ? null : reads.get(revision))
                 .map(read -> read.state().get());
     }
 
-    private synchronized void keep(long revision, State state) {
+    synchronized void keep(long revision, State state) {
         reads.remove(revision);
         reads.put(revision, new Kept(new SoftReference<>(state), seconds + SECONDS));
         if (reads.size() > MAX_READS) {

@@ -264,7 +264,8 @@ public final class Membership implements Service, Transport.Handler {
     public void admit(NodeId id) {
         later(() -> {
             Introduction applicant = applicants.get(id);
-            if (applicant != null && isOut(id)) {
+            // The network's thread may have noted an applicant again, just when it was admitted.
+            if (applicant != null && Refusals.check(roster, id, applicant).isPresent() && isOut(id)) {
                 Member before = roster.member(id).orElse(Member.NOBODY);
                 Turns own = replica.orElseThrow();
                 long term = own.configuration().isPresent()

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
  * line says how many were left out. The kinds are constants in the code, and never contain input.
  */
 public final class RateLimitedLog {
-    private static final int LINES = 10;
-    private static final long MINUTE_NANOS = 60_000_000_000L;
+    static final int LINES = 10;
+    static final long MINUTE_NANOS = 60_000_000_000L;
 
     private final Logger log;
     private final LongSupplier nanoTime;
@@ -37,7 +37,7 @@ public final class RateLimitedLog {
     }
 
     /** Returns the line, unless it must be left out. */
-    private synchronized Optional<String> admit(String kind, String message) {
+    synchronized Optional<String> admit(String kind, String message) {
         Window window = windows.computeIfAbsent(kind, k -> new Window(nanoTime.getAsLong()));
         long now = nanoTime.getAsLong();
         if (now - window.startNanos < MINUTE_NANOS && window.lines >= LINES) {

@@ -1,5 +1,6 @@
 package dev.quorate.server.replica;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -19,7 +20,7 @@ public interface Pace {
     /** A pace of this many bytes per second. */
     static Pace of(long bytesPerSecond) {
         return new Pace() {
-            private long next = System.nanoTime();
+            private final AtomicLong next = new AtomicLong(System.nanoTime());
             private volatile boolean urgent;
 
             @Override
@@ -35,10 +36,10 @@ public interface Pace {
             }
 
             /** Returns when the transfer may start. */
-            private synchronized long reserve(long bytes) {
-                long start = Math.max(next, System.nanoTime());
-                next = start + bytes * 1_000_000_000L / bytesPerSecond;
-                return start;
+            private long reserve(long bytes) {
+                long now = System.nanoTime();
+                long nanos = bytes * 1_000_000_000L / bytesPerSecond;
+                return next.updateAndGet(free -> Math.max(free, now) + nanos) - nanos;
             }
         };
     }

@@ -26,7 +26,8 @@ public final class BackupStream implements AutoCloseable {
 
     private boolean isClosed;
 
-    private BackupStream() {}
+    /** A stream that nobody writes yet. */
+    BackupStream() {}
 
     /** Begins to write a backup. */
     public static BackupStream of(Backup<?> backup) {
