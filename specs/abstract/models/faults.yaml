@@ -6,6 +6,7 @@ atomic-register/regular:
     the old value.
   like: small
   with: Client = {c1, c2, c3}  Value = {v1}  Seen <- SeenWhileWritten  PROPERTY Refines
+  size: medium
   violates: Refines
   distinct: 1192
   depth: 9
@@ -97,6 +98,7 @@ sessions/execute-late:
     twice.
   like: one-session
   with: MaxSequence = 2  PassOver <- ExecuteLate  INVARIANT AppliedOnce
+  size: medium
   violates: AppliedOnce
   distinct: 2583
   depth: 9
@@ -115,6 +117,7 @@ sessions/expired-is-new:
     Planted fault: a request whose session has expired opens a new session. The request takes effect twice.
   like: one-session
   with: Refuse <- ExpiredIsNew  INVARIANT AppliedOnce
+  size: medium
   violates: AppliedOnce
   distinct: 1264
   depth: 9
@@ -134,6 +137,7 @@ sessions/name-again:
     one.
   like: one-session
   with: MaxCommands = 5  NextSession <- FreeSession  INVARIANT AppliedOnce
+  size: medium
   violates: AppliedOnce
   distinct: 7658
   depth: 11
@@ -182,6 +186,7 @@ sessions/too-late:
     out whether it took effect.
   like: one-session
   with: INVARIANT NeverTooLate
+  size: medium
   violates: NeverTooLate
   distinct: 1264
   depth: 9

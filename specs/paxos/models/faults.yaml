@@ -6,6 +6,7 @@ basic-paxos/adopted:
     show paxos-adopted-value`.
   like: small
   with: Acceptor = {a1, a2}  INVARIANT NeverAdopted
+  size: medium
   violates: NeverAdopted
   distinct: 3391
   depth: 17
@@ -37,6 +38,7 @@ basic-paxos/forget-ballot:
     Planted fault: a restarted proposer forgets its ballot and uses it again for a second value.
   like: small
   with: ProposerSet = {p1}  Durable <- ForgetBallot  INVARIANT OneValuePerBallot
+  size: medium
   violates: OneValuePerBallot
   distinct: 7785
   depth: 23
@@ -46,6 +48,7 @@ basic-paxos/forget-promise:
     Planted fault: a restarted acceptor forgets its promise and votes in a lower ballot. Two values are chosen.
   like: one-acceptor
   with: Learners = {}  MaxInFlight = 3  Durable <- ForgetPromise  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 10183
   depth: 16
@@ -64,6 +67,7 @@ basic-paxos/half-quorum:
     Planted fault: half of the acceptors form a quorum. Two halves choose two values.
   like: small
   with: Acceptor = {a1, a2}  IsQuorum <- HalfIsQuorum  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 4687
   depth: 16
@@ -110,6 +114,7 @@ basic-paxos/own-value:
     Planted fault: a proposer keeps its own value although a promise reports a vote for another. Two values are chosen.
   like: one-acceptor
   with: Learners = {}  Pick <- OwnValue  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 1772
   depth: 16
@@ -119,6 +124,7 @@ basic-paxos/proof-own-value:
     Planted fault: as in `own-value`. The invariant of the proof notices the unsafe proposal, and the proof fails.
   like: proof
   with: Acceptor = {a1}  Pick <- OwnValue  INVARIANT ProposalsAreSafe
+  size: medium
   violates: ProposalsAreSafe
   distinct: 1385
 
@@ -128,6 +134,7 @@ basic-paxos/own-value-refinement:
     unsafe value, which Voting forbids.
   like: one-acceptor
   with: Learners = {}  Pick <- OwnValue  PROPERTY RefinesVoting
+  size: medium
   violates: RefinesVoting
   distinct: 1772
   depth: 16
@@ -137,6 +144,7 @@ basic-paxos/shared-ballot:
     Planted fault: both proposers use ballot 1, so there are votes for two values in one ballot.
   like: one-acceptor
   with: Learners = {}  MaxBallot = 1  MaxInFlight = 3  NextOwn <- SharedBallot  INVARIANT OneValuePerBallot
+  size: medium
   violates: OneValuePerBallot
   distinct: 4600
   depth: 15
@@ -155,6 +163,7 @@ fast-paxos/any-voted-value:
     Planted fault: recovery picks any value that has a vote, although another one may have been chosen.
   like: four-acceptors
   with: MaxInFlight = 13  MaxRequests = 4  Pick <- AnyVoted  ACTION_CONSTRAINT NoFault AnyFirst  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 2825
   depth: 22
@@ -184,6 +193,7 @@ fast-paxos/forget-ballot:
   like: two-coordinators
   with: |
     CoordinatorSet = {p1}  Value = {v1, v2}  MaxBallot = 2  Durable <- ForgetBallot  INVARIANT OneValuePerClassicBallot
+  size: medium
   violates: OneValuePerClassicBallot
   distinct: 3192
   depth: 13
@@ -263,6 +273,7 @@ fast-paxos/two-delays:
   with: |
     Learners = {l1}  MaxBallot = 1  MaxInFlight = 8  MaxRequests = 3  ACTION_CONSTRAINT NoFault AnyFirst
     INVARIANT NeverTwoDelays
+  size: medium
   violates: NeverTwoDelays
   distinct: 1006
   depth: 15
@@ -282,6 +293,7 @@ multi-paxos/forget-accepted:
     chosen, and another one is chosen in its slot.
   like: refinement
   with: Command = {a, b}  Durable <- ForgetAccepted
+  size: medium
   violates: RefinesReplicatedLog
   distinct: 8712
   depth: 21
@@ -300,6 +312,7 @@ multi-paxos/gap-filled:
     Witness: a leader's second proposal arrives, but not its first. The next leader fills the gap with a no-op.
   like: small
   with: MaxAccepted = 5  INVARIANT NeverFilled
+  size: medium
   violates: NeverFilled
   distinct: 2920
   depth: 15
@@ -310,6 +323,7 @@ multi-paxos/half-quorum:
     same slot.
   like: four-nodes
   with: Command = {a, b}  MaxBallot = 2  IsQuorum <- HalfIsQuorum  INVARIANT Consistency
+  size: medium
   violates: Consistency
   distinct: 38937
   depth: 20
@@ -357,6 +371,7 @@ multi-paxos/shared-ballots:
     propose different commands in the same slot.
   like: refinement
   with: Command = {a, b}  MaxBallot = 1  NextBallot <- NextNumber  INVARIANT OneProposalPerBallot
+  size: medium
   violates: OneProposalPerBallot
   distinct: 2833
   depth: 12
@@ -398,6 +413,7 @@ multi-paxos-complete/any-proposal:
     command chosen.
   like: small
   with: Command = {a, b}  Learned <- AnyProposal  ACTION_CONSTRAINT NoRestart  INVARIANT Consistency
+  size: medium
   violates: Consistency
   distinct: 5949
   depth: 21
@@ -430,6 +446,7 @@ multi-paxos-complete/compact-unchosen:
     different commands in the same slot.
   like: compaction-medium
   with: Command = {a, b}  Compact <- CompactAny  ACTION_CONSTRAINT NoHeartbeat Apart  INVARIANT Consistency
+  size: medium
   violates: Consistency
   distinct: 2090
   depth: 17
@@ -440,6 +457,7 @@ multi-paxos-complete/compacted-as-empty:
     chosen.
   like: compaction-three-nodes
   with: MaxSlots = 3  CanTell <- AlwaysTells  Told <- CompactedAsEmpty  INVARIANT CompactedStays
+  size: medium
   violates: CompactedStays
   distinct: 2391
   depth: 18
@@ -460,6 +478,7 @@ multi-paxos-complete/emptied-disk:
     of a chosen command, and another one is chosen in its place.
   like: replaced
   with: Command = {a, b}  Replace <- Rejoin  ACTION_CONSTRAINT Informed NoHeartbeat Apart  PROPERTY RefinesReplicatedLog
+  size: medium
   violates: RefinesReplicatedLog
   distinct: 2137
   depth: 22
@@ -480,6 +499,7 @@ multi-paxos-complete/forget-accepted:
     another one is chosen in its place.
   like: small
   with: Command = {a, b}  Durable <- ForgetAccepted  ACTION_CONSTRAINT NoHeartbeat Apart  PROPERTY RefinesReplicatedLog
+  size: medium
   violates: RefinesReplicatedLog
   distinct: 3131
   depth: 22
@@ -510,6 +530,7 @@ multi-paxos-complete/forget-snapshot:
     another one is chosen in its place.
   like: compaction-medium
   with: Command = {a, b}  Durable <- ForgetSnapshot  ACTION_CONSTRAINT NoHeartbeat  INVARIANT Consistency
+  size: medium
   violates: Consistency
   distinct: 9996
   depth: 25
@@ -519,6 +540,7 @@ multi-paxos-complete/gap-filled:
     Witness: a new leader finds a gap before a command and fills it with a no-op. Both are committed.
   like: gaps
   with: MaxSlots = 6  INVARIANT NeverFilled
+  size: medium
   violates: NeverFilled
   distinct: 4886
   depth: 27
@@ -538,6 +560,7 @@ multi-paxos-complete/hole:
     Planted fault: a new leader does not fill gaps. The commands after a gap are never committed.
   like: after-crash
   with: Proposed <- LeftOpen
+  size: medium
   violates: SurvivorsCommit
   distinct: 3779
 
@@ -566,6 +589,7 @@ multi-paxos-complete/invented-command:
     Planted fault: a new leader fills a gap with a command that no client has sent.
   like: gaps
   with: Command = {a, b}  Proposed <- Invented  PROPERTY Nontriviality
+  size: medium
   violates: Nontriviality
   distinct: 2660
   depth: 17
@@ -576,6 +600,7 @@ multi-paxos-complete/last-word:
     back.
   like: two-nodes
   with: MaxBallot = 1  MaxInFlight = 3  Learned <- LastWord  PROPERTY CommitIndexMonotonic
+  size: medium
   violates: CommitIndexMonotonic
   distinct: 2128
   depth: 21
@@ -586,6 +611,7 @@ multi-paxos-complete/late-answer:
     because the node that answered has promised a higher ballot since.
   like: reads-two-rounds
   with: Answered <- AnyAnswer  PROPERTY ReadsLinearizable
+  size: medium
   violates: ReadsLinearizable
   distinct: 6083
   depth: 23
@@ -595,6 +621,7 @@ multi-paxos-complete/late-snapshot:
     Planted fault: a node installs every snapshot, however old. It forgets the later slots that it knew to be chosen.
   like: compaction
   with: MaxBallot = 1  MaxInFlight = 3  IsNews <- AnySnapshot  Installed <- WholeLog  PROPERTY CommitIndexMonotonic
+  size: medium
   violates: CommitIndexMonotonic
   distinct: 8301
   depth: 24
@@ -607,6 +634,7 @@ multi-paxos-complete/lost-after-timeout:
   with: |
     Command = {a, b}  TheCommand = a  SPECIFICATION ClientSpec  VIEW ClientView  ACTION_CONSTRAINT NoRestart NoHeartbeat
     INVARIANT NeverLostAfterTimeout
+  size: medium
   violates: NeverLostAfterTimeout
   distinct: 2263
   depth: 19
@@ -633,6 +661,7 @@ multi-paxos-complete/no-quorum-check:
     Planted fault: a leader without a quorum stays. It hears nobody, and its heartbeats prevent every election.
   like: sick-node
   with: CheckQuorum <- Stay  PROPERTY QuorumFollows
+  size: medium
   violates: QuorumFollows
   distinct: 1262
 
@@ -642,6 +671,7 @@ multi-paxos-complete/no-promise:
     have accepted its proposal do not elect another one.
   like: lagging-candidate
   with: MayPromise <- NothingToReport  PROPERTY SurvivorsLead
+  size: medium
   violates: SurvivorsLead
   distinct: 2916
 
@@ -716,6 +746,7 @@ multi-paxos-complete/read-in-the-past:
     Witness: a leader confirms a read although another node has already promised a higher ballot.
   like: reads-medium
   with: PROPERTY NeverReadInThePast
+  size: medium
   violates: NeverReadInThePast
   distinct: 1791
   depth: 14
@@ -739,6 +770,7 @@ multi-paxos-complete/replaced-too-soon:
   with: |
     Command = {a, b}  MaxBallot = 3  TakenOver <- NothingBefore
     ACTION_CONSTRAINT Informed HeartbeatToRecover OneDisk Calm  PROPERTY RefinesReplicatedLog
+  size: medium
   violates: RefinesReplicatedLog
   distinct: 10874
   depth: 33
@@ -750,6 +782,7 @@ multi-paxos-complete/replaced-votes-early:
   like: replaced
   with: |
     Command = {a, b}  Blank <- VotesEarly  ACTION_CONSTRAINT Informed NoHeartbeat Apart  PROPERTY RefinesReplicatedLog
+  size: medium
   violates: RefinesReplicatedLog
   distinct: 1894
   depth: 22
@@ -762,6 +795,7 @@ multi-paxos-complete/replaced-without-ballot:
   with: |
     Command = {a, b}  Replace <- ReplaceWithoutBallot  ACTION_CONSTRAINT Informed HeartbeatToRecover Calm Apart
     PROPERTY RefinesReplicatedLog
+  size: medium
   violates: RefinesReplicatedLog
   distinct: 1455
   depth: 27
@@ -794,6 +828,7 @@ multi-paxos-complete/two-leaders:
     deposed.
   like: three-in-flight
   with: MaxSlot = 0  MaxSlots = 0  INVARIANT NeverTwoLeaders
+  size: medium
   violates: NeverTwoLeaders
   distinct: 1158
   depth: 10
@@ -814,6 +849,7 @@ multi-paxos-complete/uncovered-slot:
     chosen there.
   like: gaps
   with: Command = {a, b}  MaxSlots = 5  Told <- FirstSlotOnly  INVARIANT ChosenStays
+  size: medium
   violates: ChosenStays
   distinct: 3712
   depth: 18
@@ -823,6 +859,7 @@ multi-paxos-complete/whole-log:
     Planted fault: a snapshot replaces the whole log. The node forgets what it has accepted after the snapshot.
   like: compaction
   with: MaxBallot = 1  MaxInFlight = 3  Installed <- WholeLog  PROPERTY AcceptedMonotonic
+  size: medium
   violates: AcceptedMonotonic
   distinct: 2661
   depth: 18
@@ -865,6 +902,7 @@ multi-paxos-rules/unprepared:
     Without Prepared, a leader skips phase 1. An earlier leader can still have another command chosen.
   like: proof
   with: Prepared <- Dropped1  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 1063
 
@@ -924,6 +962,7 @@ multi-paxos/rules-shared-ballots:
     The planted fault of `shared-ballots` breaks the rules with the second command of the ballot.
   like: rules
   with: MaxBallot = 1  MaxInFlight = 3  NextBallot <- NextNumber  PROPERTY KeepsRules
+  size: medium
   violates: KeepsRules
   distinct: 2817
 

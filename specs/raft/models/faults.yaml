@@ -6,6 +6,7 @@ raft/any-entry-agrees:
     logs agree on an entry and differ before it.
   like: tiny-three-terms
   with: MaxEntries = 6  Agrees <- AnyEntry  INVARIANT LogMatching
+  size: medium
   violates: LogMatching
   distinct: 38565
   depth: 27
@@ -15,6 +16,7 @@ raft/any-log-wins:
     Planted fault: a node votes without comparing logs. A candidate that lacks a committed entry becomes leader.
   like: refinement
   with: UpToDate <- AnyLog  INVARIANT LeaderCompleteness
+  size: medium
   violates: LeaderCompleteness
   distinct: 4079
   depth: 17
@@ -35,6 +37,7 @@ raft/commit-by-counting:
     shows the loss. For a narrated scenario, run `quorate show raft-figure-8`.
   like: tiny-three-terms
   with: MaxTerm = 4  MaxLog = 1  MayCommit <- CommitByCounting  INVARIANT StateMachineSafety
+  size: medium
   violates: StateMachineSafety
   distinct: 70900
   depth: 51
@@ -47,6 +50,7 @@ raft/committed-after-timeout:
   like: tiny-restarts
   module: MCRaftClients
   with: MaxInFlight = 3  TheCommand = a  SPECIFICATION ClientSpec  VIEW ClientView  PROPERTY NeverCommittedAfterTimeout
+  size: medium
   violates: NeverCommittedAfterTimeout
   distinct: 1398
   depth: 11
@@ -58,6 +62,7 @@ raft/completeness-by-entry-term:
     was deposed lacks an entry of an earlier term that was committed since.
   like: tiny-three-terms
   with: MaxEntries = 4  INVARIANT CompletenessByEntryTerm
+  size: medium
   violates: CompletenessByEntryTerm
   distinct: 67170
 
@@ -67,6 +72,7 @@ raft/count-old-votes:
   like: tiny-elections
   module: MCRaftVotes
   with: HandleRequestVoteReply <- CountOldVotes  ACTION_CONSTRAINT NoRestart  INVARIANT ElectionSafety
+  size: medium
   violates: ElectionSafety
   distinct: 3195
   depth: 13
@@ -87,6 +93,7 @@ raft/earlier-term-wins:
   like: tiny-three-terms
   module: MCRaftVotes
   with: MaxEntries = 4  UpToDate <- EarlierTermMayWin  INVARIANT LeaderCompleteness
+  size: medium
   violates: LeaderCompleteness
   distinct: 34044
   depth: 28
@@ -106,6 +113,7 @@ raft/first-commit:
     show raft-replication`.
   like: tiny-restarts
   with: MaxInFlight = 4  INVARIANT NeverCommittedEverywhere
+  size: medium
   violates: NeverCommittedEverywhere
   distinct: 16796
   depth: 15
@@ -133,6 +141,7 @@ raft/forget-vote:
     term.
   like: five-nodes
   with: Node = {n1, n2, n3}  Durable <- ForgetVote  INVARIANT ElectionSafety
+  size: medium
   violates: ElectionSafety
   distinct: 2595
   depth: 10
@@ -142,6 +151,7 @@ raft/half-quorum:
     Planted fault: half of the nodes form a quorum. Each half of a four-node cluster elects a leader in the same term.
   like: five-nodes
   with: Node = {n1, n2, n3, n4}  IsQuorum <- HalfIsQuorum  INVARIANT ElectionSafety
+  size: medium
   violates: ElectionSafety
   distinct: 2210
   depth: 11
@@ -152,6 +162,7 @@ raft/ill-typed:
     log is shorter than the commit index.
   like: tiny-restarts
   with: MaxInFlight = 3  Merge <- TruncateAlways  INVARIANT TypeOK
+  size: medium
   violates: TypeOK
   distinct: 6545
   depth: 16
@@ -162,6 +173,7 @@ raft/last-word:
     back.
   like: tiny-restarts
   with: MaxInFlight = 3  Max <- LastWord  PROPERTY CommitIndexMonotonic
+  size: medium
   violates: CommitIndexMonotonic
   distinct: 4380
   depth: 15
@@ -172,6 +184,7 @@ raft/lead-on:
     log.
   like: refinement
   with: Follower <- LeadOn  PROPERTY LeaderAppendOnly
+  size: medium
   violates: LeaderAppendOnly
   distinct: 1563
   depth: 16
@@ -181,6 +194,7 @@ raft/lost-suffix:
     Witness: a leader crashes with an uncommitted entry, and a later leader commits another entry in its place.
   like: refinement
   with: INVARIANT NeverLostSuffix
+  size: medium
   violates: NeverLostSuffix
   distinct: 6715
   depth: 19
@@ -192,6 +206,7 @@ raft/never-truncate:
     committed one.
   like: refinement
   with: Command = {a, b}  Merge <- NeverTruncate
+  size: medium
   violates: RefinesReplicatedLog
   distinct: 21523
   depth: 21
@@ -217,6 +232,7 @@ raft/overwritten:
     Witness: a leader overwrites the end of a follower's log, which conflicts with its own.
   like: refinement
   with: Command = {a, b}  PROPERTY NeverOverwritten
+  size: medium
   violates: NeverOverwritten
   distinct: 4701
   depth: 16
@@ -230,6 +246,7 @@ raft/overwritten-after-timeout:
   module: MCRaftClients
   with: |
     Command = {a, b}  TheCommand = a  SPECIFICATION ClientSpec  VIEW ClientView  INVARIANT NeverOverwrittenAfterTimeout
+  size: medium
   violates: NeverOverwrittenAfterTimeout
   distinct: 16872
   depth: 19
@@ -241,6 +258,7 @@ raft/primary-integrity:
     committed. A Zab leader delivers its initial history first.
   like: tiny-three-terms
   with: MaxTerm = 2  MaxEntries = 4  INVARIANT PrimaryIntegrity
+  size: medium
   violates: PrimaryIntegrity
   distinct: 7883
   depth: 22
@@ -252,6 +270,7 @@ raft/shorter-log-wins:
   like: tiny-replication
   module: MCRaftVotes
   with: MaxEntries = 5  UpToDate <- ShorterLogMayWin  INVARIANT LeaderCompleteness
+  size: medium
   violates: LeaderCompleteness
   distinct: 11050
   depth: 22
@@ -273,6 +292,7 @@ raft/stale-truncation:
     entry that is already committed.
   like: tiny-restarts
   with: MaxInFlight = 3  Merge <- TruncateAlways  INVARIANT StateMachineSafety
+  size: medium
   violates: StateMachineSafety
   distinct: 6545
   depth: 16
@@ -283,6 +303,7 @@ raft/two-leaders:
   like: tiny-elections
   with: INVARIANT NeverTwoLeaders
   without: ACTION_CONSTRAINT
+  size: medium
   violates: NeverTwoLeaders
   distinct: 1166
   depth: 10
@@ -291,6 +312,7 @@ raft-complete/any-clock:
   about: Without the assumption that clocks run at about the same rate, a leader answers a stale read from its lease.
   like: lease
   with: ClocksAgree <- AnyClock  INVARIANT LeaseReadsLinearizable
+  size: medium
   violates: LeaseReadsLinearizable
   distinct: 1302
   depth: 42
@@ -319,6 +341,7 @@ raft-complete/any-log:
     "AbortTransfer", "ReadIndex", "LeaseExpires", "CheckQuorum", "Restart", "ClientRequest", "Removed", "Learner"}
     UpToDate <- AnyLog  Arrives <- FirstWithThird  Turn <- AllButFirst  ClocksAgree <- AnyClock
     INVARIANT LeaderCompleteness
+  size: medium
   violates: LeaderCompleteness
   distinct: 1843
   depth: 35
@@ -366,6 +389,7 @@ raft-complete/drop-what-follows:
     MaxTerm = 1  MaxRound = 0  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer", "ReadIndex",
     "LeaseExpires", "CheckQuorum", "Restart", "Removed", "Learner"}  Arrives <- ThirdLags  IsSlow <- WholeLog
     Installed <- DropWhatFollows  INVARIANT MatchedIsHeld
+  size: medium
   violates: MatchedIsHeld
   distinct: 31287
   depth: 31
@@ -395,6 +419,7 @@ raft-complete/emptied:
   with: |
     Without = {"Compact", "TransferLeadership", "AbortTransfer", "ReadIndex", "LeaseExpires", "CheckQuorum"}
     Durable <- ForgetAll  INVARIANT StateMachineSafety
+  size: medium
   violates: StateMachineSafety
   distinct: 2907
 
@@ -483,6 +508,7 @@ raft-complete/last-word:
   like: pipeline
   module: MCRaftCompleteFaults
   with: MaxBatch = 2  MaxLog = 2  MaxEntries = 4  MaxInFlight = 3  Matched <- LastWord  PROPERTY MatchIndexMonotonic
+  size: medium
   violates: MatchIndexMonotonic
   distinct: 8110
   depth: 18
@@ -493,6 +519,7 @@ raft-complete/late-answer:
     Planted fault: a late answer to an earlier message confirms a newer read. The read is stale.
   like: reads-left-behind
   with: Answered <- LateAnswer
+  size: medium
   violates: ReadsLinearizable
   distinct: 9628
   depth: 39
@@ -513,6 +540,7 @@ raft-complete/late-snapshot:
   like: snapshots
   module: MCRaftCompleteFaults
   with: MaxTerm = 1  MaxInFlight = 3  IsLate <- NeverLate  Installed <- DropWhatFollows  PROPERTY CommitIndexMonotonic
+  size: medium
   violates: CommitIndexMonotonic
   distinct: 3162
   depth: 15
@@ -547,6 +575,7 @@ raft-complete/lease-through-transfer:
     Planted fault: a leader still reads by lease after it has asked another node to take over. The read is stale.
   like: lease-transfer
   with: HoldsLease <- LeaseThroughTransfer  INVARIANT LeaseReadsLinearizable
+  size: medium
   violates: LeaseReadsLinearizable
   distinct: 10448
   depth: 39
@@ -659,6 +688,7 @@ raft-complete/read-early:
   with: |
     Without = {"Compact", "ChangeMembership", "TransferLeadership", "AbortTransfer", "LeaseExpires", "CheckQuorum",
     "ClientRequest", "Removed", "Learner"}  MayRead <- ReadEarly  PROPERTY ReadsLinearizable
+  size: medium
   violates: ReadsLinearizable
   distinct: 13265
   depth: 31
@@ -671,6 +701,7 @@ raft-complete/regards:
   like: stale-candidates
   module: MCRaftCompleteFaults
   with: Disregards <- Regards  PROPERTY CandidatesDeposeNobody
+  size: medium
   violates: CandidatesDeposeNobody
   distinct: 2179
   depth: 14
@@ -684,6 +715,7 @@ raft-complete/replaced-by-snapshot:
     MaxRound = 0  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer", "ReadIndex", "LeaseExpires",
     "CheckQuorum", "ClientRequest", "Removed", "Learner"}  ClocksAgree <- AnyClock  PROPERTY NeverReplacedBySnapshot
   without: Arrives
+  size: medium
   violates: NeverReplacedBySnapshot
   distinct: 8548
   depth: 31
@@ -773,6 +805,7 @@ raft-complete/transferred:
   with: |
     Without = {"Compact", "ChangeMembership", "ReadIndex", "LeaseExpires", "CheckQuorum", "Restart", "ClientRequest",
     "Removed", "Learner"}  INVARIANT NeverTransferred
+  size: medium
   violates: NeverTransferred
   distinct: 15725
   depth: 19
@@ -790,6 +823,7 @@ raft-complete/two-majorities:
     MayBecome <- OneAddsOneRemoves  Turn <- TwoLeaders  Arrives <- InThreeTerms  ClocksAgree <- AnyClock
     SPECIFICATION FocusSpec  VIEW LeaseView  INVARIANT StateMachineSafety
   without: SYMMETRY
+  size: medium
   violates: StateMachineSafety
   distinct: 42626
   depth: 104
@@ -840,6 +874,7 @@ raft-rules/change-at-once:
     their configurations do not meet. This is the bug of 2015.
   like: proof
   with: InitialConfig = {n1, n2}  MaxTerm = 3  MaxLog = 1  Established <- Dropped1  INVARIANT LeaderCompleteness
+  size: medium
   violates: LeaderCompleteness
   distinct: 3093
 
@@ -883,6 +918,7 @@ raft-rules/own-entries:
     voted in it yet.
   like: proof
   with: Candidates = {n1, n2}  MaxTerm = 1  MaxLog = 3  OlderEntries <- Dropped2  INVARIANT ElectionSafety
+  size: medium
   violates: ElectionSafety
   distinct: 1579
 
@@ -892,6 +928,7 @@ raft-rules/two-changes:
     a leader that lacks what the new one commits.
   like: proof
   with: MaxLog = 3  OneAtATime <- Dropped1  INVARIANT LeaderCompleteness
+  size: medium
   violates: LeaderCompleteness
   distinct: 5218
 
@@ -1003,5 +1040,6 @@ raft-complete/old-transfer:
   about: "Planted fault: a late TimeoutNow starts an election, although a later leader may hold a lease."
   like: pairs-late
   with: HandleTimeoutNow <- OldTransfer  CHECK_DEADLOCK FALSE  PROPERTY TransfersStayInTerm
+  size: medium
   violates: TransfersStayInTerm
   distinct: 8666

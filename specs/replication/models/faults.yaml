@@ -5,6 +5,7 @@ abd/any-answer:
     Planted fault: a node counts answers to its earlier operations. A write ends before a quorum stores it.
   like: one-client
   with: MaxInFlight = 3  IsAwaited <- IsAnyAnswer  ACTION_CONSTRAINT Steady  INVARIANT StoredByQuorum
+  size: medium
   violates: StoredByQuorum
   distinct: 10099
   depth: 24
@@ -14,6 +15,7 @@ abd/behind:
     Witness: of two concurrent writes, the one that ends last comes first in the order of the register.
   like: small
   with: ACTION_CONSTRAINT InTurn  INVARIANT NeverBehind
+  size: medium
   violates: NeverBehind
   distinct: 4295
   depth: 29
@@ -25,6 +27,7 @@ abd/blind-write:
     already ended.
   like: small
   with: Written <- WrittenBlindly  ACTION_CONSTRAINT Steady  INVARIANT Ordered
+  size: medium
   violates: Ordered
   distinct: 8556
   depth: 22
@@ -47,6 +50,7 @@ abd/forget-operation:
     for a new operation.
   like: one-client
   with: MaxInFlight = 3  Durable <- ForgetOperation  ACTION_CONSTRAINT NoRetry  INVARIANT StoredByQuorum
+  size: medium
   violates: StoredByQuorum
   distinct: 14255
   depth: 20
@@ -75,6 +79,7 @@ abd/half-quorum:
     Planted fault: half of the nodes form a quorum. A read from one half misses what was written to the other.
   like: small
   with: NodeSet = {n1, n2}  IsQuorum <- HalfIsQuorum  INVARIANT Ordered
+  size: medium
   violates: Ordered
   distinct: 2043
   depth: 13
@@ -85,6 +90,7 @@ abd/half-quorum-atomic:
   like: atomic
   with: NodeSet = {n1, n2}  Asked = {n1, n2}  MaxOperations = 2  IsQuorum <- HalfIsQuorum
   without: ACTION_CONSTRAINT
+  size: medium
   violates: RefinesAtomicRegister
   distinct: 5149
   depth: 17
@@ -113,6 +119,7 @@ abd/no-write-back:
   like: medium
   module: MCAbd
   with: Proceed <- ProceedWithoutWriteBack  SPECIFICATION MCSpec  VIEW View  INVARIANT Ordered
+  size: medium
   violates: Ordered
   distinct: 3990
   depth: 24
@@ -123,6 +130,7 @@ abd/no-write-back-atomic:
     that.
   like: medium
   with: Proceed <- ProceedWithoutWriteBack
+  size: medium
   violates: RefinesAtomicRegister
   distinct: 3990
   depth: 24
@@ -142,6 +150,7 @@ abd/read-early:
     Witness: a read returns the value of a write that has not ended yet.
   like: small
   with: ACTION_CONSTRAINT InTurn  INVARIANT NeverReadEarly
+  size: medium
   violates: NeverReadEarly
   distinct: 2744
   depth: 23
@@ -152,6 +161,7 @@ abd/read-late:
     Witness: a node stops in the middle of a write, and a read returns the value all the same.
   like: small
   with: ACTION_CONSTRAINT NoRetry  INVARIANT NeverReadLate
+  size: medium
   violates: NeverReadLate
   distinct: 16378
   depth: 24
@@ -162,6 +172,7 @@ abd/shared-timestamps:
     Planted fault: timestamps do not name the writer, so two writers use the same one.
   like: small
   with: Command = {c1, c2}  Written <- WrittenByNobody  ACTION_CONSTRAINT InTurn  INVARIANT OneValuePerTimestamp
+  size: medium
   violates: OneValuePerTimestamp
   distinct: 1567
   depth: 16
@@ -171,6 +182,7 @@ abd/store-later:
     Planted fault: a writer sends its version before it has stored it. After a restart it uses the same timestamp again.
   like: one-client
   with: Command = {c1, c2}  Proceed <- ProceedAndStoreLater  INVARIANT OneValuePerTimestamp
+  size: medium
   violates: OneValuePerTimestamp
   distinct: 3058
   depth: 19
@@ -180,6 +192,7 @@ abd/take-any:
     Planted fault: a node stores every version that it receives, even an older one.
   like: small
   with: Later <- TakeAny  ACTION_CONSTRAINT InTurn  PROPERTY TimestampMonotonic
+  size: medium
   violates: TimestampMonotonic
   distinct: 1267
   depth: 18
@@ -199,6 +212,7 @@ dns-cache/disagree:
     Witness: two resolvers answer with different values at the same time.
   like: small
   with: INVARIANT NeverDisagree
+  size: medium
   violates: NeverDisagree
   distinct: 2539
   depth: 12
@@ -283,6 +297,7 @@ dns-cache/new-then-old:
   like: small
   module: MCDnsCacheReader
   with: SPECIFICATION ReaderSpec  VIEW ReaderView  PROPERTY MonotonicReads
+  size: medium
   violates: MonotonicReads
   distinct: 5299
   depth: 14
@@ -467,6 +482,7 @@ majority-register/any-answer:
     Planted fault: a node counts answers to its earlier operations. A write ends before a quorum stores it.
   like: late-writes
   with: MaxInFlight = 2  IsAwaited <- IsAnyAnswer  INVARIANT SettledAtQuorum
+  size: medium
   violates: SettledAtQuorum
   distinct: 1287
   depth: 10
@@ -477,6 +493,7 @@ majority-register/atomic:
     register does.
   like: alone
   with: Node = {n1, n2, n3}  Readers = {n2}  Command = {c1}  MaxOperations = 2
+  size: medium
   violates: RefinesAtomicRegister
   distinct: 7450
   depth: 15
@@ -488,6 +505,7 @@ majority-register/diverged:
     forever.
   like: second-writer
   with: ACTION_CONSTRAINT InTurn  INVARIANT Converges
+  size: medium
   violates: Converges
   distinct: 10783
   depth: 13
@@ -498,6 +516,7 @@ majority-register/forget-taken:
     Planted fault: a restarted node forgets which writes it has received. An old write replaces the latest one.
   like: late-writes
   with: Durable <- ForgetTaken  ACTION_CONSTRAINT NoRetry  INVARIANT SettledAtQuorum
+  size: medium
   violates: SettledAtQuorum
   distinct: 15025
   depth: 11
@@ -516,6 +535,7 @@ majority-register/half-quorum:
     Planted fault: half of the nodes form a quorum. A read does not hear of the latest write.
   like: small
   with: Node = {n1, n2}  Command = {c1, c2}  IsQuorum <- HalfIsQuorum  INVARIANT HearsSettled
+  size: medium
   violates: HearsSettled
   distinct: 1009
   depth: 9
@@ -536,6 +556,7 @@ majority-register/new-old-new:
     at n1 and n3 hear only c1. For a narrated scenario, run `quorate show register-old-read`.
   like: small
   with: Readers = {n1, n2, n3}  MaxOperations = 4  ACTION_CONSTRAINT InTurn  INVARIANT NeverNewOldNew
+  size: medium
   violates: NeverNewOldNew
   distinct: 11476
   depth: 31
@@ -547,6 +568,7 @@ majority-register/stale-read:
     this is not even a safe register.
   like: small
   with: INVARIANT ReadsSettled
+  size: medium
   violates: ReadsSettled
   distinct: 6335
   depth: 15
@@ -558,6 +580,7 @@ majority-register/take-any:
     latest one.
   like: late-writes
   with: Takes <- TakesAny  INVARIANT SettledAtQuorum
+  size: medium
   violates: SettledAtQuorum
   distinct: 4177
   depth: 10
@@ -568,6 +591,7 @@ majority-register/two-writers:
     acknowledged.
   like: late-writes
   with: Writers = {n1, n2}  MaxInFlight = 2  INVARIANT SettledAtQuorum
+  size: medium
   violates: SettledAtQuorum
   distinct: 6879
   depth: 10
@@ -649,6 +673,7 @@ primary-backup/never-truncate:
     Planted fault: a backup keeps the old primary's last command instead of the new primary's.
   like: small
   with: MaxLog = 1  Merge <- NeverTruncate  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 1347
   depth: 14

@@ -53,6 +53,7 @@ fast-leader-election/ill-typed:
     Planted fault: a server keeps everything that it has heard from another one, not only the latest message.
   like: two-nodes
   with: NewEpoch = {}  MaxRounds = 4  Latest <- AddTo  INVARIANT TypeOK
+  size: medium
   violates: TypeOK
   distinct: 2551
   depth: 19
@@ -62,6 +63,7 @@ fast-leader-election/joined:
     Witness: a late server joins a leader whose history is older than its own.
   like: medium
   with: NewEpoch = {}  Longer = {n3}  Restarting = {}  MaxInFlight = 7  ACTION_CONSTRAINT NoFault  INVARIANT NeverJoined
+  size: medium
   violates: NeverJoined
   distinct: 1179
   depth: 12
@@ -83,6 +85,7 @@ fast-leader-election/no-leader-check:
   like: deserted
   with: MaxRound = 2  MaxRounds = 10  LeaderSays <- OthersSay  PROPERTY JoinsALeader
   without: IsFirst MayDecide
+  size: medium
   violates: JoinsALeader
   distinct: 1708
 
@@ -151,6 +154,7 @@ fast-leader-election/won-again:
     begin.
   like: small
   with: NewEpoch = {}  Longer = {}  Ahead = {n1, n3}  MaxRounds = 5  INVARIANT NeverWonAgain
+  size: medium
   violates: NeverWonAgain
   distinct: 4110
   depth: 16
@@ -218,6 +222,7 @@ zab/keep-own:
   with: |
     MaxEpoch = 2  HandleNewLeader <- KeepOwn  CONSTRAINT Bounds LeadersStay OneEach  ACTION_CONSTRAINT NoRestart Calm
     INVARIANT GlobalPrimaryOrder
+  size: medium
   violates: GlobalPrimaryOrder
   distinct: 2937
   depth: 29
@@ -228,6 +233,7 @@ zab/leave-out:
     its leader. It misses what is proposed in between.
   like: late-follower
   with: MaxInFlight = 3  Proposees <- Acknowledged  ACTION_CONSTRAINT NoRestart FollowLeaders  INVARIANT TotalOrder
+  size: medium
   violates: TotalOrder
   distinct: 6505
   depth: 21
@@ -238,6 +244,7 @@ zab/like-raft:
     before it has delivered them.
   like: two-nodes
   with: MaxInFlight = 1  Deliver <- DeliverLikeRaft  ACTION_CONSTRAINT NoRestart  INVARIANT PrimaryIntegrity
+  size: medium
   violates: PrimaryIntegrity
   distinct: 1556
   depth: 22
@@ -249,6 +256,7 @@ zab/own-history:
   with: |
     MaxHistory = 1  InitialHistory <- OwnHistory  Delivered <- StillDelivered  ACTION_CONSTRAINT NoRestart Calm
     INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 1483
   depth: 25
@@ -284,6 +292,7 @@ zab/rules-own-history:
     The fault of `own-history` breaks the rules: the initial history is not the latest of a quorum.
   like: rules
   with: InitialHistory <- OwnHistory
+  size: medium
   violates: KeepsRules
   distinct: 1542
 
@@ -292,6 +301,7 @@ zab/rules-second-leader:
     Witness: in the model that checks the rules, two different leaders deliver the same transaction.
   like: rules
   with: INVARIANT NeverSecondLeader
+  size: medium
   violates: NeverSecondLeader
   distinct: 4010
 
@@ -299,6 +309,7 @@ zab/truncated:
   about: A follower drops a transaction that only it and its old leader had, or that leader does.
   like: discovery
   with: MaxHistory = 1  ACTION_CONSTRAINT NoRestart Calm  PROPERTY NeverTruncated
+  size: medium
   violates: NeverTruncated
   distinct: 1069
   depth: 24
@@ -320,6 +331,7 @@ zab-complete/accept-again:
   with: |
     MaxEpoch = 1  MaxHistory = 0  Accepts <- AcceptAgain  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders
     INVARIANT OneLeaderPerEpoch
+  size: medium
   violates: OneLeaderPerEpoch
   distinct: 3196
   depth: 24
@@ -333,6 +345,7 @@ zab-complete/accept-earlier:
   with: |
     Command = {a}  HandleNewEpoch <- AcceptEarlier  SYMMETRY Symmetry  CONSTRAINT Bounds
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmButForTimeouts  INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 71799
   depth: 25
@@ -345,6 +358,7 @@ zab-complete/ack-early:
   with: |
     Command = {a}  HandleNewLeader <- AckEarly  HandlePropose <- KeepInMemory  HandleCommitLeader <- WriteLate
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 3517
   depth: 28
@@ -355,6 +369,7 @@ zab-complete/ahead:
     server can never follow it.
   like: liveness-ahead
   with: IsAhead <- Careless  PROPERTY AllFollow
+  size: medium
   violates: AllFollow
   distinct: 2250
 
@@ -366,6 +381,7 @@ zab-complete/answered-early:
   with: |
     MaxHistory = 1  Writer = {c1, c2}  Reader = {}  Kinds = {}  IsWritten <- InHistory
     ACTION_CONSTRAINT NoGiveUp CalmClients NoDisconnect NoRestart FollowLeaders  INVARIANT WritesLinearizable
+  size: medium
   violates: WritesLinearizable
   distinct: 2528
   depth: 22
@@ -390,6 +406,7 @@ zab-complete/by-zxid:
   with: |
     Command = {a}  MaxEpoch = 3  IsLater <- ByZxid
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 15152
   depth: 34
@@ -402,6 +419,7 @@ zab-complete/cut-snapshot:
   with: |
     MaxHistory = 1  MayCompact <- CompactLogged
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT SnapshotsKept
+  size: medium
   violates: SnapshotsKept
   distinct: 2848
   depth: 22
@@ -431,6 +449,7 @@ zab-complete/deliver-later:
   like: refinement
   module: MCZabCompleteFaults
   with: Command = {a}  Establish <- DeliverLater  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT PrimaryIntegrity
+  size: medium
   violates: PrimaryIntegrity
   distinct: 1170
   depth: 22
@@ -454,6 +473,7 @@ zab-complete/deliver-uncommitted:
   with: |
     Node = {n1, n2, n3, o1}  MaxEpoch = 2  Deliverable <- DeliverAll  CONSTRAINT Bounds InTurns
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads FewFollow CalmElections  INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 8759
   depth: 27
@@ -466,6 +486,7 @@ zab-complete/delivered-everywhere:
   with: |
     MaxEpoch = 1  MaxInFlight = 4  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmElections
     INVARIANT NeverDeliveredEverywhere
+  size: medium
   violates: NeverDeliveredEverywhere
   distinct: 1110
   depth: 21
@@ -478,6 +499,7 @@ zab-complete/delivered-later:
   with: |
     Command = {a}  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmButForTimeouts
     INVARIANT NeverDeliveredLater
+  size: medium
   violates: NeverDeliveredLater
   distinct: 9561
   depth: 21
@@ -489,6 +511,7 @@ zab-complete/diff-across-gap:
   with: |
     MaxEpoch = 1  Missing <- SkipCompacted  SYMMETRY Symmetry  CONSTRAINT Bounds
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders Calm  INVARIANT LocalPrimaryOrder
+  size: medium
   violates: LocalPrimaryOrder
   distinct: 1344
   depth: 25
@@ -502,6 +525,7 @@ zab-complete/epoch-first:
   with: |
     Command = {a}  MaxEpoch = 3  Keep <- EpochFirst
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 18864
   depth: 35
@@ -545,6 +569,7 @@ zab-complete/forgotten:
     does not send it the initial history either. The server never follows.
   like: liveness-ahead
   with: MaxEpoch = 1  Waiting <- OnlyCounted  PROPERTY AllFollow
+  size: medium
   violates: AllFollow
   distinct: 1057
 
@@ -589,6 +614,7 @@ zab-complete/in-front:
   with: |
     Command = {a}  MaxHistory = 2  HandleDiff <- InFront
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads Calm  INVARIANT GlobalPrimaryOrder
+  size: medium
   violates: GlobalPrimaryOrder
   distinct: 3883
   depth: 38
@@ -610,6 +636,7 @@ zab-complete/later-in-log:
   like: reads-three
   module: MCZabCompleteCompaction
   with: MaxRound = 0  Without = {"ReadIndex", "Replace"}  LastZxid <- LastInLog  INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 1144
   depth: 25
@@ -623,6 +650,7 @@ zab-complete/leave-out:
   with: |
     MaxEpoch = 1  MaxHistory = 2  MaxInFlight = 3  MaxInChannel = 3  Proposees <- LeaveOut
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmElections  INVARIANT LocalPrimaryOrder
+  size: medium
   violates: LocalPrimaryOrder
   distinct: 2628
   depth: 22
@@ -640,6 +668,7 @@ zab-complete/lost:
   like: medium
   module: MCZabCompleteFaults
   with: ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT NeverLost
+  size: medium
   violates: NeverLost
   distinct: 3651
   depth: 19
@@ -653,6 +682,7 @@ zab-complete/mistaken-trunc:
   with: |
     Command = {a}  MaxEpoch = 3  Known <- KnownDelivered  ACTION_CONSTRAINT NoDisconnect FollowLeaders Calm
     INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 4504
   depth: 33
@@ -666,6 +696,7 @@ zab-complete/never-truncate:
   with: |
     Command = {a}  MaxHistory = 2  Missing <- NeverTruncate
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 13455
   depth: 36
@@ -679,6 +710,7 @@ zab-complete/never-truncate-order:
   with: |
     Command = {a}  MaxHistory = 2  Missing <- NeverTruncate
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers  INVARIANT TotalOrder
+  size: medium
   violates: TotalOrder
   distinct: 9080
   depth: 31
@@ -732,6 +764,7 @@ zab-complete/outdated:
     it a leader: an election must find a server with the latest history.
   like: liveness
   with: IsBest <- AnyServerIsBest  PROPERTY LeaderEstablished
+  size: medium
   violates: LeaderEstablished
   distinct: 4996
 
@@ -742,6 +775,7 @@ zab-complete/own-history:
   like: refinement
   module: MCZabCompleteFaults
   with: Command = {a}  IsLater <- OwnHistory  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 1153
   depth: 23
@@ -765,6 +799,7 @@ zab-complete/read-any-round:
   like: reads-three
   module: MCZabCompleteReads
   with: MaxRound = 2  Confirm <- AnyRound  INVARIANT ReadsLinearizable
+  size: medium
   violates: ReadsLinearizable
   distinct: 3047
   depth: 25
@@ -774,6 +809,7 @@ zab-complete/read-before-write:
     Planted fault: a server answers a read before it has delivered the write that the client sent ahead of it.
   like: read-behind-write
   with: HasCaughtUp <- AtOnce  INVARIANT ReadsBehindWritesLinearizable
+  size: medium
   violates: ReadsBehindWritesLinearizable
   distinct: 12147
   depth: 25
@@ -794,6 +830,7 @@ zab-complete/read-late-answer:
     confirms a read that began after it.
   like: late-answers
   with: HandlePingReply <- CountForLast
+  size: medium
   violates: ReadsLinearizable
   distinct: 2838
   depth: 26
@@ -806,6 +843,7 @@ zab-complete/read-observer:
   with: |
     Node = {n1, n2, n3, o1}  Observer = {o1}  Confirm <- ObserversAnswer
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders Calm FirstReads  INVARIANT ReadsLinearizable
+  size: medium
   violates: ReadsLinearizable
   distinct: 6299
   depth: 32
@@ -817,6 +855,7 @@ zab-complete/read-undelivered:
   like: reads-three
   module: MCZabCompleteReads
   with: Establish <- DeliverLater  ACTION_CONSTRAINT NoDisconnect FollowLeaders Calm  INVARIANT ReadsLinearizable
+  size: medium
   violates: ReadsLinearizable
   distinct: 2836
   depth: 26
@@ -837,6 +876,7 @@ zab-complete/replaced-counted:
     A delivered transaction is lost.
   like: replaced
   with: Accepts <- AcceptBlank  INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 2905
   depth: 29
@@ -866,6 +906,7 @@ zab-complete/replaced-without-epoch:
     that it had left for a later one, and makes it deliver again.
   like: replaced
   with: Blank <- WithoutEpoch  INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 3330
   depth: 29
@@ -987,6 +1028,7 @@ zab-complete/sync-asks-no-quorum:
     after it misses what the new leader has delivered.
   like: read-behind-write
   with: Command = {a}  MaxHistory = 1  Kinds = {"SyncedRead"}  INVARIANT SyncedReadsLinearizable
+  size: medium
   violates: SyncedReadsLinearizable
   distinct: 6456
   depth: 25
@@ -999,6 +1041,7 @@ zab-complete/truncated:
   with: |
     Command = {a}  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders OneLeads CalmFollowers
     PROPERTY NeverTruncated
+  size: medium
   violates: NeverTruncated
   distinct: 2209
   depth: 24
@@ -1019,6 +1062,7 @@ zab-complete/unfair:
     acts, no leader is established.
   like: liveness-ahead
   with: SPECIFICATION UnfairSpec  PROPERTY LeaderEstablished
+  size: medium
   violates: LeaderEstablished
   distinct: 4147
 
@@ -1028,6 +1072,7 @@ zab-complete/wiped:
     a server that lacks a transaction, it forms a quorum that has forgotten a delivered one.
   like: replaced
   with: Blank <- Wiped  INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 3461
   depth: 29

@@ -42,6 +42,7 @@ tree/number-again:
     one after the other.
   like: children
   with: MaxZxid = 6  NextNumber <- CountPresent  INVARIANT NumbersAreUnique
+  size: medium
   violates: NumbersAreUnique
   distinct: 1155
   depth: 6

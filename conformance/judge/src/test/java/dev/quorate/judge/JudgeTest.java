@@ -199,7 +199,7 @@ class JudgeTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void theSearchForHarmFindsFigure8() {
         Adapter.Factory counting = host -> new SmallRaft(host) {
             @Override

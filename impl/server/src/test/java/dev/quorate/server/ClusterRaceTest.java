@@ -190,7 +190,7 @@ class ClusterRaceTest {
         }
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void aClusterBehavesLikeOneMap(@TempDir Path folder) throws IOException {
         aClusterBehavesLikeOneMap("raft", folder);
@@ -205,7 +205,7 @@ class ClusterRaceTest {
         }
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void staleReadsAreFoundOut(@TempDir Path folder) throws IOException {
         try (TestCluster cluster = TestCluster.of(3, folder)) {

@@ -133,7 +133,7 @@ class SimulationsTest {
     }
 
     /** These protocols promise less than linearizability, and the simulation shows it. */
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "dns-cache, 5, calm, not linearizable",

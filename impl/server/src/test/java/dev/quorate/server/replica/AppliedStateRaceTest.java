@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.JRE;
  * <p>Not covered: more than one reader, and more than two commands.
  */
 @Tag("races")
-@Tag("long")
+@Tag("full")
 @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = MailboxRaceTest.NEWER)
 class AppliedStateRaceTest {
     private static final int COMMANDS = 2;

@@ -19,10 +19,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,11 +43,14 @@ class EngineTest {
     @TempDir
     private Path classes;
 
-    /** Compares the engine with TLC in every state and every step of the smallest models. */
+    /** Compares the engine with TLC in every state and every step of the smallest models. The first tier takes one of each spec. */
+    @Tag("sized")
     @TestFactory
     Stream<DynamicTest> evaluatesEachStepAsTlcDoes() {
+        Set<String> specs = new HashSet<>();
         return Repository.CATALOG.select(List.of(), Size.SMALL).stream()
                 .filter(model -> states(model) <= MOST_STATES)
+                .filter(model -> Boolean.getBoolean("quorate.full") || specs.add(model.spec()))
                 .map(model -> dynamicTest(
                         model.id(),
                         () -> StepEngine.compare(new StepEngine.Task(
@@ -89,6 +95,7 @@ class EngineTest {
     }
 
     /** A bug in the engine changes the result of a model. So the model's expected result reveals the bug. */
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "lostStep, Relation, steps, atomic-register/small",

@@ -24,20 +24,10 @@ class PlantedFaultsTest {
     @TempDir
     private Path folder;
 
-    @Tag("long")
-    @ParameterizedTest(name = "{0}")
-    @CsvSource("constantsFirst, Relation, split, GENERAL")
-    void aRandomSpecShowsTheFault(String bug, String type, String method, String theme) {
-        String spec = (String) EngineBugs.plant(type, method, bug)
-                .call("dev.quorate.", Value.class, PlantedFaultsTest.class, "find", folder, theme);
-        System.out.println(bug + spec);
-        assertFalse(spec.isEmpty(), "no spec shows the fault");
-        assertTrue(spec.lines().count() <= MOST_LINES, spec);
-    }
-
     @Tag("full")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
+        "constantsFirst, Relation, split, GENERAL",
         "fieldAsCell, Look, isComparison, GENERAL",
         "keyAsSum, StateRules, keyOf, GENERAL",
         "livenessWithView, ModelSearch, mergesStates, GENERAL",
@@ -48,8 +38,12 @@ class PlantedFaultsTest {
         "alwaysBag, FunctionTable, isBag, MAPS",
         "everythingComparable, ValueTable, place, GENERAL"
     })
-    void aRandomSpecShowsTheRarerFault(String bug, String type, String method, String theme) {
-        aRandomSpecShowsTheFault(bug, type, method, theme);
+    void aRandomSpecShowsTheFault(String bug, String type, String method, String theme) {
+        String spec = (String) EngineBugs.plant(type, method, bug)
+                .call("dev.quorate.", Value.class, PlantedFaultsTest.class, "find", folder, theme);
+        System.out.println(bug + spec);
+        assertFalse(spec.isEmpty(), "no spec shows the fault");
+        assertTrue(spec.lines().count() <= MOST_LINES, spec);
     }
 
     /** The first spec on which the engine and TLC differ, shrunk; empty if there is none. */

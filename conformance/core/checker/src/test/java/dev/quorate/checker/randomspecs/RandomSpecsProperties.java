@@ -35,7 +35,8 @@ class RandomSpecsProperties {
         Files.delete(folder);
     }
 
-    @Property(tries = 350, shrinking = ShrinkingMode.FULL)
+    @Tag("long")
+    @Property(tries = 350, seed = "1", shrinking = ShrinkingMode.FULL)
     void theEngineAgreesWithTlc(@ForAll("specs") RandomSpec spec) {
         RandomSpec.Comparison found = spec.compare(folder);
         assertEquals("", found.difference());

@@ -49,7 +49,7 @@ public class BundledTlcTest {
     }
 
     @Nested
-    @Tag("long")
+    @Tag("full")
     @Execution(ExecutionMode.CONCURRENT)
     class InTlcAlone extends Bugs {
         @Override

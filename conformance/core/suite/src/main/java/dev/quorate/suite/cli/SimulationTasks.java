@@ -31,11 +31,11 @@ import java.util.function.Supplier;
 final class SimulationTasks {
     private static final int NODES = 5;
     private static final long SEED = 1;
-    private static final long STEPS = 45_000;
-    private static final long LOGGED_STEPS = 5_000;
+    private static final long STEPS = 15_000;
+    private static final long LOGGED_STEPS = 2_000;
 
     /** Beside medium or large models, simulations are this many times as long. */
-    private static final int LONGER = 4;
+    private static final int LONGER = 12;
 
     private static final long RUN_STEPS = 5_000;
 

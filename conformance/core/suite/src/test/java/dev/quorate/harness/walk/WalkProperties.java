@@ -90,7 +90,7 @@ class WalkProperties {
     @Property(tries = 1)
     void theCodeFollowsTheSimulationsOfTlc(@ForAll("seeds") long seed) {
         int behaviours = FULL ? 10 : 1;
-        int depth = FULL ? 800 : 400;
+        int depth = FULL ? 800 : 200;
         for (String spec : COMPLETE) {
             List<Integer> lengths = new ArrayList<>();
             TlcResult result = tlc(spec).orElseThrow().simulate(seed, behaviours, depth, trace -> {

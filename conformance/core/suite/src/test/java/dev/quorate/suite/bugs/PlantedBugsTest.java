@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.checker.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,8 +30,8 @@ public class PlantedBugsTest {
     protected static final Findings RECORDED = Findings.recorded();
     private static final BugChecks CHECKS = new BugChecks(Repository.CATALOG, Repository.ROOT);
 
-    /** All finds of these layers take a few seconds together. */
-    private static final Set<Layer> CHEAP = EnumSet.of(Layer.REPLAY, Layer.WALK, Layer.SIMULATE);
+    /** CI takes the first of these layers that finds a bug. */
+    private static final List<Layer> CHEAP = List.of(Layer.WALK, Layer.REPLAY, Layer.SIMULATE);
 
     /** These layers name a property, which must stay the same. The others name a field or a line, which may change. */
     private static final Set<Layer> BY_PROPERTY = EnumSet.of(Layer.MODEL_CHECK, Layer.REPLICAS, Layer.RACES);
@@ -73,8 +74,11 @@ public class PlantedBugsTest {
     protected Set<Find> inCi() {
         Set<Find> chosen = new LinkedHashSet<>();
         for (KnownBug bug : BUGS) {
-            List<Find> cheap =
-                    finds(bug).filter(find -> CHEAP.contains(find.layer())).toList();
+            List<Find> cheap = finds(bug)
+                    .filter(find -> CHEAP.contains(find.layer()))
+                    .sorted(Comparator.comparing(find -> CHEAP.indexOf(find.layer())))
+                    .limit(1)
+                    .toList();
             chosen.addAll(
                     cheap.isEmpty()
                             ? finds(bug).filter(Find::runsTheCode).limit(1).toList()

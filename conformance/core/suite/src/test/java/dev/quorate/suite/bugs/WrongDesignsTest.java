@@ -16,8 +16,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,10 +35,16 @@ class WrongDesignsTest {
     @TempDir
     Path folder;
 
+    /** CI takes one of each spec. It repeats the other walks without TLC, in {@link PlantedBugsTest}. */
     static Stream<KnownBug> designs() {
-        return BugCatalog.all().stream().filter(bug -> bug.about().inSpec().length > 0);
+        Set<String> specs = new HashSet<>();
+        return BugCatalog.all().stream()
+                .filter(bug -> bug.about().inSpec().length > 0)
+                .filter(bug -> Boolean.getBoolean("quorate.full")
+                        || specs.add(bug.family().spec()));
     }
 
+    @Tag("sized")
     @ParameterizedTest(name = "{0}")
     @MethodSource("designs")
     void aWalkFindsItAndTlcConfirmsIt(KnownBug bug) throws IOException {

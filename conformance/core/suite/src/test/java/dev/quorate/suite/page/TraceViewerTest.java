@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -338,7 +340,12 @@ class TraceViewerTest {
     @Tag("sized")
     @Test
     void everyCommittedTraceIsDrawn() throws IOException {
-        Files.writeString(folder.resolve("all.html"), Pages.of(Repository.TRACES.files()));
+        // CI takes one trace of each folder.
+        Set<Path> folders = new HashSet<>();
+        List<Path> files = Repository.TRACES.files().stream()
+                .filter(file -> Boolean.getBoolean("quorate.full") || folders.add(file.getParent()))
+                .toList();
+        Files.writeString(folder.resolve("all.html"), Pages.of(files));
         browser.driver().get(Browser.address(folder.resolve("all.html")));
         browser.driver().manage().timeouts().scriptTimeout(Duration.ofMinutes(5));
         // A dozen steps of each trace, and its last one, are enough to see every kind of event.

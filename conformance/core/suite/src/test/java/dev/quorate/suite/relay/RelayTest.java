@@ -67,7 +67,7 @@ class RelayTest {
         assertTrue(error.getMessage().contains("the code does not do what the spec does"), error::getMessage);
     }
 
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             relay-wrong-order | false | Receive | network[<<
@@ -100,7 +100,7 @@ class RelayTest {
     }
 
     /** The engine refuses such a spec, so TLC records its steps. */
-    @Tag("long")
+    @Tag("full")
     @Test
     void aStepThatChangesAnotherNodeIsFound() throws IOException {
         Path models = Files.createDirectories(folder.resolve("relay/models"));

@@ -40,7 +40,7 @@ class BenchCommandTest {
                 .next();
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void serversAreLoadedKilledAndBack() throws IOException {
         JsonNode slices =

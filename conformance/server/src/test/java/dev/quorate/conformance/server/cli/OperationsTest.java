@@ -80,6 +80,7 @@ class OperationsTest {
                 .replaceAll(port -> String.valueOf(ports.get(Integer.parseInt(port.group(1)) - 1)));
     }
 
+    @Tag("full")
     @Test
     void theProceduresWork() throws IOException, InterruptedException {
         List<String> page = Files.readAllLines(SERVER.resolve("OPERATIONS.md"));

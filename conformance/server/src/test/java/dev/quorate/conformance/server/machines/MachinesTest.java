@@ -144,7 +144,7 @@ class MachinesTest {
 
     /** The second {@code verify} has the results of the first in its cache, and must not use them. */
     @Test
-    @Tag("long")
+    @Tag("full")
     void bothCommandsFailWithAFaultInEachMachine() throws IOException, InterruptedException {
         String traces = Files.createDirectory(folder.resolve("traces")).toString();
         Files.copy(Repository.TRACES.root().resolve("raft/figure-8.itf.json"), Path.of(traces, "one.itf.json"));

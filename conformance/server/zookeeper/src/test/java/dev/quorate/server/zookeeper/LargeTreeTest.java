@@ -42,7 +42,7 @@ class LargeTreeTest {
     @TempDir
     private Path folder;
 
-    @Tag("long")
+    @Tag("full")
     @Test
     @Timeout(600)
     void aFollowerThatWasAwayGetsTheWholeTree() throws Exception {

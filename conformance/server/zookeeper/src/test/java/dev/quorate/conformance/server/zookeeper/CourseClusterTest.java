@@ -48,7 +48,7 @@ class CourseClusterTest {
         follow(lines.subList(0, lines.indexOf(ZOOKEEPER_HEADING)));
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void soDoThoseForZooKeeper() throws IOException {
         List<String> lines = Files.readAllLines(CHAPTER);
