@@ -55,6 +55,12 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     /** While this many questions have no answer, reads wait for the next regular question. */
     private static final int WINDOW = 16;
 
+    /**
+     * While the commands without an answer are this long, further ones wait. Suppose that a follower forwarded 40 MB at once.
+     * Its questions and acknowledgements would wait behind them, until it and the leader send their clients away.
+     */
+    private static final int WINDOW_BYTES = 4 << 20;
+
     private final NodeId self;
     private final Mailbox<Input> mailbox;
     private final ForwardingCodec peers;
@@ -77,6 +83,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private Node node;
     private Chores<C, S> chores;
     private final Map<Command, Consumer<A>> unanswered = new HashMap<>();
+    private long unansweredBytes;
     private final Deque<Read> reads = new ArrayDeque<>();
 
     /** What the replica takes in its next turn. */
@@ -228,6 +235,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
             Submitted<A> next = submitted.remove();
             if (node.serving()) {
                 unanswered.put(next.command(), next.answered());
+                unansweredBytes += next.command().name().length();
                 commands.add(next.command());
             }
         }
@@ -241,6 +249,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private boolean canSubmit() {
         Submitted<A> next = submitted.peek();
         return next != null
+                && unansweredBytes < WINDOW_BYTES
                 && !unanswered.containsKey(next.command())
                 && !node.writes().early().contains(next.command());
     }
@@ -390,6 +399,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
                 resendAt = now + RETRY;
             }
             Consumer<A> answered = unanswered.remove(command);
+            unansweredBytes -= command.name().length();
             if (step.messages().iterator().next() instanceof Message.Answer) {
                 answered.accept(executed.answer());
             }
@@ -448,6 +458,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
             clients.serving(machine.state());
         } else {
             unanswered.clear();
+            unansweredBytes = 0;
             reads.clear();
             askAt = now;
             clients.interrupted(

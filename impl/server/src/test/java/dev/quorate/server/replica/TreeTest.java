@@ -104,6 +104,10 @@ class TreeTest {
         }
 
         void create(String path, CreateMode mode) {
+            create(path, mode, "data");
+        }
+
+        void create(String path, CreateMode mode, String data) {
             writes++;
             submit(new Transaction.Write(
                     session.session(),
@@ -111,7 +115,7 @@ class TreeTest {
                     writes,
                     0,
                     List.of(),
-                    new Operation.Create(path, Optional.of("data"), Acl.OPEN, mode, -1)));
+                    new Operation.Create(path, Optional.of(data), Acl.OPEN, mode, -1)));
         }
 
         /** Waits until all writes are answered, and checks that each has created a znode. */
@@ -131,6 +135,21 @@ class TreeTest {
                 .filter(id -> !id.equals(leader))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void longWritesAtAFollowerDoNotCutItOff(TestAdapters engines) {
+        try (Replicas cluster = new Replicas(engines, Replica.Options.DEFAULT, 1, true)) {
+            Port port = new Port(cluster, cluster.at(follower(cluster)));
+            Client client = new Client(port);
+            cluster.limitLinks(12_500_000);
+            for (int i = 0; i < 30; i++) {
+                client.create("/n", CreateMode.PERSISTENT_SEQUENTIAL, "x".repeat(1_000_000));
+            }
+            client.finish();
+            assertEquals(0, port.interruptions);
+        }
     }
 
     @ParameterizedTest
