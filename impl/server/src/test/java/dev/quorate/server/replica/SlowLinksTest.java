@@ -121,6 +121,28 @@ class SlowLinksTest {
         }
     }
 
+    /** With this seed, the node that lacks the commands would get the higher ballot. */
+    @Test
+    void aPaxosNodeLeadsRatherThanSendALongPromise() {
+        try (Replicas cluster = new Replicas(TestAdapters.MULTI_PAXOS, Replica.Options.DEFAULT, 3)) {
+            NodeId leader = cluster.id(cluster.leader());
+            cluster.pass(SECOND);
+            cluster.isolate(TestAdapters.NODES.get(TestAdapters.NODES.indexOf(leader) == 2 ? 1 : 2));
+            for (int i = 0; i < 30; i++) {
+                cluster.apply(cluster.put("k", "x".repeat(1_000_000)));
+            }
+            cluster.pass(SECOND);
+            cluster.limitLinks(12_500_000);
+            cluster.delayLinks(99_000);
+            cluster.heal();
+            cluster.stop(leader);
+            assertTrue(cluster.until(
+                    () -> cluster.all().stream()
+                            .anyMatch(one -> one.replica.status().leads()),
+                    5 * SECOND));
+        }
+    }
+
     @Test
     void roundsOfReadsDoNotCarryABatchAgainAndAgain() {
         try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {

@@ -16,6 +16,7 @@ import dev.quorate.paxos.multi.complete.Message.Prepare;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -41,6 +42,9 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     /** If elections fail again and again, they allow for a link that is up to this many times slower. */
     private static final int MAX_BACKOFF = 8;
 
+    /** How often a node with a long promise asks for pre-votes before it gives one. The first time may be too early. */
+    private static final int OWN_TRIES = 2;
+
     /** A proposal is repeated only after this many times its time on that link. Loss is rarer than a queue. */
     private static final int REPEAT_MARGIN = 4;
 
@@ -65,8 +69,14 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     /** For how many microseconds nothing up to the first open slot was accepted or repeated, counted in heartbeats. */
     private long silence;
 
-    /** How many ballots this node has joined since it has last known a leader. */
-    private int ballotsWithoutLeader;
+    /** How many elections this node has joined since it has last known a leader. Rival ballots count as one. */
+    private int elections;
+
+    /** How often it has asked for pre-votes since then. */
+    private int tries;
+
+    /** Its state, while it would rather lead than send a long promise. */
+    private Optional<Node> trying = Optional.empty();
 
     /** The timers of a server, with the same times as Raft's. */
     public MultiPaxosTiming(MultiPaxosComplete paxos) {
@@ -101,10 +111,14 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     @Override
     public void stepped(Node before, Event event, Node after, Timers timers) {
         if (after.role() == LEADER || (event instanceof Event.Receive receive && receive.message() instanceof Commit)) {
-            ballotsWithoutLeader = 0;
-        } else if (after.ballot() > before.ballot()) {
-            ballotsWithoutLeader++;
+            elections = 0;
+            tries = 0;
+        } else if (after.ballot() > before.ballot() && (elections == 0 || before.role() == Role.PRE_CANDIDATE)) {
+            elections++;
+        } else if (event instanceof Event.Suspect) {
+            tries++;
         }
+        trying = after.role() == Role.PRE_CANDIDATE && tries <= OWN_TRIES ? Optional.of(after) : Optional.empty();
         if (after.role() == LEADER) {
             leads(before, event, after, timers);
         } else {
@@ -159,7 +173,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
             // Suppose that a promise reports megabytes. Without this time, each candidate gives up before it arrives.
             // The time grows, because the link may be slower than expected, and still carry earlier promises.
             long promise = after.ballot() > before.ballot()
-                    ? Math.min(ballotsWithoutLeader, MAX_BACKOFF) * timeToSend(after, firstReported(event, after))
+                    ? Math.min(elections, MAX_BACKOFF) * timeToSend(after, firstReported(event, after))
                     : 0;
             timers.start(
                     ELECTION, Math.max(electionTimeout, promise), Math.max(electionTimeout, promise) + electionTimeout);
@@ -222,6 +236,12 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
 
     @Override
     public boolean takes(Event receipt, long now) {
+        if (receipt instanceof Event.Receive receive && receive.message() instanceof Message.PreVote m) {
+            // Suppose that the asking node lacks 30 MB. It cannot know that, and gives up before the promise arrives.
+            return trying.filter(s -> s.lastSlot() < m.firstOpenSlot() + window
+                            && timeToSend(s, m.firstOpenSlot()) > electionTimeout)
+                    .isEmpty();
+        }
         return !(receipt instanceof Event.Receive receive && receive.message() instanceof CatchUp lagging)
                 || flow.takes(lagging, now);
     }
