@@ -27,6 +27,9 @@ Bytes(log, first, last) ==
 \* Whether a follower must answer before it gets the entry at `next`. It is known to have those up to `match`.
 IsFull(log, match, next) == Bytes(log, Max(match, log.snapshot.lastIndex) + 1, next - 1) >= WindowBytes
 
+\* Whether all that it lacks up to `last` fits in flight. A snapshot may have any size.
+LacksFewBytes(log, match, last) == match >= log.snapshot.lastIndex /\ ~IsFull(log, match, last + 1)
+
 \* How many of `most` entries from `next` on it gets. A batch ends with the entry that fills it.
 Fitting(log, match, next, most) ==
     IF most = 0 \/ IsFull(log, match, next) THEN 0

@@ -32,12 +32,11 @@ MayChange(s) ==
 
 \* May node p become a voter? As long as it lacks much of the log, the leader might need its vote
 \* for a quorum, and commit nothing for a long time (thesis, section 4.2.1). If the log is short,
-\* even an empty node may, unless it needs long commands or a snapshot, which has any size. Replaceable.
+\* even an empty node may. Replaceable.
 HasCaughtUp(s, p) ==
     LET matched == IF p \in DOMAIN s.leading.matchIndex THEN s.leading.matchIndex[p] ELSE 0
     IN  /\ LastIndex(s.log) - matched <= Window
-        /\ matched >= s.log.snapshot.lastIndex
-        /\ ~IsFull(s.log, matched, LastIndex(s.log) + 1)
+        /\ LacksFewBytes(s.log, matched, s.commitIndex)
 
 \* The values that a leader keeps for each member, after the members have changed.
 ForMembers(n, s, function, default) ==

@@ -41,6 +41,11 @@ public record ByteLimits(ToIntFunction<Command> size, int batchBytes, int window
         return reach(windowBytes, log, Math.max(match, log.snapshot().lastIndex()) + 1, next - 1);
     }
 
+    /** Whether all that it lacks up to {@code last} fits in flight. A snapshot may have any size. */
+    boolean lacksFewBytes(Log log, long match, long last) {
+        return match >= log.snapshot().lastIndex() && !isFull(log, match, last + 1);
+    }
+
     /** How many of {@code most} entries from {@code next} on it gets. */
     long fitting(Log log, long match, long next, long most) {
         return most == 0 || isFull(log, match, next)

@@ -570,13 +570,11 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
 
     /**
      * Whether p may become a voter. As long as it lacks much of the log, the leader might need its vote for a quorum, and
-     * commit nothing (thesis, section 4.2.1). A few entries may be long, and a snapshot has any size.
+     * commit nothing (thesis, section 4.2.1).
      */
     private boolean hasCaughtUp(Node s, NodeId p) {
         long matched = s.leading().matchIndex().getOrDefault(p, 0L);
-        return s.log().lastIndex() - matched <= window
-                && matched >= s.log().snapshot().lastIndex()
-                && !bytes.isFull(s.log(), matched, s.log().lastIndex() + 1);
+        return s.log().lastIndex() - matched <= window && bytes.lacksFewBytes(s.log(), matched, s.commitIndex());
     }
 
     /** An administrator asks leader n to make p a voter or a learner, or to remove it. This ends all leases. */

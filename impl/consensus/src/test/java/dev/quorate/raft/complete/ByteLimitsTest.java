@@ -35,6 +35,23 @@ class ByteLimitsTest {
     }
 
     @Test
+    void aNewVoterNeedsNoMoreBytesThanTheOldOnesHave() {
+        NodeId leader = new NodeId("n1");
+        NodeId voter = new NodeId("n2");
+        RaftComplete raft = new RaftComplete(Set.of(leader), 32, 1024);
+        Node s = raft.initial(leader);
+        for (Event event : List.of(
+                new Event.Timeout(leader),
+                new Event.ChangeMembership(leader, voter, Configuration.Membership.VOTER),
+                new Event.Receive(leader, new Message.AppendEntriesReply(voter, leader, 1, true, 2, 0, 0)),
+                new Event.ClientRequest(leader, new Command("x".repeat(8 << 20))),
+                new Event.ChangeMembership(leader, new NodeId("n3"), Configuration.Membership.VOTER))) {
+            s = raft.step(s, event).state();
+        }
+        assertEquals(4, s.log().lastIndex());
+    }
+
+    @Test
     void anEmptyNodeBecomesNoVoterIfAShortLogStandsForManyBytes() {
         NodeId leader = new NodeId("n1");
         RaftComplete raft = new RaftComplete(Set.of(leader), 32, 1024);

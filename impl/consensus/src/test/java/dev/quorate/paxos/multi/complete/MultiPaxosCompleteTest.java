@@ -409,14 +409,14 @@ class MultiPaxosCompleteTest {
     }
 
     @Test
-    void aReplicaThatNeedsCompactedSlotsReceivesTheSnapshotAndLaterSlots() {
+    void aReplicaThatNeedsCompactedSlotsReceivesOnlyTheSnapshotAtFirst() {
         Node s = compacted(4, List.of(A, B), "a@4", "b@4")
                 .withRole(Role.LEADER)
                 .withAcks(List.of(Set.of(N1)))
                 .withCommitIndex(3);
         Message snapshot = new InstallSnapshot(N1, N3, 4, snapshot(List.of(A, B)));
         assertEquals(
-                new Step<>(s, Set.of(snapshot, new Accept(N1, N3, 4, 3, A))),
+                new Step<>(s, Set.of(snapshot)),
                 receive(s, new CatchUp(N3, N1, 4, 2)),
                 "slot 2 is compacted, slot 3 is not");
         assertEquals(
