@@ -779,15 +779,18 @@ ReadsAskAQuorum ==
               t == nodes'[n].reading
           IN  /\ \A p \in DOMAIN t.acked :
                     t.acked[p] > (IF p \in DOMAIN s.acked THEN s.acked[p] ELSE 0) =>
-                       \E m \in network : m.type = "CommitReply" /\ m.from = p /\ m.to = n /\ m.round = t.acked[p]
+                       \E m \in network : /\ m.type = "CommitReply" /\ m.from = p /\ m.to = n
+                                          /\ m.ballot = nodes[n].ballot /\ m.round = t.acked[p]
               /\ t.confirmed > s.confirmed => IsQuorum({n} \cup {p \in DOMAIN t.acked : t.acked[p] >= t.confirmed})]_vars
 
 \* A promise that may still arrive reports every proposal of a lower ballot that its sender has.
+\* A candidate counts only nodes that have promised its ballot.
 PromisesAreTrue ==
-    \A m \in network : m.type = "Promise" =>
-        \A slot \in m.firstOpenSlot..LastSlot(nodes[m.from]) :
-            LET p == ProposalAt(nodes[m.from], slot)
-            IN  p # Hole /\ p.ballot < m.ballot => p = ElementAt(m.accepted, slot - m.firstOpenSlot + 1)
+    /\ \A m \in network : m.type = "Promise" =>
+          \A slot \in m.firstOpenSlot..LastSlot(nodes[m.from]) :
+              LET p == ProposalAt(nodes[m.from], slot)
+              IN  p # Hole /\ p.ballot < m.ballot => p = ElementAt(m.accepted, slot - m.firstOpenSlot + 1)
+    /\ \A n \in Node : nodes[n].role = "Candidate" => \A q \in nodes[n].promises : nodes[q].ballot >= nodes[n].ballot
 
 \* A leader commits a proposal of its ballot only if a quorum has accepted it. Since then, these
 \* nodes may have compacted it, moved to a higher ballot, or lost their disks.

@@ -153,6 +153,23 @@ NobodyIsAsked(n, s, round) == Node
 PresumedVotes(n, s, transfer) ==
     Step(n, Tally(n, [Follower(s) EXCEPT !.currentTerm = @ + 1, !.votedFor = n, !.votesGranted = Node]), {})
 
+\* For AdvanceCommitIndex: a leader commits by the configuration that is committed, and not by its latest one.
+ByCommittedVoters(n, s) ==
+    LET Holders(i) == {n} \cup {p \in DOMAIN s.leading.matchIndex : s.leading.matchIndex[p] >= i}
+        Agreed == {i \in s.commitIndex + 1..LastIndex(s.log) :
+                      TermAt(s.log, i) = s.currentTerm /\ IsQuorum(ConfigurationAt(s.log, s.commitIndex), Holders(i))}
+    IN  [s EXCEPT !.commitIndex = IF Agreed = {} THEN @ ELSE Last(Agreed)]
+
+\* For AppendEntriesReply: a follower acknowledges the whole log that it had.
+WholeLogReply(from, to, term, success, matchIndex, matchTerm, round) ==
+    [type |-> "AppendEntriesReply", from |-> from, to |-> to, term |-> term, success |-> success, round |-> round,
+     matchIndex |-> IF success THEN Max(matchIndex, LastIndex(nodes[from].log)) ELSE matchIndex, matchTerm |-> matchTerm]
+
+\* For Merge: a heartbeat cuts off the log, one entry too early.
+CutOff(log, prev, entries) ==
+    IF prev < log.snapshot.lastIndex THEN log
+    ELSE [log EXCEPT !.entries = SubSeq(@, 1, prev - log.snapshot.lastIndex - IF entries = <<>> THEN 1 ELSE 0) \o entries]
+
 \* For HandleTimeoutNow: the message may be of an earlier term.
 OldTransfer(m) == Campaign(m.to, Adopt(nodes[m.to], m.term), TRUE)
 

@@ -31,7 +31,8 @@ ContactIsKept ==
 \* A node remembers its vote for as long as the vote can count.
 VotesAreRemembered ==
     \A m \in network :
-        m.type = "RequestVoteReply" /\ m.granted /\ nodes[m.from].currentTerm = m.term => nodes[m.from].votedFor = m.to
+        /\ m.type = "RequestVoteReply" /\ m.granted /\ nodes[m.from].currentTerm = m.term => nodes[m.from].votedFor = m.to
+        /\ m.type = "RequestVote" /\ nodes[m.from].currentTerm = m.term => nodes[m.from].votedFor = m.from
 
 \* The last entry that a leader counts at a follower is the leader's own, and not another one.
 MatchedAgrees ==
@@ -58,9 +59,34 @@ ReadsAskAQuorum ==
               t == nodes'[n].leading
           IN  /\ \A p \in DOMAIN t.acked :
                     t.acked[p] > (IF p \in DOMAIN s.acked THEN s.acked[p] ELSE 0) =>
-                       \E m \in network : m.type = "AppendEntriesReply" /\ m.from = p /\ m.to = n /\ m.round = t.acked[p]
+                       \E m \in network : /\ m.type = "AppendEntriesReply" /\ m.from = p /\ m.to = n
+                                          /\ m.term = nodes[n].currentTerm /\ m.round = t.acked[p]
               /\ t.confirmed > s.confirmed =>
                     IsQuorum(Configuration(nodes'[n]), {n} \cup {p \in DOMAIN t.acked : t.acked[p] >= t.confirmed})]_vars
+
+\* A leader commits only what a quorum of its latest configuration has acknowledged.
+CommitsAskAQuorum ==
+    [][\A n \in Node :
+          LET t == nodes'[n]
+          IN  t.role = "Leader" /\ t.commitIndex > nodes[n].commitIndex =>
+                 IsQuorum(Configuration(t),
+                          {n} \cup {p \in DOMAIN t.leading.matchIndex : t.leading.matchIndex[p] >= t.commitIndex})]_vars
+
+\* A follower acknowledges only what it was sent. Its later entries may be those of another leader.
+OnlySentIsMatched ==
+    [][\A m \in network' \ network :
+          m.type = "AppendEntriesReply" /\ m.success =>
+             \E sent \in network :
+                /\ sent.to = m.from /\ sent.term = m.term
+                /\ \/ sent.type = "AppendEntries" /\ m.matchIndex <= sent.prevLogIndex + Len(sent.entries)
+                   \/ sent.type = "InstallSnapshot" /\ m.matchIndex <= sent.snapshot.lastIndex]_vars
+
+\* A log only gets shorter if it has differed from the leader's. Entries that agree may be counted already.
+OnlyConflictsTruncate ==
+    [][\A n \in Node :
+          LET last == LastIndex(nodes'[n].log)
+          IN  last \in nodes[n].log.snapshot.lastIndex..LastIndex(nodes[n].log) - 1 =>
+                 TermAt(nodes'[n].log, last) # TermAt(nodes[n].log, last)]_vars
 
 \* A new leader has the votes of a quorum of its latest configuration.
 LeadersAreElected ==

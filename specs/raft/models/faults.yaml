@@ -1043,3 +1043,25 @@ raft-complete/old-transfer:
   size: medium
   violates: TransfersStayInTerm
   distinct: 8666
+
+raft-complete/old-voters-commit:
+  about: "Planted fault: a leader commits a change with the quorum of the configuration before it."
+  like: pairs-late
+  with: AdvanceCommitIndex <- ByCommittedVoters  CHECK_DEADLOCK FALSE  PROPERTY CommitsAskAQuorum
+  violates: CommitsAskAQuorum
+  distinct: 410
+
+raft-complete/overeager-reply:
+  about: "Planted fault: a follower acknowledges entries that it has not compared with the leader's."
+  like: pairs-late
+  with: AppendEntriesReply <- WholeLogReply  CHECK_DEADLOCK FALSE  PROPERTY OnlySentIsMatched
+  size: medium
+  violates: OnlySentIsMatched
+  distinct: 4181
+
+raft-complete/overwritten-tail:
+  about: "Planted fault: a follower drops entries that agree with those of its leader."
+  like: pairs-late
+  with: Merge <- CutOff  CHECK_DEADLOCK FALSE  PROPERTY OnlyConflictsTruncate
+  violates: OnlyConflictsTruncate
+  distinct: 166

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -114,5 +115,12 @@ public record WalkRules<S, E, M>(
     /** The value of a set of nodes or commands. */
     public static Value set(Collection<? extends Atom> elements) {
         return Value.set(elements.stream().map(each -> Value.model(each.name())).toList());
+    }
+
+    /** Up to three of the first commands of a walk. */
+    public static Value someCommands(RandomGenerator random) {
+        return set(random.ints(random.nextInt(4), 1, 12)
+                .mapToObj(WalkRules::command)
+                .toList());
     }
 }

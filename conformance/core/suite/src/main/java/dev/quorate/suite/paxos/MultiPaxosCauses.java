@@ -58,6 +58,11 @@ final class MultiPaxosCauses {
     }
 
     private static boolean promisesAreTrue(ClusterStep<Node, Event, ?> m) {
+        if (m.after().role() == Role.CANDIDATE
+                && m.after().promises().stream()
+                        .anyMatch(q -> m.state(q).ballot() < m.after().ballot())) {
+            return false;
+        }
         if (!(m.event() instanceof Event.Receive receive && receive.message() instanceof Message.Promise promise)) {
             return true;
         }
@@ -87,10 +92,11 @@ final class MultiPaxosCauses {
     }
 
     private static boolean readsAskAQuorum(ClusterStep<Node, Event, ?> m) {
-        Map<NodeId, Long> answer =
-                m.event() instanceof Event.Receive receive && receive.message() instanceof Message.CommitReply reply
-                        ? Map.of(reply.from(), reply.round())
-                        : Map.of();
+        Map<NodeId, Long> answer = m.event() instanceof Event.Receive receive
+                        && receive.message() instanceof Message.CommitReply reply
+                        && reply.ballot() == m.after().ballot()
+                ? Map.of(reply.from(), reply.round())
+                : Map.of();
         return rounds(m.before()).askAQuorum(m.node(), answer, rounds(m.after()), Set.copyOf(m.names()));
     }
 

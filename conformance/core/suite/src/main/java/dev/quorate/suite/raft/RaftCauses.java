@@ -36,7 +36,10 @@ final class RaftCauses {
                 Property.inEveryStep("VotesAreRemembered", RaftCauses::votesAreRemembered),
                 Property.invariant("MatchedAgrees", m -> m.nodes().stream().allMatch(s -> matchedAgrees(s, m))),
                 Property.invariant("OneChangeAtATime", RaftCauses::oneChangeAtATime),
-                Property.invariant("VotersHaveCaughtUp", m -> votersHaveCaughtUp(m, window)));
+                Property.invariant("VotersHaveCaughtUp", m -> votersHaveCaughtUp(m, window)),
+                Property.step("OnlySentIsMatched", (before, event, after) -> onlySentIsMatched(code, before, event)),
+                Property.step("CommitsAskAQuorum", RaftCauses::commitsAskAQuorum),
+                Property.step("OnlyConflictsTruncate", RaftCauses::onlyConflictsTruncate));
     }
 
     private static Configuration configuration(Node s) {
@@ -80,6 +83,12 @@ final class RaftCauses {
     }
 
     private static boolean votesAreRemembered(ClusterStep<Node, Event, ?> m) {
+        Optional<NodeId> itself = Optional.of(m.node());
+        if (m.before().votedFor().equals(itself)
+                && m.after().currentTerm() == m.before().currentTerm()
+                && !m.after().votedFor().equals(itself)) {
+            return false;
+        }
         return !(m.event() instanceof Event.Receive receive
                         && receive.message() instanceof Message.RequestVoteReply vote)
                 || !vote.granted()
@@ -129,6 +138,7 @@ final class RaftCauses {
     private static boolean readsAskAQuorum(ClusterStep<Node, Event, ?> m) {
         Map<NodeId, Long> answer = m.event() instanceof Event.Receive receive
                         && receive.message() instanceof Message.AppendEntriesReply reply
+                        && reply.term() == m.after().currentTerm()
                 ? Map.of(reply.from(), reply.round())
                 : Map.of();
         return rounds(m.before())
@@ -165,5 +175,37 @@ final class RaftCauses {
                 || after.currentTerm() == before.currentTerm()
                 || code.step(before, event).messages().stream()
                         .noneMatch(sent -> sent instanceof Message.RequestVote request && request.transfer());
+    }
+
+    private static boolean commitsAskAQuorum(Node before, Event event, Node after) {
+        Map<NodeId, Long> matched = after.leading().matchIndex();
+        return after.role() != Role.LEADER
+                || after.commitIndex() <= before.commitIndex()
+                || configuration(after)
+                        .isQuorum(Sets.plus(
+                                Sets.filter(matched.keySet(), p -> matched.get(p) >= after.commitIndex()),
+                                event.node()));
+    }
+
+    private static boolean onlySentIsMatched(RaftComplete code, Node before, Event event) {
+        return !(event instanceof Event.Receive receive)
+                || code.step(before, event).messages().stream()
+                        .noneMatch(sent -> sent instanceof Message.AppendEntriesReply reply
+                                && reply.success()
+                                && reply.matchIndex() > lastIndex(receive.message()));
+    }
+
+    private static long lastIndex(Message message) {
+        if (message instanceof Message.AppendEntries m) {
+            return m.prevLogIndex() + m.entries().size();
+        }
+        return message instanceof Message.InstallSnapshot m ? m.snapshot().lastIndex() : -1;
+    }
+
+    private static boolean onlyConflictsTruncate(Node before, Event event, Node after) {
+        long last = after.log().lastIndex();
+        return last >= before.log().lastIndex()
+                || last < before.log().snapshot().lastIndex()
+                || after.log().termAt(last) != before.log().termAt(last);
     }
 }

@@ -24,6 +24,7 @@ final class RaftCompleteWalks {
                 .drawing("MaxBatch", 1, 2, 3, 8)
                 .drawing("Window", 1, 2, 8, 64)
                 .drawing("Leases", (nodes, random) -> Value.of(random.nextBoolean()))
+                .drawing("Large", (nodes, random) -> WalkRules.someCommands(random))
                 .assuming(RaftLeases.CLOCKS_AGREE)
                 .always(3, alone(Event.Timeout::new))
                 .always(25, withPeer(Event.SendAppendEntries::new))

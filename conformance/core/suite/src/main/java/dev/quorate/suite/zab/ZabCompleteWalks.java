@@ -26,11 +26,7 @@ final class ZabCompleteWalks {
                                 nodes.subList(0, random.nextInt(4) == 0 ? random.nextInt(nodes.size()) : 0)))
                 .drawing("MaxBatch", 1, 2, 3, 10)
                 .drawing("Window", 1, 5, 12, 1000)
-                .drawing(
-                        "Large",
-                        (nodes, random) -> WalkRules.set(random.ints(random.nextInt(4), 1, 12)
-                                .mapToObj(WalkRules::command)
-                                .toList()))
+                .drawing("Large", (nodes, random) -> WalkRules.someCommands(random))
                 .always(3, alone(node -> new Event.Elect(node, node)))
                 .sometimes(0.5, withPeer(Event.Elect::new))
                 .always(0.2, alone(Event.Timeout::new))
