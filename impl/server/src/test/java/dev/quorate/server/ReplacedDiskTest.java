@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -45,6 +46,7 @@ class ReplacedDiskTest {
         return new TestCluster(3, folder, Replica.Options.DEFAULT, protocol);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aServerWithAnEmptiedDiskStaysSilentAndSaysWhatToDo(String protocol) throws IOException {
@@ -164,6 +166,7 @@ class ReplacedDiskTest {
     }
 
     /** The second failure again, and now somebody does what the servers say. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void twoDisksAreReplacedOneAfterTheOtherAndNothingIsLost(String protocol) throws IOException {

@@ -84,6 +84,7 @@ class ServerTest {
 
     /** A frame that is being written must not be interrupted by another one when it fills the channel's buffer. */
     @Tag("sized")
+    @Tag("long")
     @Test
     void manyAnswersAtOnceArriveWhole() throws IOException {
         try (TestCluster cluster = TestCluster.of(1, folder)) {
@@ -166,6 +167,7 @@ class ServerTest {
         assertTrue(message.contains(what), message);
     }
 
+    @Tag("long")
     @Test
     void halfOpenRequestsDoNotBlockThePages() throws Exception {
         try (TestCluster cluster = TestCluster.of(1, folder)) {

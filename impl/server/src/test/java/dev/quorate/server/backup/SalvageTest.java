@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,7 @@ class SalvageTest {
     }
 
     /** The folder has a snapshot and a checkpoint. */
+    @Tag("long")
     @Test
     void damageAnywhereCostsOnlyWhatFollowsAndIsNeverSilent() throws IOException {
         int keys = 150;

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -200,6 +201,7 @@ class TlsTest {
         assertTrue(failure.getMessage().contains(message), failure.getMessage());
     }
 
+    @Tag("long")
     @Test
     void renewedFilesAreUsedWithoutARestart(@TempDir Path mine, @TempDir Path next) throws Exception {
         TestAuthority old = new TestAuthority(mine);

@@ -102,6 +102,7 @@ class MailboxRaceTest {
                 .check(WithRoom.class);
     }
 
+    @Tag("long")
     @Test
     void aMailboxThatIsNotThreadSafeIsFoundOut() {
         assertThrows(LincheckAssertionError.class, () -> everyInterleaving().check(Unguarded.class));

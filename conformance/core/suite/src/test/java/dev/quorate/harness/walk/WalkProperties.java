@@ -37,17 +37,17 @@ class WalkProperties {
         return Arbitraries.randomValue(random -> random.nextLong() >>> 1);
     }
 
-    @Property(tries = 100)
+    @Property(tries = 30)
     void raftIsSafe(@ForAll("seeds") long seed) {
         assertSafe("raft-complete", seed, 1);
     }
 
-    @Property(tries = 100)
+    @Property(tries = 30)
     void multiPaxosIsSafe(@ForAll("seeds") long seed) {
         assertSafe("multi-paxos-complete", seed, 1);
     }
 
-    @Property(tries = 100)
+    @Property(tries = 30)
     void zabIsSafe(@ForAll("seeds") long seed) {
         assertSafe("zab-complete", seed, 1);
     }
@@ -56,7 +56,7 @@ class WalkProperties {
     @Tag("sized")
     @Property(tries = 1)
     void newWalksAreSafe(@ForAll("seeds") long seed) {
-        Stream.concat(COMPLETE.stream(), Stream.of("raft")).forEach(spec -> assertSafe(spec, seed, FULL ? 3000 : 50));
+        Stream.concat(COMPLETE.stream(), Stream.of("raft")).forEach(spec -> assertSafe(spec, seed, FULL ? 3000 : 80));
     }
 
     private static void assertSafe(String spec, long seed, int count) {

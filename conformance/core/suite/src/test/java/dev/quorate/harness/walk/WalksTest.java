@@ -63,6 +63,7 @@ class WalksTest {
     }
 
     /** Walks that only restart and time out would find nothing, and still pass. */
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({
         "raft, elections won",
@@ -117,11 +118,12 @@ class WalksTest {
         assertEquals(Set.of("RefinesReplicatedLog"), ofSpec);
     }
 
+    @Tag("sized")
     @ParameterizedTest
     @ValueSource(strings = {"raft-complete", "multi-paxos-complete", "zab-complete"})
     void aScenarioTakesTheStepsOfItsWalk(String spec) {
         Walks walks = new Walks(binding(spec), 2, OptionalInt.empty(), 300);
-        for (int number = 1; number <= 5; number++) {
+        for (int number = 1; number <= (Boolean.getBoolean("quorate.full") ? 5 : 1); number++) {
             Playback played =
                     ScenarioFile.of("walk", walks.get(number).scenario()).play();
             assertEquals(List.of(), played.problems());

@@ -17,6 +17,7 @@ import dev.quorate.zab.complete.Message.PingReply;
 import dev.quorate.zab.complete.ZabComplete;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +30,7 @@ class CausesTest {
                 .map(KnownBug::of);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("mistakes")
     void aFreeWalkFindsTheCause(KnownBug mistake) {

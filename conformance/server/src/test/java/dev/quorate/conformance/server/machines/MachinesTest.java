@@ -57,6 +57,7 @@ class MachinesTest {
     @TempDir
     private Path folder;
 
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',
