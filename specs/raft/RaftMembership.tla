@@ -32,7 +32,7 @@ MayChange(s) ==
 
 \* May node p become a voter? As long as it lacks much of the log, the leader might need its vote
 \* for a quorum, and commit nothing for a long time (thesis, section 4.2.1). If the log is short,
-\* even an empty node may. Replaceable.
+\* and has few bytes and no snapshot, even an empty node may. Replaceable.
 HasCaughtUp(s, p) ==
     LET matched == IF p \in DOMAIN s.leading.matchIndex THEN s.leading.matchIndex[p] ELSE 0
     IN  /\ LastIndex(s.log) - matched <= Window

@@ -232,6 +232,8 @@ public final class SnapshotStore {
                     out.write(piece);
                 }
             } catch (IOException e) {
+                // The log may need this space before the next attempt can begin.
+                drop();
                 throw new UncheckedIOException(e);
             }
         }

@@ -13,7 +13,8 @@ import java.util.TreeMap;
  *
  * <p>A follower asks for its first missing slot at each heartbeat. The first answer is one window of slots, a probe. If
  * all of it arrives, the leader sends ahead, and further requests only tell it what is still in flight. If they stop
- * advancing, a message was lost, and the leader probes again. etcd's Raft has the same two modes.
+ * advancing even at a later round of reads, a message was lost, and the leader probes again.
+ * etcd's Raft has the same two modes.
  */
 final class MultiPaxosFlowControl {
     /** Maximum length of the commands in flight to one follower before another one is sent. */

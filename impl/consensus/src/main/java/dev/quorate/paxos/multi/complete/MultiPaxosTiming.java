@@ -42,7 +42,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     /** If elections fail again and again, they allow for a link that is up to this many times slower. */
     private static final int MAX_BACKOFF = 8;
 
-    /** How often a node with a long promise asks for pre-votes before it gives one. The first time may be too early. */
+    /** How often a node with a long promise asks for pre-votes before it grants one. The first time may be too early. */
     private static final int OWN_TRIES = 2;
 
     /** A proposal is repeated only after this many times its time on that link. Loss is rarer than a queue. */
@@ -238,7 +238,8 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     public boolean takes(Event receipt, long now) {
         if (receipt instanceof Event.Receive receive && receive.message() instanceof Message.PreVote m) {
             // Suppose that the asking node lacks 30 MB. It cannot know that, and gives up before the promise arrives.
-            return trying.filter(s -> s.lastSlot() < m.firstOpenSlot() + window
+            return trying.filter(s -> s.commitIndex() >= m.firstOpenSlot()
+                            && s.lastSlot() < m.firstOpenSlot() + window
                             && timeToSend(s, m.firstOpenSlot()) > electionTimeout)
                     .isEmpty();
         }
