@@ -261,6 +261,7 @@ public final class SnapshotStore {
             try {
                 if (file.isPresent()) {
                     file.get().close();
+                    file = Optional.empty();
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
