@@ -166,7 +166,7 @@ WholeLogReply(from, to, term, success, matchIndex, matchTerm, round) ==
      matchIndex |-> IF success THEN Max(matchIndex, LastIndex(nodes[from].log)) ELSE matchIndex, matchTerm |-> matchTerm]
 
 \* For Merge: a heartbeat cuts off the log, one entry too early.
-CutOff(log, prev, entries) ==
+OneTooShort(log, prev, entries) ==
     IF prev < log.snapshot.lastIndex THEN log
     ELSE [log EXCEPT !.entries = SubSeq(@, 1, prev - log.snapshot.lastIndex - IF entries = <<>> THEN 1 ELSE 0) \o entries]
 

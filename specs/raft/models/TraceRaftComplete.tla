@@ -9,8 +9,9 @@ EXTENDS RaftComplete, TraceLog
 LogMaxBatch == LogConstant("MaxBatch", 8)
 LogWindow == LogConstant("Window", 32)
 
-\* For RaftByteLimits: the limits of a server.  In a log, a command is a string.
-LogSize(command) == Len(command)
-LogBatchBytes == 1048576
-LogWindowBytes == 8388608
+\* For RaftByteLimits: the limits of a server.  In a log, a command is a string.  A scenario may
+\* call some commands large instead.
+LogSize(command) == IF Large = {} THEN Len(command) ELSE IF command \in Large THEN 1 ELSE 0
+LogBatchBytes == IF Large = {} THEN 1048576 ELSE 1
+LogWindowBytes == IF Large = {} THEN 8388608 ELSE 2
 =============================================================================

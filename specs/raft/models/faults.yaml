@@ -450,7 +450,7 @@ raft-complete/forget-vote:
   like: pairs
   with: Chosen = {}  Durable <- ForgetVote  INVARIANT VotesAreRemembered
   violates: VotesAreRemembered
-  distinct: 13
+  distinct: 7
 
 raft-complete/go-along:
   about: >-
@@ -1062,6 +1062,6 @@ raft-complete/overeager-reply:
 raft-complete/overwritten-tail:
   about: "Planted fault: a follower drops entries that agree with those of its leader."
   like: pairs-late
-  with: Merge <- CutOff  CHECK_DEADLOCK FALSE  PROPERTY OnlyConflictsTruncate
+  with: Merge <- OneTooShort  CHECK_DEADLOCK FALSE  PROPERTY OnlyConflictsTruncate
   violates: OnlyConflictsTruncate
   distinct: 166
