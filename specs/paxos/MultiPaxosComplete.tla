@@ -35,7 +35,7 @@
 (*    keeps messages short, and tells a restarted node how much is         *)
 (*    chosen, because commitIndex is not on disk. PTP writes every         *)
 (*    decree into a ledger in indelible ink; this spec saves that          *)
-(*    write.                                                               *)
+(*    write. A large command has a smaller window (WindowOf).              *)
 (*  - An acceptor promises only to candidates to which it has at most      *)
 (*    Window slots to report. The node with the highest commitIndex        *)
 (*    always qualifies, so some node can lead. The others catch up         *)
@@ -224,16 +224,32 @@ Installed(s, snapshot) ==
                         !.log = LogAfter(s, snapshot.lastIndex),
                         !.commitIndex = snapshot.lastIndex]
 
-\* The state after a restart (PMS, section 2.5). commitIndex is not on disk. But it was at least
-\* this high, because the last slot would not be in the log otherwise. Replaceable.
+\* A model may name some commands.
+Large == {}
+
+\* How many slots after the commit index a command may be: from 1 to Window, and the fewer the
+\* larger it is. So a promise has few bytes, too. Replaced to check a log.
+WindowOf(command) == IF command \in Large THEN 1 ELSE Window
+
+\* May a node with this commit index have this command in this slot?
+Fits(commitIndex, slot, command) == slot <= commitIndex + WindowOf(command)
+
+\* The lowest commit index with which s could have accepted all that is in its log.
+LeastCommitIndex(s) ==
+    Last({0, LastSlot(s) - Window}
+         \cup {slot - WindowOf(ProposalAt(s, slot).command) :
+                  slot \in {i \in Max(LastSlot(s) - Window, 0) + 1..LastSlot(s) : ProposalAt(s, i) # Hole}})
+
+\* The state after a restart (PMS, section 2.5). commitIndex is not on disk, but the log shows how
+\* high it was at least. Replaceable.
 Durable(s) ==
-    [Follower(s) EXCEPT !.commitIndex = Max(s.snapshot.lastIndex, LastSlot(s) - Window)]
+    [Follower(s) EXCEPT !.commitIndex = Max(s.snapshot.lastIndex, LeastCommitIndex(s))]
 
 \* Does s still have its proposals from this slot on, so that it can report them? Replaceable.
 CanTell(s, firstOpenSlot) == firstOpenSlot > s.snapshot.lastIndex
 
 \* May s promise to a candidate whose first open slot this is? Replaceable.
-MayPromise(s, firstOpenSlot) == ~s.recovering /\ LastSlot(s) < firstOpenSlot + Window
+MayPromise(s, firstOpenSlot) == ~s.recovering /\ LeastCommitIndex(s) < firstOpenSlot
 
 \* Does s say yes to a pre-vote? It must have lost its leader, too. Replaceable.
 Encourages(s, m) == s.role = "PreCandidate" /\ MayPromise(s, m.firstOpenSlot)
@@ -397,7 +413,7 @@ CheckQuorum(n, round) ==
 ClientRequest(n, c) ==
     LET s == nodes[n]
     IN  /\ s.role = "Leader"
-        /\ LastSlot(s) < s.commitIndex + Window
+        /\ Fits(s.commitIndex, LastSlot(s) + 1, c)
         /\ Step(n, AdvanceCommitIndex([s EXCEPT !.log = Append(@, [ballot |-> s.ballot, command |-> c]),
                                                 !.acks = Append(@, {n})]), {})
 
@@ -515,7 +531,7 @@ HandleAccept(m) ==
         s == Adopt(nodes[n], m.ballot)
     IN  IF Outdated(s, m.ballot)
         THEN Step(n, s, {Refusal(n, m.from, s.ballot)})
-        ELSE IF m.slot > s.commitIndex + Window
+        ELSE IF ~Fits(s.commitIndex, m.slot, m.command)
         THEN Step(n, s, {})
         ELSE Step(n, Put(s, m.slot, [ballot |-> m.ballot, command |-> m.command]),
                   {Accepted(n, m.from, m.ballot, m.slot)})
@@ -564,8 +580,9 @@ HandleCatchUp(m) ==
         s == nodes[n]
         counts == m.ballot = s.ballot /\ s.role = "Leader"
         first == m.firstOpenSlot
+        usable == {i \in first..Min(s.commitIndex, first + Window - 1) : Fits(first - 1, i, ProposalAt(s, i).command)}
         answer == IF first <= s.snapshot.lastIndex THEN {InstallSnapshot(n, m.from, s.ballot, s.snapshot)}
-                  ELSE {AskToAccept(n, s, m.from, i) : i \in first..Min(s.commitIndex, first + Window - 1)}
+                  ELSE {AskToAccept(n, s, m.from, i) : i \in usable}
     IN  Step(n, s, IF counts THEN answer ELSE {})
 
 \* A node that needs compacted slots installs a snapshot. A candidate then gives up its ballot,
@@ -673,6 +690,7 @@ NodeOK(n, s) ==
     /\ Len(s.acks) = IF s.role = "Leader" THEN LastSlot(s) - s.commitIndex ELSE 0
     /\ s.commitIndex \in s.snapshot.lastIndex..LastSlot(s)
     /\ LastSlot(s) <= s.commitIndex + Window
+    /\ \A i \in s.commitIndex + 1..LastSlot(s) : ProposalAt(s, i) # Hole => Fits(s.commitIndex, i, ProposalAt(s, i).command)
     /\ \A i \in s.snapshot.lastIndex + 1..s.commitIndex : ProposalAt(s, i) # Hole
     /\ s.floor \in IF s.role = "Leader" THEN 0..LastSlot(s) ELSE {0}
     /\ IF s.reading.round = 0

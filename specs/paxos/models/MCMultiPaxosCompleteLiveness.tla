@@ -92,7 +92,7 @@ StableSend ==
              /\ event' = [type |-> "SendCommit", node |-> n, peer |-> p] /\ SendCommit(n, p)
           \/ \E slot \in 1..LastSlot(nodes[n]) :
                 /\ ProposalAt(nodes[n], slot) # Hole
-                /\ slot <= nodes[p].commitIndex + Window
+                /\ Fits(nodes[p].commitIndex, slot, ProposalAt(nodes[n], slot).command)
                 /\ event' = [type |-> "SendAccept", node |-> n, peer |-> p, slot |-> slot]
                 /\ SendAccept(n, p, slot)
     /\ UNCHANGED <<timeoutsLeft, alive>>
@@ -137,7 +137,7 @@ Before ==
              /\ Settled
              /\ event' = [type |-> "SendAccept", node |-> First, peer |-> p, slot |-> slot]
              /\ SendAccept(First, p, slot)
-       \/ /\ "Compact" \notin Without \/ Window < MaxSlot
+       \/ /\ "Compact" \notin Without \/ Window < MaxSlot \/ Large # {}
           /\ \E p \in Node :
                 /\ Settled
                 /\ event' = [type |-> "SendCommit", node |-> First, peer |-> p] /\ SendCommit(First, p)

@@ -8,6 +8,9 @@ EXTENDS MultiPaxosComplete, TraceLog
 \* For Window: the value in the log's header, or else that of the Java code.
 LogWindow == LogConstant("Window", 1024)
 
+\* For WindowOf: that of a server. A scenario may call some commands large instead.
+LogWindowOf(command) == IF command \in Large THEN 1 ELSE Min(Window, 1 + 2097152 \div Max(Len(command), 1))
+
 \* For Command: any text but the no-op's.
 ClientText == STRING \ {"NoOp"}
 

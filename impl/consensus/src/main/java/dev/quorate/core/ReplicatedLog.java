@@ -72,8 +72,8 @@ public interface ReplicatedLog<S, E, M> extends LinearizableReads<S, E> {
         return List.of(snapshot(state));
     }
 
-    /** Whether a leader takes another command now. If not, the command has to wait until others are committed. */
-    default boolean hasRoom(S leader) {
+    /** Whether a leader takes this command now. If not, it has to wait until others are committed. */
+    default boolean hasRoom(S leader, Command command) {
         return true;
     }
 

@@ -7,8 +7,11 @@ import java.util.function.Consumer;
 
 /** Gives the commands and reads of clients to the core of a protocol, when it can take them. */
 public final class ClientRequests<S, E> {
-    /** How many commands may be in the log and not applied yet. */
-    private static final int MAX_LOGGED = 10_000;
+    /**
+     * How many commands may be in the log and not applied yet. This is less than Raft's window, or else a learner that
+     * keeps up with the voters could never become one.
+     */
+    private static final int MAX_LOGGED = 4000;
 
     /** Together, they may fill this many turns. */
     private static final int LOGGED_TURNS = 4;
@@ -105,7 +108,7 @@ public final class ClientRequests<S, E> {
                 && !ignored
                 && leads()
                 && driver.status().term() == reign
-                && adapter.log().hasRoom(driver.state())
+                && adapter.log().hasRoom(driver.state(), commands.next())
                 && !compaction.isOverdue();
     }
 

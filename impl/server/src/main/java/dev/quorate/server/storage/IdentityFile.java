@@ -21,11 +21,15 @@ record IdentityFile(FolderIdentity identity, long secret, long format) {
     /**
      * Format 4 adds the decisions of leaders to the log. A release that reads only format 3 would skip them. Format 5 has
      * members that are named after their data folders. Format 6 records for how long sessions have been silent. Format 7
-     * has the history that a follower of Zab is receiving.
+     * has the history that a follower of Zab is receiving. In format 8, a large command of Multi-Paxos shows that
+     * earlier slots are chosen.
      */
-    static final int FORMAT = 7;
+    static final int FORMAT = 8;
 
     private static final int OLDEST_FORMAT = 3;
+
+    /** In an older log, this release would take open slots for chosen ones. */
+    private static final int OLDEST_MULTI_PAXOS = 8;
 
     private static final int MAX_BYTES = 4096;
     private static final Pattern FIRST_LINE = Pattern.compile("quorate data folder, format ([0-9]{1,9})");
@@ -60,6 +64,10 @@ record IdentityFile(FolderIdentity identity, long secret, long format) {
         Matcher whole = WHOLE.matcher(text);
         if (!whole.matches() || !whole.group(7).equals(checksum(whole.group(1)))) {
             throw DiskException.corrupt(path, 0, "the identity cannot be read");
+        }
+        if (format < OLDEST_MULTI_PAXOS && whole.group(5).startsWith("multi-paxos")) {
+            throw new DiskException(path + " has format " + format + ", which this release cannot read for Multi-Paxos;"
+                    + " take a backup with the release that wrote it, and restore that");
         }
         return new IdentityFile(
                 new FolderIdentity(whole.group(3), whole.group(4), whole.group(5)),

@@ -121,25 +121,23 @@ class SlowLinksTest {
         }
     }
 
-    /** With this seed, the node that lacks the commands would get the higher ballot. */
     @Test
-    void aPaxosNodeLeadsRatherThanSendALongPromise() {
-        try (Replicas cluster = new Replicas(TestAdapters.MULTI_PAXOS, Replica.Options.DEFAULT, 3)) {
-            NodeId leader = cluster.id(cluster.leader());
+    void aLearnerBecomesAVoterAmongThousandsOfOpenWrites() {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
+            Replicas.Running leader = cluster.leader();
+            NodeId learner = TestAdapters.NODES.get(TestAdapters.NODES.indexOf(cluster.id(leader)) == 0 ? 1 : 0);
             cluster.pass(SECOND);
-            cluster.isolate(TestAdapters.NODES.get(TestAdapters.NODES.indexOf(leader) == 2 ? 1 : 2));
-            for (int i = 0; i < 30; i++) {
-                cluster.apply(cluster.put("k", "x".repeat(1_000_000)));
-            }
+            leader.replica.mailbox().offer(new Input.Configure(learner, Configuration.Role.LEARNER));
             cluster.pass(SECOND);
-            cluster.limitLinks(12_500_000);
+            assertFalse(leader.replica.configuration().orElseThrow().voters().contains(learner));
             cluster.delayLinks(99_000);
-            cluster.heal();
-            cluster.stop(leader);
+            for (int i = 0; i < 6000; i++) {
+                leader.submit(cluster.put("k", "x"), () -> {});
+            }
+            cluster.passExactly(SECOND / 10);
+            leader.replica.mailbox().offer(new Input.Configure(learner, Configuration.Role.VOTER));
             assertTrue(cluster.until(
-                    () -> cluster.all().stream()
-                            .anyMatch(one -> one.replica.status().leads()),
-                    5 * SECOND));
+                    () -> leader.replica.configuration().orElseThrow().voters().contains(learner), 2 * SECOND));
         }
     }
 

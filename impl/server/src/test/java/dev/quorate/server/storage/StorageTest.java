@@ -417,6 +417,14 @@ class StorageTest {
     }
 
     @Test
+    void anOldFolderOfMultiPaxosIsRefused() throws IOException {
+        open().close();
+        FolderIdentity paxos = new FolderIdentity("c", "n1", "multi-paxos");
+        new Folder(new FileDisk(), folder()).put("identity", new IdentityFile(paxos, 1, 7).text());
+        assertTrue(refused(paxos).contains("has format 7, which this release cannot read for Multi-Paxos"));
+    }
+
+    @Test
     void anUnknownFormatIsRefused() throws IOException {
         try (Storage storage = open()) {
             sync(storage, "a");
@@ -424,9 +432,9 @@ class StorageTest {
         }
         Path identity = folder().resolve("identity");
         String text = Files.readString(identity);
-        Files.writeString(identity, text.replace("format 7", "format 8"));
+        Files.writeString(identity, text.replace("format 8", "format 9"));
         assertTrue(
-                refused(IDENTITY).startsWith(identity + " has format 8, but this release reads format 7; start the"));
+                refused(IDENTITY).startsWith(identity + " has format 9, but this release reads format 8; start the"));
         Files.writeString(identity, text);
         for (String name : List.of("log-0000000000000000002", "checkpoint-0000000000000000001")) {
             Path file = folder().resolve(name);

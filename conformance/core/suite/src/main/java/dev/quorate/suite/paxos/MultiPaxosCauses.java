@@ -1,10 +1,12 @@
 package dev.quorate.suite.paxos;
 
+import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.binding.ClusterStep;
 import dev.quorate.harness.binding.Simulation.Property;
 import dev.quorate.paxos.multi.complete.Event;
 import dev.quorate.paxos.multi.complete.Message;
+import dev.quorate.paxos.multi.complete.MultiPaxosComplete;
 import dev.quorate.paxos.multi.complete.Node;
 import dev.quorate.paxos.multi.complete.Proposal;
 import dev.quorate.paxos.multi.complete.Reading;
@@ -13,27 +15,32 @@ import dev.quorate.suite.ReadRounds;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.LongStream;
 
 /** The properties of {@code MultiPaxosComplete.tla} that fail at the cause of a fault, before any harm. */
 final class MultiPaxosCauses {
     private MultiPaxosCauses() {}
 
-    static <G> List<Property<Node, Event, G>> properties(int window) {
+    static <G> List<Property<Node, Event, G>> properties(ToIntFunction<Command> windowOf) {
         return List.of(
                 Property.inEveryStep("RoundsHaveBegun", MultiPaxosCauses::roundsHaveBegun),
                 Property.inEveryStep("PromisesAreTrue", MultiPaxosCauses::promisesAreTrue),
                 Property.invariant("ReadsAskAQuorum", MultiPaxosCauses::readsAskAQuorum),
-                Property.invariant("TypeOK", m -> nodeOk(m.after(), window)),
+                Property.invariant("TypeOK", m -> nodeOk(m.after(), windowOf)),
                 Property.invariant(
                         "CommitsAreAccepted", m -> m.nodes().stream().allMatch(s -> commitsAreAccepted(s, m))));
     }
 
     /** The limits of NodeOK on a log and on the fields of each role. */
-    private static boolean nodeOk(Node s, int window) {
+    private static boolean nodeOk(Node s, ToIntFunction<Command> windowOf) {
         long open = s.lastSlot() - s.commitIndex();
         boolean leads = s.role() == Role.LEADER;
-        return open <= window
+        return LongStream.rangeClosed(1, open)
+                        .allMatch(i -> i
+                                <= windowOf.applyAsInt(s.proposalAt(s.commitIndex() + i)
+                                        .command()
+                                        .orElse(MultiPaxosComplete.NO_OP)))
                 && s.log().stream().allMatch(proposal -> proposal.ballot() <= s.ballot())
                 && (s.role() == Role.FOLLOWER || !s.recovering())
                 && (s.role() == Role.CANDIDATE || s.adopted().isEmpty())

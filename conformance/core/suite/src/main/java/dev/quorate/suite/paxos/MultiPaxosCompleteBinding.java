@@ -18,6 +18,7 @@ import dev.quorate.paxos.multi.complete.Node;
 import dev.quorate.paxos.multi.complete.Role;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -35,10 +36,17 @@ public final class MultiPaxosCompleteBinding extends Binding<Node, Event, Messag
     }
 
     private static MultiPaxosComplete code(Constants constants) {
-        return constants.has("Window")
-                ? new MultiPaxosComplete(
-                        constants.nodes("Node"), constants.number("Window", 0), UnaryOperator.identity())
-                : new MultiPaxosComplete(constants.nodes("Node"));
+        return new MultiPaxosComplete(
+                constants.nodes("Node"),
+                constants.number("Window", MultiPaxosComplete.WINDOW),
+                windowOf(constants),
+                UnaryOperator.identity());
+    }
+
+    private static ToIntFunction<Command> windowOf(Constants constants) {
+        List<Command> large = constants.has("Large") ? constants.elements("Large", Command.class) : List.of();
+        int window = constants.number("Window", MultiPaxosComplete.WINDOW);
+        return command -> large.contains(command) ? 1 : window;
     }
 
     /** That each slot up to the commit index has a command is a property, so a hole is an entry here. */
@@ -82,7 +90,7 @@ public final class MultiPaxosCompleteBinding extends Binding<Node, Event, Messag
                 .invariant("ReadsLinearizable", m -> log.readsLinearizable(paxos, m.ghostBefore(), m))
                 .checking(
                         constants.isTrue(Constants.ALL_PROPERTIES)
-                                ? MultiPaxosCauses.properties(constants.number("Window", Integer.MAX_VALUE))
+                                ? MultiPaxosCauses.properties(windowOf(constants))
                                 : List.of())
                 .counting(
                         "elections won with gaps to fill",

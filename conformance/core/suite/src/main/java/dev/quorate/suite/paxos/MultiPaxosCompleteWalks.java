@@ -22,6 +22,7 @@ final class MultiPaxosCompleteWalks {
     static WalkRules<Node, Event, Message> rules() {
         return new WalkRules<Node, Event, Message>()
                 .drawing("Window", 1, 2, 3, 8)
+                .drawing("Large", (nodes, random) -> WalkRules.someCommands(random))
                 .always(0.6, alone(Event.Timeout::new))
                 .always(20, MultiPaxosCompleteWalks::accepts)
                 .always(10, withPeer(Event.SendCommit::new))

@@ -30,6 +30,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -48,11 +49,16 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
     /** A command that changes nothing. A new leader fills gaps in the log with it; clients never send it. */
     public static final Command NO_OP = new Command("NoOp");
 
-    private static final int WINDOW = 1024;
+    /** The window, unless another one is given. */
+    public static final int WINDOW = 1024;
+
+    /** About how many bytes a server's window holds. A smaller value would misread existing disks: see {@link #durable}. */
+    private static final int WINDOW_BYTES = 2 << 20;
 
     final Set<NodeId> nodes;
     final int window;
     final Ballots ballots;
+    private final ToIntFunction<Command> windowBySize;
     private final UnaryOperator<List<Command>> condense;
 
     /** A cluster of these nodes. Snapshots keep all commands, as in the spec. */
@@ -68,11 +74,26 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
      * @param condense replaces the commands of a snapshot by fewer ones that lead to the same state
      */
     public MultiPaxosComplete(Set<NodeId> nodes, int window, UnaryOperator<List<Command>> condense) {
+        this(
+                nodes,
+                window,
+                command -> 1 + WINDOW_BYTES / Math.max(command.name().length(), 1),
+                condense);
+    }
+
+    /**
+     * A cluster with another limit on large commands.
+     *
+     * @param windowBySize the window for a command, if that is less than {@code window}; at least 1
+     */
+    public MultiPaxosComplete(
+            Set<NodeId> nodes, int window, ToIntFunction<Command> windowBySize, UnaryOperator<List<Command>> condense) {
         if (window < 1) {
             throw new IllegalArgumentException("expected a window of at least one slot, found " + window);
         }
         this.nodes = new TreeSet<>(nodes);
         this.window = window;
+        this.windowBySize = windowBySize;
         this.condense = condense;
         ballots = new Ballots(nodes);
     }
@@ -186,11 +207,34 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
     }
 
     /**
-     * The state after a restart (PMS, §2.5). The commit index is not on disk. But it was at least this high, because
-     * the last slot would not be in the log otherwise.
+     * How many slots after the commit index a command may be.
+     *
+     * <p>Suppose that only slots were counted, and that each has 1 MB. A promise would take many election timeouts to
+     * arrive, so every candidate would give up before that.
      */
+    private int windowOf(Command command) {
+        return Math.min(window, windowBySize.applyAsInt(command));
+    }
+
+    /** Whether a node with this commit index may have this command in this slot. */
+    boolean fits(long commitIndex, long slot, Command command) {
+        return slot <= commitIndex + windowOf(command);
+    }
+
+    /** The lowest commit index with which s could have accepted all that is in its log. */
+    private long leastCommitIndex(Node s) {
+        long least = Math.max(s.lastSlot() - window, 0);
+        for (long slot = s.lastSlot(); slot > least; slot--) {
+            least = Math.max(
+                    least,
+                    slot - s.proposalAt(slot).command().map(this::windowOf).orElse(window));
+        }
+        return least;
+    }
+
+    /** The state after a restart (PMS, §2.5). The commit index is not on disk, but the log shows how high it was at least. */
     private Node durable(Node s) {
-        return follower(s).withCommitIndex(Math.max(s.snapshot().lastIndex(), s.lastSlot() - window));
+        return follower(s).withCommitIndex(Math.max(s.snapshot().lastIndex(), leastCommitIndex(s)));
     }
 
     /** Whether s still has its proposals from this slot on, so that it can report them. */
@@ -200,7 +244,7 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
 
     /** Whether s may promise to a candidate whose first open slot this is. If not, the candidate lacks too much. */
     private boolean mayPromise(Node s, long firstOpenSlot) {
-        return !s.recovering() && s.lastSlot() < firstOpenSlot + window;
+        return !s.recovering() && leastCommitIndex(s) < firstOpenSlot;
     }
 
     /** Whether s says yes to a pre-vote. It must have lost its leader, too. */
@@ -380,7 +424,7 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
      * appends the command to its log.
      */
     private Step<Node, Message> clientRequest(NodeId n, Node s, Command c) {
-        if (s.role() != LEADER || !hasRoom(s)) {
+        if (s.role() != LEADER || !fits(s.commitIndex(), s.lastSlot() + 1, c)) {
             return Step.to(s);
         }
         return Step.to(advanceCommitIndex(s.withLog(PersistentList.from(s.log()).plus(new Proposal(s.ballot(), c)))
@@ -500,7 +544,7 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         if (outdated(s, m.ballot())) {
             return Step.sending(s, new Refusal(n, m.from(), s.ballot()));
         }
-        if (m.slot() > s.commitIndex() + window) {
+        if (!fits(s.commitIndex(), m.slot(), m.command())) {
             return Step.to(s);
         }
         return Step.sending(
@@ -569,7 +613,10 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         }
         Set<Message> chosen = new LinkedHashSet<>();
         for (long i = first; i <= Math.min(s.commitIndex(), first + window - 1); i++) {
-            chosen.add(askToAccept(n, s, m.from(), i));
+            Accept accept = askToAccept(n, s, m.from(), i);
+            if (fits(first - 1, i, accept.command())) {
+                chosen.add(accept);
+            }
         }
         return new Step<>(s, chosen);
     }
@@ -630,10 +677,5 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
         } else {
             return handlePreVoteReply(n, s, (PreVoteReply) m);
         }
-    }
-
-    /** Whether a leader's window has room for another slot. */
-    boolean hasRoom(Node s) {
-        return s.lastSlot() < s.commitIndex() + window;
     }
 }

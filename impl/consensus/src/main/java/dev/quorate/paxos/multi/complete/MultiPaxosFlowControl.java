@@ -58,7 +58,7 @@ final class MultiPaxosFlowControl {
         }
     }
 
-    private final int window;
+    private final MultiPaxosComplete paxos;
     private final long patience;
     private final Map<NodeId, Follower> followers = new TreeMap<>();
 
@@ -66,8 +66,8 @@ final class MultiPaxosFlowControl {
     private Set<NodeId> fetching = Set.of();
 
     /** @param patience after this many microseconds without progress, slots in flight count as lost */
-    MultiPaxosFlowControl(int window, long patience) {
-        this.window = window;
+    MultiPaxosFlowControl(MultiPaxosComplete paxos, long patience) {
+        this.paxos = paxos;
         this.patience = patience;
     }
 
@@ -97,12 +97,13 @@ final class MultiPaxosFlowControl {
     void answered(CatchUp request, Node leader) {
         Follower f = followers.get(request.from());
         if (f != null && request.ballot() == leader.ballot()) {
-            boolean getsAll = f.asked > leader.snapshot().lastIndex() && f.asked + window > leader.commitIndex();
+            long end = endOfWindow(leader, f.asked);
+            boolean getsAll = f.asked > leader.snapshot().lastIndex() && end > leader.commitIndex();
             // The proposals that it was spared must follow, or it would have another hole.
             f.mode = f.asked >= f.next || (getsAll && f.isFarBehind) ? Mode.SENDING_AHEAD : Mode.PROBING;
             f.fullAt = 0;
             f.sentInRound = leader.reading().round();
-            f.next = Math.min(f.asked + window, leader.commitIndex() + 1);
+            f.next = end;
             f.isFarBehind = !getsAll;
         }
     }
@@ -145,9 +146,11 @@ final class MultiPaxosFlowControl {
             long last = lastInFlight(leader, f.asked);
             f.fullAt = f.asked;
             f.sentInRound = leader.reading().round();
-            for (int sent = 0; f.next <= last; sent++) {
+            long end = f.next;
+            while (f.next <= last) {
                 // A follower accepts only one window of slots before it learns that they are chosen.
-                if (sent % window == 0) {
+                if (f.next == end) {
+                    end = endOfWindow(leader, f.next);
                     events.add(new Event.SendCommit(n, p));
                 }
                 events.add(new Event.SendChosen(n, p, f.next++));
@@ -164,6 +167,16 @@ final class MultiPaxosFlowControl {
                 }
             }
         });
+    }
+
+    /** The slot after the chosen ones that a node accepts in a row, if its first open slot is {@code first}. */
+    private long endOfWindow(Node leader, long first) {
+        long slot = first;
+        while (slot <= leader.commitIndex()
+                && paxos.fits(first - 1, slot, leader.proposalAt(slot).command().orElse(MultiPaxosComplete.NO_OP))) {
+            slot++;
+        }
+        return slot;
     }
 
     /** The last chosen slot that may be in flight together with this one. */

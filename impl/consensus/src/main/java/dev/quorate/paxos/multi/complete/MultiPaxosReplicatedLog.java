@@ -66,8 +66,8 @@ public record MultiPaxosReplicatedLog(MultiPaxosComplete paxos) implements Repli
     }
 
     @Override
-    public boolean hasRoom(Node leader) {
-        return paxos.hasRoom(leader);
+    public boolean hasRoom(Node leader, Command command) {
+        return paxos.fits(leader.commitIndex(), leader.lastSlot() + 1, command);
     }
 
     @Override

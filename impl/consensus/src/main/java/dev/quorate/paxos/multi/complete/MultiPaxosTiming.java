@@ -16,7 +16,6 @@ import dev.quorate.paxos.multi.complete.Message.Prepare;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -36,20 +35,14 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     private static final int PROPOSAL = 3;
     private static final int HEARTBEAT = 4;
 
-    /** The speed of the slowest link that the timers allow for, in bytes per microsecond, which is MB/s. */
-    private static final int SLOWEST_LINK = 4;
+    /** A proposal is repeated only after its time on a link this slow, in bytes per microsecond, which is MB/s. */
+    private static final int SLOWEST_LINK = 1;
 
-    /** If elections fail again and again, they allow for a link that is up to this many times slower. */
+    /** If elections fail again and again, the next one gets up to this many election timeouts. */
     private static final int MAX_BACKOFF = 8;
 
-    /** How often a node with a long promise asks for pre-votes before it grants one. The first time may be too early. */
-    private static final int OWN_TRIES = 2;
-
-    /** A proposal is repeated only after this many times its time on that link. Loss is rarer than a queue. */
-    private static final int REPEAT_MARGIN = 4;
-
     private final Set<NodeId> nodes;
-    private final int window;
+
     private final MultiPaxosFlowControl flow;
     private final long electionTimeout;
     private final long heartbeatInterval;
@@ -72,12 +65,6 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     /** How many elections this node has joined since it has last known a leader. Rival ballots count as one. */
     private int elections;
 
-    /** How often it has asked for pre-votes since then. */
-    private int tries;
-
-    /** Its state, while it would rather lead than send a long promise. */
-    private Optional<Node> trying = Optional.empty();
-
     /** The timers of a server, with the same times as Raft's. */
     public MultiPaxosTiming(MultiPaxosComplete paxos) {
         this(paxos, 500_000);
@@ -90,10 +77,10 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
      */
     public MultiPaxosTiming(MultiPaxosComplete paxos, long electionTimeout) {
         nodes = paxos.nodes;
-        window = paxos.window;
+
         this.electionTimeout = electionTimeout;
         heartbeatInterval = electionTimeout / 5;
-        flow = new MultiPaxosFlowControl(window, electionTimeout);
+        flow = new MultiPaxosFlowControl(paxos, electionTimeout);
     }
 
     @Override
@@ -112,13 +99,10 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     public void stepped(Node before, Event event, Node after, Timers timers) {
         if (after.role() == LEADER || (event instanceof Event.Receive receive && receive.message() instanceof Commit)) {
             elections = 0;
-            tries = 0;
+
         } else if (after.ballot() > before.ballot() && (elections == 0 || before.role() == Role.PRE_CANDIDATE)) {
             elections++;
-        } else if (event instanceof Event.Suspect) {
-            tries++;
         }
-        trying = after.role() == Role.PRE_CANDIDATE && tries <= OWN_TRIES ? Optional.of(after) : Optional.empty();
         if (after.role() == LEADER) {
             leads(before, event, after, timers);
         } else {
@@ -170,30 +154,18 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
         } else if (before.role() == LEADER
                 || (before.role() != CANDIDATE && after.role() == CANDIDATE)
                 || hasHope(event, after)) {
-            // Suppose that a promise reports megabytes. Without this time, each candidate gives up before it arrives.
-            // The time grows, because the link may be slower than expected, and still carry earlier promises.
-            long promise = after.ballot() > before.ballot()
-                    ? Math.min(elections, MAX_BACKOFF) * timeToSend(after, firstReported(event, after))
-                    : 0;
-            timers.start(
-                    ELECTION, Math.max(electionTimeout, promise), Math.max(electionTimeout, promise) + electionTimeout);
+            // On a slow link, a promise can take longer than one timeout. Every candidate would give up before it
+            // arrives.
+            long timeout = electionTimeout
+                    * (after.ballot() > before.ballot() ? Math.max(1, Math.min(elections, MAX_BACKOFF)) : 1);
+            timers.start(ELECTION, timeout, timeout + electionTimeout);
         }
     }
 
-    /** The first slot in the promises for a new ballot, as far as a node can tell. */
-    private long firstReported(Event event, Node s) {
-        if (event instanceof Event.Receive receive
-                && receive.message() instanceof Prepare prepare
-                && s.lastSlot() < prepare.firstOpenSlot() + window) {
-            return prepare.firstOpenSlot();
-        }
-        return (s.role() == CANDIDATE ? s.commitIndex() : s.lastSlot()) + 1;
-    }
-
-    /** How many microseconds the slowest link needs for the commands from a slot on. */
-    private static long timeToSend(Node s, long first) {
+    /** How many microseconds the slowest link needs for the open slots. */
+    private static long timeToSend(Node s) {
         long bytes = 0;
-        for (long slot = Math.max(first, s.snapshot().lastIndex() + 1); slot <= s.lastSlot(); slot++) {
+        for (long slot = s.commitIndex() + 1; slot <= s.lastSlot(); slot++) {
             bytes += s.proposalAt(slot)
                     .command()
                     .map(command -> command.name().length())
@@ -236,13 +208,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
 
     @Override
     public boolean takes(Event receipt, long now) {
-        if (receipt instanceof Event.Receive receive && receive.message() instanceof Message.PreVote m) {
-            // Suppose that the asking node lacks 30 MB. It cannot know that, and gives up before the promise arrives.
-            return trying.filter(s -> s.commitIndex() >= m.firstOpenSlot()
-                            && s.lastSlot() < m.firstOpenSlot() + window
-                            && timeToSend(s, m.firstOpenSlot()) > electionTimeout)
-                    .isEmpty();
-        }
+
         return !(receipt instanceof Event.Receive receive && receive.message() instanceof CatchUp lagging)
                 || flow.takes(lagging, now);
     }
@@ -274,8 +240,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
                 sendCommits(node, events);
                 silence += heartbeatInterval;
                 // Long commands may still be on their way. Their copies would only keep the next ones waiting.
-                if (silence
-                        >= Math.min(2 * electionTimeout, REPEAT_MARGIN * timeToSend(state, state.commitIndex() + 1))) {
+                if (silence >= Math.min(2 * electionTimeout, timeToSend(state))) {
                     propose(node, state, state.commitIndex() + 1, proposedBefore, events);
                     silence = 0;
                 }
