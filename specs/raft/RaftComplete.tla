@@ -239,13 +239,15 @@ MatchIndexMonotonic ==
           IN  nodes'[n].currentTerm = nodes[n].currentTerm =>
                  \A p \in DOMAIN before \cap DOMAIN after : after[p] >= before[p] \/ IsRefused(p)]_vars
 
-\* A new voter is missing no more entries than may be in flight to it.
+\* A new voter is missing no more entries and bytes than may be in flight to it.
 VotersHaveCaughtUp ==
     [][\A n \in Leaders :
           LET added == Configuration(nodes'[n]).voters \ Configuration(nodes[n]).voters
           IN  nodes'[n].role = "Leader" =>
                  \A p \in added : nodes[p].currentTerm <= nodes[n].currentTerm =>
-                     LastIndex(nodes[n].log) <= LastIndex(nodes[p].log) + Window]_vars
+                     /\ LastIndex(nodes[n].log) <= LastIndex(nodes[p].log) + Window
+                     /\ nodes[n].log.snapshot.lastIndex <= LastIndex(nodes[p].log)
+                     /\ Bytes(nodes[n].log, LastIndex(nodes[p].log) + 1, nodes[n].commitIndex) < WindowBytes]_vars
 
 \* The number of entries in flight to a follower that has answered is limited.
 FlowControl ==

@@ -2,20 +2,14 @@ package dev.quorate.server.replica;
 
 import static dev.quorate.server.replica.Replicas.SECOND;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.quorate.core.NodeId;
-import dev.quorate.etcd.KeyRange;
-import dev.quorate.etcd.Request.DeleteRange;
-import java.util.List;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /** Large commands do not hold up an election, even if a server dies in the middle of it. All times are virtual. */
 @Tag("long")
@@ -38,7 +32,12 @@ class FailoverProperties {
             }
             cluster.passExactly(random.nextInt(500, 2000) * 1000L);
             cluster.stop(TestAdapters.NODES.get(random.nextInt(3)));
-            assertTrue(commitsInTime(cluster), () -> protocol + ": " + cluster.all().stream().map(one -> one.replica.status()).toList());
+            assertTrue(
+                    commitsInTime(cluster),
+                    () -> protocol + ": "
+                            + cluster.all().stream()
+                                    .map(one -> one.replica.status())
+                                    .toList());
         }
     }
 

@@ -148,7 +148,10 @@ public final class RaftCompleteBugs {
         return s.role() == Role.LEADER && s.leading().transferee().isEmpty();
     }
 
-    @Bug(value = "A lease outlives the membership that gave it.", method = "changeMembership")
+    @Bug(
+            value = "A lease outlives the membership that gave it.",
+            method = "changeMembership",
+            inSpec = {"  !.leading.expired = s.leading.round]), {})", "  !.leading.expired = @]), {})"})
     public static Step<Node, Message> leaseOutlivesMembership(
             Original<Step<Node, Message>> change, NodeId n, Node s, NodeId p, Membership as) {
         Step<Node, Message> step = change.call(n, s, p, as);

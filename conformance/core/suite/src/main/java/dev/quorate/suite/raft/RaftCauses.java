@@ -5,6 +5,7 @@ import dev.quorate.core.Sets;
 import dev.quorate.harness.binding.ClusterStep;
 import dev.quorate.harness.binding.LogView.Ghost;
 import dev.quorate.harness.binding.Simulation.Property;
+import dev.quorate.raft.complete.ByteLimits;
 import dev.quorate.raft.complete.Configuration;
 import dev.quorate.raft.complete.Entry;
 import dev.quorate.raft.complete.Event;
@@ -18,13 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The properties of {@code RaftComplete.tla} and {@code RaftCauses.tla} that fail at the cause of a fault, before any harm. */
 final class RaftCauses {
     private RaftCauses() {}
 
-    static List<Property<Node, Event, Ghost<Entry>>> properties(RaftComplete code, int window) {
+    static List<Property<Node, Event, Ghost<Entry>>> properties(RaftComplete code, int window, ByteLimits bytes) {
         return List.of(
                 Property.invariant("ReadsAskAQuorum", RaftCauses::readsAskAQuorum),
                 Property.invariant("TypeOK", m -> nodeOk(m.node(), m.after())),
@@ -36,7 +38,7 @@ final class RaftCauses {
                 Property.inEveryStep("VotesAreRemembered", RaftCauses::votesAreRemembered),
                 Property.invariant("MatchedAgrees", m -> m.nodes().stream().allMatch(s -> matchedAgrees(s, m))),
                 Property.invariant("OneChangeAtATime", RaftCauses::oneChangeAtATime),
-                Property.invariant("VotersHaveCaughtUp", m -> votersHaveCaughtUp(m, window)),
+                Property.invariant("VotersHaveCaughtUp", m -> votersHaveCaughtUp(m, window, bytes)),
                 Property.step("OnlySentIsMatched", (before, event, after) -> onlySentIsMatched(code, before, event)),
                 Property.step("CommitsAskAQuorum", RaftCauses::commitsAskAQuorum),
                 Property.step("OnlyConflictsTruncate", RaftCauses::onlyConflictsTruncate));
@@ -122,7 +124,7 @@ final class RaftCauses {
                                 .anyMatch(each -> each.entry().term() == log.termAt(change)));
     }
 
-    private static boolean votersHaveCaughtUp(ClusterStep<Node, Event, ?> m, int window) {
+    private static boolean votersHaveCaughtUp(ClusterStep<Node, Event, ?> m, int window, ByteLimits bytes) {
         Node s = m.before();
         return s.role() != Role.LEADER
                 || m.after().role() != Role.LEADER
@@ -132,7 +134,18 @@ final class RaftCauses {
                         .stream()
                         .map(m::state)
                         .allMatch(p -> p.currentTerm() > s.currentTerm()
-                                || s.log().lastIndex() <= p.log().lastIndex() + window);
+                                || (s.log().lastIndex() <= p.log().lastIndex() + window
+                                        && s.log().snapshot().lastIndex()
+                                                <= p.log().lastIndex()
+                                        && committedAfter(s, p.log().lastIndex(), bytes) < bytes.windowBytes()));
+    }
+
+    private static long committedAfter(Node s, long index, ByteLimits bytes) {
+        return LongStream.rangeClosed(index + 1, s.commitIndex())
+                .map(i -> s.log().entryAt(i) instanceof Entry.Client client
+                        ? bytes.size().applyAsInt(client.command())
+                        : 0)
+                .sum();
     }
 
     private static boolean readsAskAQuorum(ClusterStep<Node, Event, ?> m) {

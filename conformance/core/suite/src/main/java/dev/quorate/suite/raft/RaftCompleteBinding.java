@@ -43,14 +43,18 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
 
     /** Where a model says nothing else, the limits are those of {@code TraceRaftComplete.cfg}. */
     private static RaftComplete code(Constants constants) {
-        List<Command> large = constants.has("Large") ? constants.elements("Large", Command.class) : List.of();
-        ByteLimits bytes = new ByteLimits(command -> large.contains(command) ? 1 : 0, 1, 2);
+
         return new RaftComplete(
                 constants.role("InitialVoters"),
                 constants.number("MaxBatch", 8),
                 window(constants),
-                bytes,
+                bytes(constants),
                 UnaryOperator.identity());
+    }
+
+    private static ByteLimits bytes(Constants constants) {
+        List<Command> large = constants.has("Large") ? constants.elements("Large", Command.class) : List.of();
+        return new ByteLimits(command -> large.contains(command) ? 1 : 0, 1, 2);
     }
 
     private static int window(Constants constants) {
@@ -85,7 +89,7 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
                 .invariant("ReadsLinearizable", m -> LOG.readsLinearizable(RAFT, m.ghostBefore(), m))
                 .checking(
                         constants.isTrue(Constants.ALL_PROPERTIES)
-                                ? RaftCauses.properties(code(constants), window(constants))
+                                ? RaftCauses.properties(code(constants), window(constants), bytes(constants))
                                 : List.of())
                 .counting("elections won", LOG::wins)
                 .counting("leaders deposed", LOG::isDeposed)

@@ -1,6 +1,7 @@
 package dev.quorate.suite.raft;
 
 import dev.quorate.core.LinearizableReads.Ticket;
+import dev.quorate.core.NodeId;
 import dev.quorate.core.Sets;
 import dev.quorate.harness.binding.ClusterStep;
 import dev.quorate.harness.binding.LogView.Ghost;
@@ -11,8 +12,10 @@ import dev.quorate.raft.complete.Event;
 import dev.quorate.raft.complete.Message;
 import dev.quorate.raft.complete.Node;
 import dev.quorate.raft.complete.Role;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The promise of a lease, and the assumption about clocks that it needs: see {@code MCRaftLease.tla}. */
 final class RaftLeases {
@@ -30,7 +33,24 @@ final class RaftLeases {
                         "LeaseReadsLinearizable",
                         m -> m.nodes().stream()
                                 .allMatch(s -> !s.holdsLease()
-                                        || s.commitIndex() >= m.ghost().last())));
+                                        || s.commitIndex() >= m.ghost().last())),
+                Property.inEveryStep(
+                        "LeasesAreBacked",
+                        m -> m.names().stream().allMatch(n -> !m.state(n).holdsLease() || isBacked(n, m))));
+    }
+
+    private static boolean isBacked(NodeId n, ClusterStep<Node, Event, Ghost<Entry>> m) {
+        Node s = m.state(n);
+        Set<NodeId> waiting = new HashSet<>(Set.of(n));
+        m.ghost().heard().forEach((p, heard) -> {
+            if (heard.term() == s.currentTerm() && heard.round() > s.leading().expired()) {
+                waiting.add(p);
+            }
+        });
+        boolean hasAsked = m.event() instanceof Event.Receive receive
+                && receive.message() instanceof Message.TimeoutNow request
+                && request.term() == s.currentTerm();
+        return !hasAsked && s.log().configurationAt(s.log().lastIndex()).isQuorum(waiting);
     }
 
     private static boolean supportsLease(ClusterStep<Node, Event, Ghost<Entry>> m) {
