@@ -37,6 +37,13 @@ SupportsLease(p) ==
        IN  /\ s.role = "Leader" /\ s.currentTerm = heard[p].term
            /\ heard[p].round > s.leading.expired
 
+\* Why leases hold: a quorum waits for the leader, and it has asked nobody to take over. This fails
+\* before another leader is elected and commits something.
+LeasesAreBacked ==
+    \A n \in Node : HoldsLease(nodes[n]) =>
+        /\ IsQuorum(Configuration(nodes[n]), {n} \cup {p \in Node : SupportsLease(p) /\ heard[p].leader = n})
+        /\ \A m \in network : m.type = "TimeoutNow" => m.term # nodes[n].currentTerm
+
 \* The assumption about clocks.  Replaceable.
 ClocksAgree == event'.type \in {"Timeout", "Restart"} => ~SupportsLease(event'.node)
 

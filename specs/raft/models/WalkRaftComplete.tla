@@ -8,14 +8,9 @@ EXTENDS MCRaftLease, RaftCauses, Weights
 
 CONSTANT Leases     \* whether the clocks agree, so that a leader may rely on its lease
 
-LeasesHold == Leases => LeaseReadsLinearizable
+WithClocksLeaseReadsLinearizable == Leases => LeaseReadsLinearizable
 
-\* Why they hold: a quorum waits for the leader, and it has asked nobody to take over. This fails
-\* before another leader is elected and commits something.
-LeasesAreBacked ==
-    \A n \in Node : Leases /\ HoldsLease(nodes[n]) =>
-        /\ IsQuorum(Configuration(nodes[n]), {n} \cup {p \in Node : SupportsLease(p) /\ heard[p].leader = n})
-        /\ \A m \in network : m.type = "TimeoutNow" => m.term # nodes[n].currentTerm
+WithClocksLeasesAreBacked == Leases => LeasesAreBacked
 
 \* The step of Next for an event, under the assumption about clocks.
 Take(e) ==

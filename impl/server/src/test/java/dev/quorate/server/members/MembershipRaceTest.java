@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** A new folder of server 2 introduces itself on the network's thread, while an operator has it admitted. */
 @Tag("races")
-@Tag("long")
+@Tag("full")
 public class MembershipRaceTest {
     private static final NodeId ONE = new NodeId("1");
     private static final NodeId TWO = new NodeId("2");

@@ -16,7 +16,7 @@ class RaftBacktrackingTest {
 
     /** Two servers lead in turn, and nobody receives their entries. So their terms alternate, which is the worst case. */
     @ParameterizedTest(name = "of {0} terms")
-    @ValueSource(ints = {1, 20})
+    @ValueSource(ints = {4, 20})
     void aServerThatReturnsWithManyUncommittedEntriesHardlyDelaysWrites(int terms) {
         try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
             cluster.apply(cluster.put("x", "first"));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** The thread of a client port hands over signs of life, while the replica takes them. A lost one could end a session. */
 @Tag("races")
-@Tag("long")
+@Tag("full")
 public class ForwardingServiceRaceTest {
     private static final NodeId SELF = new NodeId("1");
     private static final NodeId LEADER = new NodeId("2");

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Tells how a search has ended in a violation or an error. */
 record Story(Model model, TlcResult result) {
@@ -27,7 +28,11 @@ record Story(Model model, TlcResult result) {
                 .isPresent();
         result.details().places().forEach(place -> failure.at(place.toString(), place.text()));
         // The message about a property says no more than its name, unless it has several.
-        if (!isProperty || result.message().matches("Temporal properties .* and .*")) {
+        if (!isProperty
+                || Stream.of(result.message().split("\\W+"))
+                                .filter(model.configuration().properties()::contains)
+                                .count()
+                        > 1) {
             failure.quote(result.message());
         }
         if (!states.isEmpty() && isProperty) {

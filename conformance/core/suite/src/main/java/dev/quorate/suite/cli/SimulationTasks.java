@@ -104,8 +104,14 @@ final class SimulationTasks {
     }
 
     private Result simulate(Binding<?, ?, ?> binding, long seed, long steps, Optional<Path> log) {
-        Options options =
-                new Options(NODES, seed, length * steps, RUN_STEPS, Optional.empty(), Profile.CHAOS, ReadMode.LOG);
+        Options options = new Options(
+                NODES,
+                seed,
+                length * steps,
+                Math.min(RUN_STEPS, length * steps),
+                Optional.empty(),
+                Profile.CHAOS,
+                ReadMode.LOG);
         return ResultOf.simulation(
                 binding,
                 Simulated.of(

@@ -88,7 +88,7 @@ class WalksTest {
     /** A property is a definition of the spec that some model checks. */
     @ParameterizedTest
     @CsvSource({
-        "raft-complete, raft/RaftComplete raft/models/RaftCauses",
+        "raft-complete, raft/RaftComplete raft/models/RaftCauses raft/models/MCRaftLease",
         "multi-paxos-complete, paxos/MultiPaxosComplete",
         "zab-complete, zab/ZabCompleteProperties"
     })
@@ -102,7 +102,7 @@ class WalksTest {
                 .filter(name -> text.contains("\n" + name + " =="))
                 .collect(Collectors.toCollection(TreeSet::new));
         Set<String> ofTlc = properties(tlc(spec).model())
-                .map(name -> name.equals("LeasesHold") ? "LeaseReadsLinearizable" : name)
+                .map(name -> name.replace("WithClocks", ""))
                 .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(ofSpec, ofTlc);
 

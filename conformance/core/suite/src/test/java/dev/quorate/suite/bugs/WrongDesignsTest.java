@@ -61,7 +61,7 @@ class WrongDesignsTest {
                 .shrunk();
         WalkSpec.Answer answer = changed(code, bug.about().inSpec()).follow(walk);
         assertTrue(
-                answer.violated().contains(found.what().replace("LeaseReadsLinearizable", "LeasesHold")),
+                answer.violated().contains(found.what().replaceFirst("^Lease", "WithClocksLease")),
                 () -> answer + "\n" + walk.scenario());
         assertEquals(
                 List.of(found.what()),

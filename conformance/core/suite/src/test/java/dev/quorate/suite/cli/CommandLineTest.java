@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.checker.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -221,5 +222,21 @@ class CommandLineTest {
                     .filter(name -> name.endsWith(".partial"))
                     .toList();
         }
+    }
+
+    @Test
+    void aSpecWhoseCodeIsNotLoadedDoesNotPass(@TempDir Path launcher) throws IOException {
+        Files.createFile(launcher.resolve("pom.xml"));
+        Files.writeString(launcher.resolve("commands"), "binds etcd\n");
+        Run run = Run.of(
+                arguments -> {
+                    System.setProperty("quorate.home", launcher.toString());
+                    return Quorate.run(arguments);
+                },
+                "verify",
+                "etcd",
+                "--home",
+                Repository.ROOT.toString());
+        run.assertEnds(2, "the Java code of etcd is not on the class path");
     }
 }
