@@ -1,5 +1,6 @@
 package dev.quorate.server.etcd;
 
+import dev.quorate.etcd.RequestValidation;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnknownFieldSet;
@@ -117,23 +118,30 @@ final class Messages {
             throw Errors.of(Code.INVALID_ARGUMENT, "too many operations in txn request");
         }
         int rest = limit - largest;
-        return new Request.Txn(
-                txn.getCompareList().stream().map(Messages::condition).toList(),
+List<Compare> conditions = txn.getCompareList().stream().map(Messages::condition).toList();
+valid(new Request.Txn(conditions, List.of(), List.of()));
+return new Request.Txn(conditions,
                 txn.getSuccessList().stream().map(one -> operation(one, rest)).toList(),
                 txn.getFailureList().stream().map(one -> operation(one, rest)).toList());
     }
 
     private static Operation operation(RequestOp operation, int limit) {
         return switch (operation.getRequestCase()) {
-            case REQUEST_RANGE -> request(operation.getRequestRange());
-            case REQUEST_PUT -> request(operation.getRequestPut());
-            case REQUEST_DELETE_RANGE -> request(operation.getRequestDeleteRange());
+            case REQUEST_RANGE -> valid(request(operation.getRequestRange()));
+            case REQUEST_PUT -> valid(request(operation.getRequestPut()));
+            case REQUEST_DELETE_RANGE -> valid(request(operation.getRequestDeleteRange()));
             case REQUEST_TXN -> request(operation.getRequestTxn(), limit);
             case REQUEST_NOT_SET -> throw Errors.of(Code.INVALID_ARGUMENT, "key not found");
         };
     }
 
-    private static Compare condition(io.etcd.jetcd.api.Compare condition) {
+    /** If a transaction has several faults, etcd names the first one. So each part is checked when it is read. */
+private static Operation valid(Operation part) {
+RequestValidation.error(part).ifPresent(error -> { throw Errors.of(error); });
+return part;
+}
+
+private static Compare condition(io.etcd.jetcd.api.Compare condition) {
         KeyRange keys = keys(condition.getKey(), condition.getRangeEnd());
         int result = condition.getResultValue();
         if (result < 0 || result >= RESULTS.size()) {
