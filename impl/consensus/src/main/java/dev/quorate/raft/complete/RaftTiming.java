@@ -82,7 +82,7 @@ public final class RaftTiming implements Timing<Node, Event> {
                 timers.start(CHECK_QUORUM, electionMax, electionMax);
             }
             flow.stepped(before, event, after);
-            leads(event, after, timers);
+            leads(before, event, after, timers);
         } else if (led) {
             for (int timer = HEARTBEAT; timer <= READ; timer++) {
                 timers.stop(timer);
@@ -97,9 +97,12 @@ public final class RaftTiming implements Timing<Node, Event> {
      * Starts a leader's timers. A delay of 0 lets the leader first handle all events that are waiting, so that one
      * message can carry all new entries.
      */
-    private void leads(Event event, Node after, Timers timers) {
+    private void leads(Node before, Event event, Node after, Timers timers) {
         if (event instanceof Event.ReadIndex) {
-            timers.start(READ, 0, 0);
+            // A new leader ignores reads until it has committed an entry, and is asked again in each turn.
+            if (after.leading().round() > before.leading().round()) {
+                timers.start(READ, 0, 0);
+            }
         } else if (event instanceof Event.ClientRequest || event instanceof Event.ChangeMembership) {
             timers.start(SEND, 0, 0);
         } else if (event instanceof Event.Receive
