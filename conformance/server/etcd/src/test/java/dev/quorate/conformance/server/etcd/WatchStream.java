@@ -11,6 +11,7 @@ import io.etcd.jetcd.api.WatchProgressRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Channel;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,7 +156,8 @@ final class WatchStream implements AutoCloseable {
 
     @Override
     public void close() {
-        stream.onCompleted();
+        // After onCompleted, the server would go on with the watches, and their events would pile up here.
+        stream.onError(Status.CANCELLED.asException());
     }
 
     /** Whether a watch reports changes of the usual keys. If not, nothing shows that it has reported everything. */
