@@ -837,6 +837,11 @@ Nontriviality ==
 \* The nodes that have just received a new disk, and a ballot above those of all others.
 Replaced == {n \in Node : KnowsBallots(n, nodes'[n].ballot) /\ Replace(n, nodes'[n].ballot)}
 
+\* A node with a new disk votes again only when it has learned all that a leader took over.
+RecoveryIsComplete ==
+    [][\A n \in Node : nodes[n].recovering /\ ~nodes'[n].recovering =>
+          \E m \in network : m.type = "Commit" /\ m.ballot = nodes'[n].ballot /\ m.floor <= nodes'[n].commitIndex]_vars
+
 \* A node never takes back a promise, not even by a restart.
 BallotMonotonic ==
     [][\A n \in Node : nodes'[n].ballot >= nodes[n].ballot \/ n \in Replaced]_vars

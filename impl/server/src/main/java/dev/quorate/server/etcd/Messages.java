@@ -1,6 +1,5 @@
 package dev.quorate.server.etcd;
 
-import dev.quorate.etcd.RequestValidation;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnknownFieldSet;
@@ -11,6 +10,7 @@ import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.KeyValue;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Request.Operation;
+import dev.quorate.etcd.RequestValidation;
 import dev.quorate.etcd.Sorting;
 import dev.quorate.summary.Hash;
 import io.etcd.jetcd.api.DeleteRangeRequest;
@@ -118,9 +118,11 @@ final class Messages {
             throw Errors.of(Code.INVALID_ARGUMENT, "too many operations in txn request");
         }
         int rest = limit - largest;
-List<Compare> conditions = txn.getCompareList().stream().map(Messages::condition).toList();
-valid(new Request.Txn(conditions, List.of(), List.of()));
-return new Request.Txn(conditions,
+        List<Compare> conditions =
+                txn.getCompareList().stream().map(Messages::condition).toList();
+        valid(new Request.Txn(conditions, List.of(), List.of()));
+        return new Request.Txn(
+                conditions,
                 txn.getSuccessList().stream().map(one -> operation(one, rest)).toList(),
                 txn.getFailureList().stream().map(one -> operation(one, rest)).toList());
     }
@@ -136,12 +138,14 @@ return new Request.Txn(conditions,
     }
 
     /** If a transaction has several faults, etcd names the first one. So each part is checked when it is read. */
-private static Operation valid(Operation part) {
-RequestValidation.error(part).ifPresent(error -> { throw Errors.of(error); });
-return part;
-}
+    private static Operation valid(Operation part) {
+        RequestValidation.error(part).ifPresent(error -> {
+            throw Errors.of(error);
+        });
+        return part;
+    }
 
-private static Compare condition(io.etcd.jetcd.api.Compare condition) {
+    private static Compare condition(io.etcd.jetcd.api.Compare condition) {
         KeyRange keys = keys(condition.getKey(), condition.getRangeEnd());
         int result = condition.getResultValue();
         if (result < 0 || result >= RESULTS.size()) {

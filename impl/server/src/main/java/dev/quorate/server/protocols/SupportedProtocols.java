@@ -25,11 +25,14 @@ import java.util.function.UnaryOperator;
 
 /** The protocols that a server can run. */
 public final class SupportedProtocols {
-    /**
-     * Maximum number of commands in a message to a replica that lags behind or wants to lead. The longest command of a
-     * client has 1.75 MiB. So the longest message has 56 MiB, and the network takes it.
-     */
+    /** Maximum number of commands in a message of Raft or Zab. */
     public static final int MAX_BATCH = 32;
+
+    /**
+     * Maximum number of open slots of Multi-Paxos. Over links of 100 ms, a thousand leases can still end in a second. A
+     * smaller value would misread existing disks.
+     */
+    private static final int PAXOS_WINDOW = 256;
 
     /** Maximum number of entries that a leader of Raft sends ahead of the first reply. */
     private static final int WINDOW = 4096;
@@ -53,7 +56,7 @@ public final class SupportedProtocols {
     public static ProtocolAdapter<?, ?, ?> named(
             String name, Set<NodeId> nodes, LongSupplier chance, UnaryOperator<List<Command>> condense) {
         return switch (name) {
-            case "multi-paxos" -> multiPaxos(nodes, MAX_BATCH, condense);
+            case "multi-paxos" -> multiPaxos(nodes, PAXOS_WINDOW, condense);
             case "raft" -> raft(nodes, MAX_BATCH, WINDOW, condense);
             case "zab" -> zab(nodes, MAX_BATCH, chance, condense);
             default -> throw new IllegalArgumentException("unknown protocol " + name);

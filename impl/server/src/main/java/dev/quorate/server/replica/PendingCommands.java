@@ -13,6 +13,12 @@ import java.util.Set;
  * <p>Nobody is told when a command is forgotten. The server of its client sends it again until it has applied it.
  */
 final class PendingCommands {
+    /**
+     * How many urgent commands may overtake another one. Suppose that all did. While leases keep ending, they would fill the
+     * window of Multi-Paxos, and no client could write.
+     */
+    private static final int MAX_OVERTAKING = 4;
+
     private final int maxLogged;
     private final long maxBytes;
 
@@ -20,8 +26,12 @@ final class PendingCommands {
     private final Set<Command> all = new HashSet<>();
 
     private final Deque<Command> waiting = new ArrayDeque<>();
+    private final Deque<Command> hurrying = new ArrayDeque<>();
     private final Set<Command> logged = new HashSet<>();
     private long loggedBytes;
+
+    /** How many have overtaken the first waiting command. */
+    private int overtaking;
 
     /** The limits are for the commands in the log. These also wait to be sent to the other replicas. */
     PendingCommands(int maxLogged, long maxBytes) {
@@ -34,7 +44,7 @@ final class PendingCommands {
             return;
         }
         if (urgent) {
-            waiting.addFirst(command);
+            hurrying.addFirst(command);
         } else {
             waiting.addLast(command);
         }
@@ -42,16 +52,26 @@ final class PendingCommands {
 
     /** Whether a command waits, and the limits allow another one in the log. */
     boolean hasNext() {
-        return !waiting.isEmpty() && logged.size() < maxLogged && loggedBytes < maxBytes;
+        return !queue().isEmpty() && logged.size() < maxLogged && loggedBytes < maxBytes;
     }
 
     Command next() {
-        return waiting.getFirst();
+        return queue().getFirst();
+    }
+
+    private boolean hurries() {
+        return !hurrying.isEmpty() && overtaking < MAX_OVERTAKING;
+    }
+
+    private Deque<Command> queue() {
+        return hurries() ? hurrying : waiting;
     }
 
     /** The {@link #next} command is in the log now. */
     void logged() {
-        Command command = waiting.removeFirst();
+        boolean overtakes = hurries() && !waiting.isEmpty();
+        Command command = queue().removeFirst();
+        overtaking = overtakes ? overtaking + 1 : 0;
         logged.add(command);
         loggedBytes += command.name().length();
     }
@@ -74,5 +94,8 @@ final class PendingCommands {
     void forgetWaiting() {
         waiting.forEach(all::remove);
         waiting.clear();
+        hurrying.forEach(all::remove);
+        hurrying.clear();
+        overtaking = 0;
     }
 }

@@ -30,6 +30,26 @@ class ClientRequestsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 1100000", "300, 1"})
+    void urgentCommandsDoNotStarveTheOthers(int leases, int bytes) {
+        try (Replicas cluster = new Replicas(TestAdapters.MULTI_PAXOS, Replica.Options.DEFAULT, 1)) {
+            Replicas.Running leader = cluster.leader();
+            cluster.delayLinks(60_000);
+            for (int look = 0; look < 30; look++) {
+                for (int lease = 0; lease < leases; lease++) {
+                    leader.replica.mailbox().offer(new Input.Submit(cluster.put("urgent", ""), true));
+                }
+                if (look == 5) {
+                    leader.submit(cluster.put("large", "x".repeat(bytes)), () -> {});
+                    leader.submit(cluster.put("small", "x"), () -> {});
+                }
+                cluster.passExactly(Replicas.SECOND / 10);
+            }
+            assertTrue(leader.value("small").isPresent());
+        }
+    }
+
     @Test
     void aLeaderThatCannotHandOverDoesNotDenyThatItLeads() {
         try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {

@@ -27,6 +27,7 @@ final class MultiPaxosCauses {
                 Property.inEveryStep("RoundsHaveBegun", MultiPaxosCauses::roundsHaveBegun),
                 Property.inEveryStep("PromisesAreTrue", MultiPaxosCauses::promisesAreTrue),
                 Property.invariant("ReadsAskAQuorum", MultiPaxosCauses::readsAskAQuorum),
+                Property.step("RecoveryIsComplete", MultiPaxosCauses::recoveryIsComplete),
                 Property.invariant("TypeOK", m -> nodeOk(m.after(), windowOf)),
                 Property.invariant(
                         "CommitsAreAccepted", m -> m.nodes().stream().allMatch(s -> commitsAreAccepted(s, m))));
@@ -52,6 +53,15 @@ final class MultiPaxosCauses {
                 && (leads
                         ? s.reading().confirmed() <= s.reading().round()
                         : s.reading().equals(Reading.NONE));
+    }
+
+    private static boolean recoveryIsComplete(Node before, Event event, Node after) {
+        return !before.recovering()
+                || after.recovering()
+                || (event instanceof Event.Receive receive
+                        && receive.message() instanceof Message.Commit m
+                        && m.ballot() == after.ballot()
+                        && m.floor() <= after.commitIndex());
     }
 
     private static boolean roundsHaveBegun(ClusterStep<Node, Event, ?> m) {

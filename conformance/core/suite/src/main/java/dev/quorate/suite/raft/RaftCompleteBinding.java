@@ -43,7 +43,6 @@ public final class RaftCompleteBinding extends Binding<Node, Event, Message> {
 
     /** Where a model says nothing else, the limits are those of {@code TraceRaftComplete.cfg}. */
     private static RaftComplete code(Constants constants) {
-
         return new RaftComplete(
                 constants.role("InitialVoters"),
                 constants.number("MaxBatch", 8),

@@ -42,7 +42,6 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     private static final int MAX_BACKOFF = 8;
 
     private final Set<NodeId> nodes;
-
     private final MultiPaxosFlowControl flow;
     private final long electionTimeout;
     private final long heartbeatInterval;
@@ -77,7 +76,6 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
      */
     public MultiPaxosTiming(MultiPaxosComplete paxos, long electionTimeout) {
         nodes = paxos.nodes;
-
         this.electionTimeout = electionTimeout;
         heartbeatInterval = electionTimeout / 5;
         flow = new MultiPaxosFlowControl(paxos, electionTimeout);
@@ -99,7 +97,6 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
     public void stepped(Node before, Event event, Node after, Timers timers) {
         if (after.role() == LEADER || (event instanceof Event.Receive receive && receive.message() instanceof Commit)) {
             elections = 0;
-
         } else if (after.ballot() > before.ballot() && (elections == 0 || before.role() == Role.PRE_CANDIDATE)) {
             elections++;
         }
@@ -208,7 +205,6 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
 
     @Override
     public boolean takes(Event receipt, long now) {
-
         return !(receipt instanceof Event.Receive receive && receive.message() instanceof CatchUp lagging)
                 || flow.takes(lagging, now);
     }
