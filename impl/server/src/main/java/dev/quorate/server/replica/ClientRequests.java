@@ -87,12 +87,18 @@ public final class ClientRequests<S, E> {
         boolean waits = answers || announces;
         announces = false;
         ignored = false;
+        boolean servesClient = false;
         while (!waits && canSubmit() && driver.pendingBytes() < options.turnBytes()) {
             long last = driver.status().lastIndex();
             driver.step(adapter.log().submit(self, commands.next()));
             ignored = driver.status().lastIndex() == last;
             if (!ignored) {
+                servesClient |= !commands.hurries();
                 commands.logged();
+            }
+            // A large command must wait for this turn's commands anyway. Small ones can use the slots that it cannot.
+            if (servesClient && commands.hasNext() && !adapter.log().hasRoom(driver.state(), commands.next())) {
+                commands.letMoreOvertake();
             }
         }
         if (readers.hasFresh()) {

@@ -59,7 +59,12 @@ final class PendingCommands {
         return queue().getFirst();
     }
 
-    private boolean hurries() {
+    void letMoreOvertake() {
+        overtaking = 0;
+    }
+
+    /** Whether the {@link #next} command is an urgent one. */
+    boolean hurries() {
         return !hurrying.isEmpty() && overtaking < MAX_OVERTAKING;
     }
 

@@ -51,6 +51,22 @@ class ClientRequestsTest {
     }
 
     @Test
+    void largeCommandsDoNotStarveTheUrgentOnes() {
+        try (Replicas cluster = new Replicas(TestAdapters.MULTI_PAXOS, Replica.Options.DEFAULT, 1)) {
+            Replicas.Running leader = cluster.leader();
+            cluster.delayLinks(95_000);
+            for (int i = 0; i < 20; i++) {
+                leader.submit(cluster.put("large", "x".repeat(500_000)), () -> {});
+            }
+            List<Command> urgent =
+                    IntStream.range(0, 1000).mapToObj(i -> cluster.put("k", "")).toList();
+            urgent.forEach(command -> leader.replica.mailbox().offer(new Input.Submit(command, true)));
+            cluster.passExactly(2 * Replicas.SECOND);
+            assertTrue(leader.applied.values().containsAll(urgent));
+        }
+    }
+
+    @Test
     void aLeaderThatCannotHandOverDoesNotDenyThatItLeads() {
         try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
             Replicas.Running leader = cluster.leader();
