@@ -78,6 +78,23 @@ class RaftTimingTest implements Timing.Timers {
         assertTrue(isPlanned(send));
     }
 
+    /** A waiting read is asked again in each turn. Each turn would send heartbeats, and each reply cause another turn. */
+    @Test
+    void aReadCausesHeartbeatsOnlyAfterTheLeadersFirstCommit() {
+        step(new Event.Timeout(N1));
+        receive(new PreVoteReply(N2, N1, 0, true));
+        receive(new RequestVoteReply(N2, N1, 1, true));
+        Event send = new Event.SendAppendEntries(N1, N2);
+        step(send);
+        running.clear();
+        step(new Event.ReadIndex(N1));
+        assertFalse(isPlanned(send));
+        receive(new AppendEntriesReply(N2, N1, 1, true, 1, 0, 0));
+        running.clear();
+        step(new Event.ReadIndex(N1));
+        assertTrue(isPlanned(send));
+    }
+
     private void receive(Message message) {
         step(new Event.Receive(N1, message));
     }
