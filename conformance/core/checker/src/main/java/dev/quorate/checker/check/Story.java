@@ -28,11 +28,10 @@ record Story(Model model, TlcResult result) {
                 .isPresent();
         result.details().places().forEach(place -> failure.at(place.toString(), place.text()));
         // The message about a property says no more than its name, unless it has several.
-        if (!isProperty
-                || Stream.of(result.message().split("\\W+"))
-                                .filter(model.configuration().properties()::contains)
-                                .count()
-                        > 1) {
+        long named = Stream.of(result.message().split("\\W+"))
+                .filter(model.configuration().properties()::contains)
+                .count();
+        if (!isProperty || named > 1) {
             failure.quote(result.message());
         }
         if (!states.isEmpty() && isProperty) {
