@@ -4,7 +4,9 @@ import dev.quorate.bugs.Bug;
 import dev.quorate.bugs.Original;
 import dev.quorate.bugs.Planted;
 import dev.quorate.core.NodeId;
+import dev.quorate.core.Step;
 import dev.quorate.paxos.multi.complete.Event;
+import dev.quorate.paxos.multi.complete.MultiPaxosComplete;
 import dev.quorate.paxos.multi.complete.MultiPaxosTiming;
 import dev.quorate.paxos.multi.complete.Node;
 import dev.quorate.server.replica.Replica;
@@ -14,6 +16,7 @@ import dev.quorate.zab.complete.Transaction;
 import dev.quorate.zab.complete.ZabComplete;
 import dev.quorate.zab.zookeeper.ServerEvent;
 import dev.quorate.zab.zookeeper.ZabTiming;
+import java.util.LinkedHashSet;
 import java.util.List;
 
 /** Bugs that lose nothing, but stall a cluster beside a sick server. Our servers once had all of them. */
@@ -37,9 +40,18 @@ public final class ProgressBugs {
                 .toList();
     }
 
-    @Bug(value = "A follower of Multi-Paxos catches up by one window in each round trip.", method = "takes")
-    public static boolean windowByWindow(Event receipt, long now) {
-        return true;
+    @Bug(
+            value = "A follower of Multi-Paxos catches up by 32 slots in each round trip.",
+            in = MultiPaxosComplete.class,
+            method = "step")
+    public static Step<Node, ?> windowByWindow(Original<Step<Node, ?>> original, Node s, Event event) {
+        if (event instanceof Event.SendChosen) {
+            return Step.to(s);
+        }
+        Step<Node, ?> step = original.call(s, event);
+        return new Step<>(
+                step.state(),
+                new LinkedHashSet<>(step.messages().stream().limit(32).toList()));
     }
 
     @Bug(
