@@ -154,7 +154,7 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
             // On a slow link, a promise can take longer than one timeout. Every candidate would give up before it
             // arrives.
             long timeout = electionTimeout
-                    * (after.ballot() > before.ballot() ? Math.max(1, Math.min(elections, MAX_BACKOFF)) : 1);
+                    * (after.ballot() > before.ballot() ? Math.max(1, Math.min(2 * elections - 1, MAX_BACKOFF)) : 1);
             timers.start(ELECTION, timeout, timeout + electionTimeout);
         }
     }
