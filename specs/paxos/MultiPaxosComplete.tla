@@ -224,12 +224,12 @@ Installed(s, snapshot) ==
                         !.log = LogAfter(s, snapshot.lastIndex),
                         !.commitIndex = snapshot.lastIndex]
 
-\* A model may name some commands.
+\* A model may name some commands, which then have a third of the window.
 Large == {}
 
 \* How many slots after the commit index a command may be: from 1 to Window, and the fewer the
 \* larger it is. So a promise has few bytes, too. Replaced to check a log.
-WindowOf(command) == IF command \in Large THEN 1 ELSE Window
+WindowOf(command) == IF command \in Large THEN (Window + 2) \div 3 ELSE Window
 
 \* May a node with this commit index have this command in this slot?
 Fits(commitIndex, slot, command) == slot <= commitIndex + WindowOf(command)

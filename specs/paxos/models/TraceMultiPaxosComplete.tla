@@ -9,7 +9,8 @@ EXTENDS MultiPaxosComplete, TraceLog
 LogWindow == LogConstant("Window", 1024)
 
 \* For WindowOf: that of a server. A scenario may call some commands large instead.
-LogWindowOf(command) == IF command \in Large THEN 1 ELSE Min(Window, 1 + 2097152 \div Max(Len(command), 1))
+LogWindowOf(command) ==
+    IF command \in Large THEN (Window + 2) \div 3 ELSE Min(Window, 1 + 2097152 \div Max(Len(command), 1))
 
 \* For Command: any text but the no-op's.
 ClientText == STRING \ {"NoOp"}

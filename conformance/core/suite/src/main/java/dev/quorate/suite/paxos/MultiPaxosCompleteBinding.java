@@ -46,7 +46,7 @@ public final class MultiPaxosCompleteBinding extends Binding<Node, Event, Messag
     private static ToIntFunction<Command> windowOf(Constants constants) {
         List<Command> large = constants.has("Large") ? constants.elements("Large", Command.class) : List.of();
         int window = constants.number("Window", MultiPaxosComplete.WINDOW);
-        return command -> large.contains(command) ? 1 : window;
+        return command -> large.contains(command) ? (window + 2) / 3 : window;
     }
 
     /** That each slot up to the commit index has a command is a property, so a hole is an entry here. */
