@@ -1,5 +1,6 @@
 package dev.quorate.checker.engine;
 
+import dev.quorate.checker.model.Expectation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -64,6 +65,23 @@ class EngineTest {
     @Test
     void checksASpecThatIsNotAProtocol() {
         assertEquals("VERIFIED Optional.empty 14", find(COUNTERS + "small.cfg"));
+    }
+
+    /** TLC compares 1 with a record here, but only within ENABLED. A sample of the self-check may or may not meet that. */
+    @Test
+    void aNeedlessErrorOfTlcIsNoErrorOfTheEngine() throws IOException {
+        Path module = Files.writeString(classes.resolve("Guard.tla"), """
+                ---- MODULE Guard ----
+                VARIABLE x
+                Next == x' = 1 /\\ (x = 1 \\/ x = [a |-> 0])
+                Spec == x = 1 /\\ [][Next]_x /\\ WF_<<x>>(Next)
+                Live == []<>(x = 1)
+                ====
+                """);
+        Path cfg = Files.writeString(classes.resolve("Guard.cfg"), "SPECIFICATION Spec PROPERTY Live");
+        Model model = ModelFile.readPlain(cfg, "guard", module, Expectation.VERIFIED);
+        StepEngine.Answer answer = StepEngine.compare(new StepEngine.Task(model, List.of(), Optional.empty(), Optional.empty(), line -> {}));
+assertEquals("VERIFIED", answer.result().orElseThrow().verdict().name());
     }
 
     /** Here, a node uses the highest term of all nodes. The Java code sees only its own node, so it cannot do that. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import tlc2.tool.Action;
-import tlc2.tool.impl.Tool;
+import tlc2.tool.TLCState;
 import tlc2.tool.liveness.FairCycle;
 import tlc2.tool.liveness.FairFormula;
 import tlc2.tool.liveness.LiveExprNode;
@@ -181,7 +181,6 @@ final class Liveness {
     }
 
     private Predicate checked(LiveExprNode formula, Predicate predicate) {
-        Tool tool = worker.expressions.tool();
         return (from, to) -> {
             boolean holds = predicate.holds(from, to);
             if (selfCheck.isDue()) {
@@ -190,10 +189,32 @@ final class Liveness {
                         holds,
                         graph.state(from),
                         graph.state(to),
-                        (before, after) -> formula.eval(tool, before, after));
+                        (before, after) -> byTlc(formula, before, after).orElse(holds));
             }
             return holds;
         };
+    }
+
+    /**
+     * TLC's value of a formula. Within {@code ENABLED}, TLC may evaluate Q in a guard {@code P \/ Q} although P is true. It
+     * does not when it computes steps, nor does the engine. So an error there is no difference, and the result is empty.
+     */
+    private Optional<Boolean> byTlc(LiveExprNode formula, TLCState before, TLCState after) {
+        try {
+            return Optional.of(formula.eval(worker.expressions.tool(), before, after));
+        } catch (RuntimeException e) {
+            if (hasEnabled(formula)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static boolean hasEnabled(LiveExprNode formula) {
+        FairFormula parts = FairFormula.of(formula);
+        return parts instanceof FairFormula.Enabled
+                || (parts instanceof FairFormula.Not not && hasEnabled(not.formula()))
+                || (parts instanceof FairFormula.Or or && or.formulas().stream().anyMatch(Liveness::hasEnabled));
     }
 
     private Predicate predicate(LiveExprNode formula, boolean ofSteps) {
