@@ -74,7 +74,8 @@ class SimulateCommandTest {
         assertTrue(run.text().contains("success"), run::text);
     }
 
-    @Test
+    @Tag("long")
+@Test
     void localReadsAreSequentiallyConsistentButNotLinearizable() {
         assertEnds(0, simulateReads("raft", "local", "--steps", "50000"), "sequentially consistent: ok");
         assertEnds(
@@ -83,7 +84,8 @@ class SimulateCommandTest {
                 0, simulateReads("multi-paxos-complete", "local", "--steps", "50000"), "sequentially consistent: ok");
     }
 
-    @Test
+    @Tag("long")
+@Test
     void readsFromAnyNodeAreNotSequentiallyConsistent() {
         assertEnds(0, simulateReads("raft", "any", "--steps", "50000"), "client requests: ok");
         assertEnds(
@@ -126,7 +128,8 @@ class SimulateCommandTest {
         assertEnds(0, simulateReads("zab-complete", "quorum", "--steps", "50000"), "linearizable: ok");
     }
 
-    @Test
+    @Tag("long")
+@Test
     void readsBehindAWriteAreLinearizable() {
         assertEnds(0, simulateReads("zab-complete", "behind-write", "--steps", "50000"), "linearizable: ok");
     }
