@@ -251,8 +251,10 @@ final class SimulatedServer {
         return hasBegun;
     }
 
+    /** A refused snapshot is not enough. The log may have space for many seconds, in which the server leads as before. */
     boolean isOutOfSpace() {
-        return disk.hasRunOut();
+        return disk.hasRunOut()
+                && life.map(up -> up.parts.replica().isImpaired()).orElse(true);
     }
 
     boolean leads() {
