@@ -164,6 +164,11 @@ public final class AppliedState<S, A> {
         return new Mark<>(applied, new SnapshotFile<>(new Header(commands, summary), state), machine);
     }
 
+    /** Whether the state is later than a snapshot. */
+    boolean hasPassed(SnapshotReference other) {
+        return commands > other.applied();
+    }
+
     /** The weight of all entries applied so far. */
     long weight() {
         return weight;

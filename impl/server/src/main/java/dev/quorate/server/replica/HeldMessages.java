@@ -116,6 +116,14 @@ final class HeldMessages<S, E, M> {
         }
     }
 
+    /** Whether the core still needs this snapshot for the waiting message. It may, even if a later state was applied. */
+    boolean needs(SnapshotReference snapshot, S state) {
+        return first.filter(waiting -> waiting.snapshot().equals(snapshot))
+                .flatMap(waiting ->
+                        missing(adapter.protocol().step(state, waiting.event()).state()))
+                .isPresent();
+    }
+
     private void drop() {
         first = Optional.empty();
         later.clear();

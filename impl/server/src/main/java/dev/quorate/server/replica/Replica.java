@@ -468,6 +468,7 @@ public final class Replica<S, E, M> implements Turns {
             }
             again |= isBehind();
         }
+        transfers.cancelIf(snapshot -> machine.hasPassed(snapshot) && !held.needs(snapshot, state));
         if (disk.hasNewCheckpoint()) {
             cleanup.checkpointed();
         }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -288,6 +289,24 @@ final class SnapshotTransfers implements Service {
     private boolean keepsOther() {
         otherSince = Math.min(otherSince, now);
         return fetch.isPresent() && fetch.get().received > 0 && !fetch.get().stalled && now - otherSince < SWITCH_AFTER;
+    }
+
+    /**
+     * Ends a transfer that has become needless, because the next leader still had the entries. Suppose that it went on, and
+     * its sender led again. With Multi-Paxos, this replica would get no proposal until the whole state is copied.
+     */
+    void cancelIf(Predicate<SnapshotReference> isNeedless) {
+        if (fetch.isEmpty() || !isNeedless.test(fetch.get().snapshot)) {
+            return;
+        }
+        saved();
+        fetch.filter(one -> saving.isIdle()).ifPresent(one -> {
+            fetch = Optional.empty();
+            saving.start(() -> {
+                one.receipt.drop();
+                return new Saved(one, 0);
+            });
+        });
     }
 
     /** Whether a snapshot is being fetched. If not, it is in the store, or the transfer has failed. */

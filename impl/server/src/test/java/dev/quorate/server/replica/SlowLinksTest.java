@@ -157,6 +157,42 @@ class SlowLinksTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"RAFT", "MULTI_PAXOS"})
+    void aSnapshotIsNotFetchedOnceTheNextLeaderHasSentTheEntries(TestAdapters engines) {
+        try (Replicas cluster =
+                new Replicas(engines, new Replica.Options(4096, 4 << 20, 20_000, 40_000, 10, 4000), 1)) {
+            NodeId first = cluster.id(cluster.leader());
+            NodeId away = TestAdapters.NODES.get(TestAdapters.NODES.indexOf(first) == 0 ? 1 : 0);
+            for (int i = 0; cluster.at(first).replica.status().snapshotIndex() == 0; i++) {
+                cluster.heal();
+                cluster.pass(2 * SECOND);
+                cluster.isolate(away);
+                for (int j = 0; j < 4; j++) {
+                    cluster.apply(cluster.put(i + "/" + j, "x".repeat(50_000)));
+                }
+                cluster.pass(SECOND / 5);
+            }
+            cluster.limitLinks(200_000);
+            cluster.heal();
+            cluster.pass(2 * SECOND);
+            assertTrue(
+                    cluster.at(away).machine.applied()
+                            < cluster.at(first).machine.applied(),
+                    "it fetches");
+            cluster.pause(first);
+            cluster.pass(3 * SECOND);
+            cluster.resume(first);
+            cluster.pass(5 * SECOND);
+            assertEquals(
+                    cluster.at(first).machine.applied(),
+                    cluster.at(away).machine.applied());
+            long before = cluster.sentBytes();
+            cluster.pass(SECOND);
+            assertTrue(cluster.sentBytes() - before < 20_000, "bytes: " + (cluster.sentBytes() - before));
+        }
+    }
+
     private static long logLength(Replicas cluster) {
         ReplicaStatus leader = cluster.leader().replica.status();
         return leader.lastIndex() - leader.snapshotIndex();
