@@ -54,7 +54,7 @@ public final class ClientRequests<S, E> {
     }
 
     void add(Input.Submit submit) {
-        commands.add(submit.command(), submit.urgent());
+        commands.add(submit.command(), submit.priority());
     }
 
     void add(Input.Read read) {

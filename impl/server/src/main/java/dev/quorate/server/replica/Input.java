@@ -26,10 +26,19 @@ public sealed interface Input {
 
     /**
      * A command for the log. It is lost if this replica does not lead, or stops leading; it is safe to submit it again.
-     *
-     * @param urgent whether it goes before the commands that wait. Signs of life may wait for a leader's decision
      */
-    record Submit(Command command, boolean urgent) implements Input {}
+    record Submit(Command command, Priority priority) implements Input {}
+
+    /** The place of a command among those that wait for the log. */
+    enum Priority {
+        NORMAL,
+
+        /** Before the normal ones. Signs of life may wait for a leader's decision. */
+        URGENT,
+
+        /** Before the urgent ones, too. A renewal must not wait for thousands of ending leases. */
+        FIRST
+    }
 
     /** Clients at other servers wait until those learn what is committed. */
     record Announce() implements Input {}

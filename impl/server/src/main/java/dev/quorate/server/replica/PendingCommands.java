@@ -39,14 +39,14 @@ final class PendingCommands {
         this.maxBytes = maxBytes;
     }
 
-    void add(Command command, boolean urgent) {
+    void add(Command command, Input.Priority priority) {
         if (!all.add(command)) {
             return;
         }
-        if (urgent) {
-            hurrying.addFirst(command);
-        } else {
-            waiting.addLast(command);
+        switch (priority) {
+            case NORMAL -> waiting.addLast(command);
+            case URGENT -> hurrying.addLast(command);
+            case FIRST -> hurrying.addFirst(command);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.server.service;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Step;
+import dev.quorate.forwarding.Decision;
 import dev.quorate.forwarding.Event;
 import dev.quorate.forwarding.Forwarding;
 import dev.quorate.forwarding.Message;
@@ -10,6 +11,7 @@ import dev.quorate.forwarding.Node;
 import dev.quorate.forwarding.View;
 import dev.quorate.server.replica.AppliedState;
 import dev.quorate.server.replica.Input;
+import dev.quorate.server.replica.Input.Priority;
 import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.ReplicaStatus;
@@ -424,9 +426,10 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
             } else if (message instanceof Message.Confirmation m) {
                 send(m.to(), m, peers::send);
             } else if (message instanceof Message.Propose m) {
-                m.commands().forEach(command -> inputs.add(new Input.Submit(command, false)));
+                m.commands().forEach(command -> inputs.add(new Input.Submit(command, Priority.NORMAL)));
             } else if (message instanceof Message.Decide m) {
-                inputs.add(new Input.Submit(CommandFormat.DECISIONS.write(m.decision()), true));
+                Priority priority = m.decision() instanceof Decision.Expire ? Priority.URGENT : Priority.FIRST;
+                inputs.add(new Input.Submit(CommandFormat.DECISIONS.write(m.decision()), priority));
             } else if (message instanceof Message.Confirm m) {
                 inputs.add(new Input.Read(reply -> {
                     if (reply instanceof Reply.Current) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
+import dev.quorate.server.replica.Input.Priority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -38,7 +39,7 @@ class ClientRequestsTest {
             cluster.delayLinks(60_000);
             for (int look = 0; look < 30; look++) {
                 for (int lease = 0; lease < leases; lease++) {
-                    leader.replica.mailbox().offer(new Input.Submit(cluster.put("urgent", ""), true));
+                    leader.replica.mailbox().offer(new Input.Submit(cluster.put("urgent", ""), Priority.URGENT));
                 }
                 if (look == 5) {
                     leader.submit(cluster.put("large", "x".repeat(bytes)), () -> {});
@@ -60,9 +61,21 @@ class ClientRequestsTest {
             }
             List<Command> urgent =
                     IntStream.range(0, 1000).mapToObj(i -> cluster.put("k", "")).toList();
-            urgent.forEach(command -> leader.replica.mailbox().offer(new Input.Submit(command, true)));
+            urgent.forEach(command -> leader.replica.mailbox().offer(new Input.Submit(command, Priority.URGENT)));
             cluster.passExactly(2 * Replicas.SECOND);
             assertTrue(leader.applied.values().containsAll(urgent));
+        }
+    }
+
+    @Test
+    void laterUrgentCommandsDoNotBuryARenewal() {
+        PendingCommands commands = new PendingCommands(10, 100);
+        commands.add(new Command("earlier"), Priority.URGENT);
+        commands.add(new Command("renewal"), Priority.FIRST);
+        commands.add(new Command("later"), Priority.URGENT);
+        for (String expected : List.of("renewal", "earlier", "later")) {
+            assertEquals(expected, commands.next().name());
+            commands.logged();
         }
     }
 
@@ -87,22 +100,22 @@ class ClientRequestsTest {
     void aCommandFreesItsRoomHoweverItLeaves(int count, int bytes) {
         PendingCommands commands = new PendingCommands(count, bytes);
         Command first = new Command("abc");
-        commands.add(new Command("def"), false);
-        commands.add(first, true);
+        commands.add(new Command("def"), Priority.NORMAL);
+        commands.add(first, Priority.URGENT);
         assertEquals(first, commands.next());
         commands.logged();
         assertFalse(commands.hasNext());
         commands.applied(first);
         assertTrue(commands.hasNext());
         commands.logged();
-        commands.add(first, false);
+        commands.add(first, Priority.NORMAL);
         assertFalse(commands.hasNext());
         commands.forgetLogged();
         assertEquals(first, commands.next());
         assertTrue(commands.hasNext());
         commands.forgetWaiting();
         assertFalse(commands.hasNext());
-        commands.add(new Command("def"), false);
+        commands.add(new Command("def"), Priority.NORMAL);
         assertTrue(commands.hasNext(), "a forgotten command can be sent again");
     }
 }

@@ -11,6 +11,7 @@ import dev.quorate.etcd.Request.Put;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.etcd.EtcdMachine;
+import dev.quorate.server.replica.Input.Priority;
 import dev.quorate.server.service.Executed;
 import dev.quorate.server.service.ForwardingService;
 import dev.quorate.server.storage.FolderIdentity;
@@ -158,7 +159,7 @@ final class Replicas implements AutoCloseable {
         /** Submits a command, and calls back if this replica applies it. */
         void submit(Command command, Runnable done) {
             awaited.put(command, done);
-            assertTrue(replica.mailbox().offer(new Input.Submit(command, false)), "the mailbox is full");
+            assertTrue(replica.mailbox().offer(new Input.Submit(command, Priority.NORMAL)), "the mailbox is full");
         }
 
         State state() {
