@@ -1,6 +1,5 @@
 package dev.quorate.checker.engine;
 
-import dev.quorate.checker.model.Expectation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.isolated.engine.EngineBugs;
+import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.Size;
@@ -80,8 +80,9 @@ class EngineTest {
                 """);
         Path cfg = Files.writeString(classes.resolve("Guard.cfg"), "SPECIFICATION Spec PROPERTY Live");
         Model model = ModelFile.readPlain(cfg, "guard", module, Expectation.VERIFIED);
-        StepEngine.Answer answer = StepEngine.compare(new StepEngine.Task(model, List.of(), Optional.empty(), Optional.empty(), line -> {}));
-assertEquals("VERIFIED", answer.result().orElseThrow().verdict().name());
+        StepEngine.Answer answer = StepEngine.compare(
+                new StepEngine.Task(model, List.of(), Optional.empty(), Optional.empty(), line -> {}));
+        assertEquals("VERIFIED", answer.result().orElseThrow().verdict().name());
     }
 
     /** Here, a node uses the highest term of all nodes. The Java code sees only its own node, so it cannot do that. */

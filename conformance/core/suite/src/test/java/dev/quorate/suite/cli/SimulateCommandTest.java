@@ -75,7 +75,7 @@ class SimulateCommandTest {
     }
 
     @Tag("long")
-@Test
+    @Test
     void localReadsAreSequentiallyConsistentButNotLinearizable() {
         assertEnds(0, simulateReads("raft", "local", "--steps", "50000"), "sequentially consistent: ok");
         assertEnds(
@@ -85,7 +85,7 @@ class SimulateCommandTest {
     }
 
     @Tag("long")
-@Test
+    @Test
     void readsFromAnyNodeAreNotSequentiallyConsistent() {
         assertEnds(0, simulateReads("raft", "any", "--steps", "50000"), "client requests: ok");
         assertEnds(
@@ -129,7 +129,7 @@ class SimulateCommandTest {
     }
 
     @Tag("long")
-@Test
+    @Test
     void readsBehindAWriteAreLinearizable() {
         assertEnds(0, simulateReads("zab-complete", "behind-write", "--steps", "50000"), "linearizable: ok");
     }
