@@ -71,6 +71,12 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
     /** One in this many looks of the leader is for unused znodes. */
     private static final int CLEAN = 10;
 
+    /**
+     * How many of them such a look deletes. Suppose that it took all. Those that still wait for the log would be added again
+     * each second, and no session could end before all these copies.
+     */
+    private static final int MAX_CLEANED = 500;
+
     @Override
     public State initial() {
         return StateMachine.initial();
@@ -165,6 +171,7 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
                 return looks != 0
                         ? List.of()
                         : state.unused(millis).stream()
+                                .limit(MAX_CLEANED)
                                 .<Transaction>map(path -> new Transaction.DeleteUnused(path, millis))
                                 .toList();
             }

@@ -72,6 +72,23 @@ class TreeMachineTest {
         assertEquals(state, EtcdMachineTest.copy(machine, state));
     }
 
+    /** Over links of 100 ms, Multi-Paxos commits about a thousand decisions in the time of ten looks. */
+    @Test
+    void unusedZnodesLeaveRoomForEndingSessions() {
+        State state = machine.initial();
+        for (int i = 0; i <= 1000; i++) {
+            Create create = new Create("/" + i, Optional.empty(), Acl.OPEN, CreateMode.PERSISTENT_WITH_TTL, 5);
+            Transaction next = i == 0 ? TRANSACTIONS.get(0) : new Write(1, 1, i, 0, List.of(), create);
+            state = machine.apply(state, TreeMachine.COMMANDS.write(next)).state();
+        }
+        Chores<Transaction, State> chores = machine.chores(Long.MAX_VALUE);
+        int due = 0;
+        for (int look = 0; look < 10; look++) {
+            due += chores.due(state, 1000).size();
+        }
+        assertEquals(500, due);
+    }
+
     @Test
     void aProtocolsOwnCommandOnlyTakesAZxid() {
         State state = machine.apply(machine.initial(), new Command("no-op")).state();
