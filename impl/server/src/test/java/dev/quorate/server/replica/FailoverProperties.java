@@ -3,7 +3,10 @@ package dev.quorate.server.replica;
 import static dev.quorate.server.replica.Replicas.SECOND;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
+import dev.quorate.etcd.KeyRange;
+import dev.quorate.etcd.Request;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import net.jqwik.api.ForAll;
@@ -11,7 +14,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 
-/** Large commands do not hold up an election, even if a server dies in the middle of it. All times are virtual. */
+/** Neither large commands nor snapshots hold up a change of leader. All times are virtual. */
 @Tag("long")
 class FailoverProperties {
     private static final int ALLOWED_SECONDS = 10;
@@ -33,7 +36,7 @@ class FailoverProperties {
             cluster.passExactly(random.nextInt(500, 2000) * 1000L);
             cluster.stop(TestAdapters.NODES.get(random.nextInt(3)));
             assertTrue(
-                    commitsInTime(cluster),
+                    commitsInTime(cluster, "after"),
                     () -> protocol + ": "
                             + cluster.all().stream()
                                     .map(one -> one.replica.status())
@@ -45,6 +48,46 @@ class FailoverProperties {
     @Property(tries = 100, shrinking = ShrinkingMode.OFF)
     void inManyCases(@ForAll TestAdapters protocol, @ForAll long seed) {
         writesSucceedAgain(protocol, seed);
+        aMajorityThatIsUpToDateWaitsForNoSnapshot(protocol, seed);
+    }
+
+    /** With tiny pieces, the transfer of a snapshot outlasts several leaders. */
+    @Property(tries = 30, seed = "1", shrinking = ShrinkingMode.OFF)
+    void aMajorityThatIsUpToDateWaitsForNoSnapshot(@ForAll TestAdapters protocol, @ForAll long seed) {
+        RandomGenerator random = new SplittableRandom(seed);
+        try (Replicas cluster =
+                new Replicas(protocol, new Replica.Options(4096, 4 << 20, 20_000, 3000, 50, 200), seed)) {
+            String value = "x".repeat(10_000);
+            for (int i = 0; i < 25; i++) {
+                cluster.apply(cluster.put("k" + i, value));
+            }
+            cluster.delayLinks(90_000);
+            for (int round = 0; round < 14; round++) {
+                NodeId away =
+                        random.nextBoolean() ? cluster.id(cluster.leader()) : TestAdapters.NODES.get(random.nextInt(3));
+                long last = cluster.all().stream()
+                        .mapToLong(one -> one.machine.applied())
+                        .max()
+                        .orElseThrow();
+                boolean areUpToDate = TestAdapters.NODES.stream()
+                        .allMatch(node ->
+                                node.equals(away) || cluster.at(node).machine.applied() == last);
+                cluster.isolate(away);
+                if (areUpToDate) {
+                    assertTrue(commitsInTime(cluster, "round " + round), protocol + ", round " + round);
+                } else {
+                    cluster.passExactly(2 * SECOND);
+                }
+                for (int i = 12 * random.nextInt(3); i > 0; i--) {
+                    // The log grows, and the state does not.
+                    submit(cluster, cluster.command(new Request.DeleteRange(KeyRange.of(value), false)));
+                    cluster.passExactly(SECOND / 50);
+                }
+                cluster.passExactly(SECOND / 2);
+                cluster.heal();
+                cluster.passExactly(random.nextInt(500, 3000) * 1000L);
+            }
+        }
     }
 
     /** The last ones are still on their way. */
@@ -60,15 +103,20 @@ class FailoverProperties {
         cluster.passExactly(random.nextInt(1, 30) * 1000L);
     }
 
-    private static boolean commitsInTime(Replicas cluster) {
+    private static boolean commitsInTime(Replicas cluster, String key) {
         for (int i = 0; i < 2 * ALLOWED_SECONDS; i++) {
-            for (Replicas.Running one : cluster.all()) {
-                if (one.replica.status().leads()) {
-                    one.submit(cluster.put("after", "x"), () -> {});
-                }
-            }
+            submit(cluster, cluster.put(key, "x"));
             cluster.passExactly(SECOND / 2);
+            if (cluster.all().stream().anyMatch(one -> one.value(key).isPresent())) {
+                return true;
+            }
         }
-        return cluster.all().stream().anyMatch(one -> one.value("after").isPresent());
+        return false;
+    }
+
+    private static void submit(Replicas cluster, Command command) {
+        cluster.all().stream()
+                .filter(one -> one.replica.status().leads())
+                .forEach(one -> one.submit(command, () -> {}));
     }
 }
