@@ -155,6 +155,12 @@ final class Messages {
         if (condition.getTargetValue() == TARGET_LEASE) {
             long lease = number(condition.getUnknownFields(), COMPARE_LEASE);
             return new Compare.Metadata(keys, expected, Compare.Field.LEASE, lease);
+        } else if (condition.getUnknownFields().hasField(COMPARE_LEASE)) {
+            // In etcd's schema, the lease replaces any other operand.
+            return condition(condition.toBuilder()
+                    .clearTargetUnion()
+                    .setUnknownFields(UnknownFieldSet.getDefaultInstance())
+                    .build());
         }
         return switch (condition.getTarget()) {
             case VERSION -> new Compare.Metadata(keys, expected, Compare.Field.VERSION, condition.getVersion());

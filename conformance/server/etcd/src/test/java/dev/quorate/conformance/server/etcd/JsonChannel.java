@@ -118,7 +118,9 @@ final class JsonChannel extends Channel {
                             method.parseResponse(response.build().toByteString().newInput()));
                     listener.onClose(Status.OK, new Metadata());
                 } else {
-                    String why = answer.status() + " " + json.get("message").getAsString();
+                    // For a failed precondition, the gateway of Debian's etcd 3.4 says 412. Later ones say 400.
+                    int status = answer.status() == 412 ? 400 : answer.status();
+                    String why = status + " " + json.get("message").getAsString();
                     listener.onClose(
                             Status.fromCodeValue(json.get("code").getAsInt()).withDescription(why), new Metadata());
                 }
