@@ -9,7 +9,6 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -53,9 +52,6 @@ final class Checkpoints {
 
     final Path folder;
     private final FileSystem files;
-
-    /** A complete file, with its path in the folder. */
-    record Stored(String name, long length, long checksum) implements Serializable {}
 
     /** Writes the contents of a file. */
     interface Contents {

@@ -1,6 +1,5 @@
 package dev.quorate.spark;
 
-import dev.quorate.spark.Checkpoints.Stored;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Set;

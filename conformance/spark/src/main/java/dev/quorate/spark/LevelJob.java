@@ -5,7 +5,6 @@ import dev.quorate.checker.engine.BlockEngine.Ending;
 import dev.quorate.checker.engine.BlockEngine.Input;
 import dev.quorate.checker.engine.BlockEngine.Source;
 import dev.quorate.checker.engine.EngineError;
-import dev.quorate.spark.Checkpoints.Stored;
 import dev.quorate.spark.Level.Piece;
 import dev.quorate.spark.Level.Run;
 import it.unimi.dsi.fastutil.longs.LongArrayList;

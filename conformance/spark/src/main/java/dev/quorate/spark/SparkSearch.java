@@ -219,7 +219,7 @@ final class SparkSearch {
 
     private Level next(List<Expanded> blocks, long states) {
         List<Run> seen = new ArrayList<>(level.seen().subList(0, LevelJob.kept(level)));
-        List<Checkpoints.Stored> parts = blocks.get(0).seen();
+        List<Stored> parts = blocks.get(0).seen();
         seen.add(new Run(parts.stream().mapToLong(Owner::statesIn).sum(), parts));
         List<Long> sizes = new ArrayList<>(level.sizes());
         sizes.add(states);

@@ -1,7 +1,6 @@
 package dev.quorate.prover.logic;
 
 import dev.quorate.checker.value.Fingerprint;
-import dev.quorate.prover.logic.Refutation.Universal;
 import dev.quorate.prover.logic.Term.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -28,7 +28,8 @@ final class Candidate {
     record Element(long value, Term term, int cost) {}
 
     private final Z3 z3;
-    private final Refutation refutation;
+    private final Map<Term, Universal> byName;
+    private final ToIntFunction<Term> cost;
     private final Map<Term, Long> model = new HashMap<>();
     private final Set<Term> needed = new HashSet<>();
     private final List<Universal> universals = new ArrayList<>();
@@ -43,10 +44,11 @@ final class Candidate {
     private final ToLongFunction<Term> here = this::value;
     private long work;
 
-    Candidate(Z3 z3, Refutation refutation) {
+    Candidate(Z3 z3, List<Term> facts, Map<Term, Universal> byName, ToIntFunction<Term> cost) {
         this.z3 = z3;
-        this.refutation = refutation;
-        refutation.facts().forEach(this::need);
+        this.byName = byName;
+        this.cost = cost;
+        facts.forEach(this::need);
         work = 20L * needed.size();
     }
 
@@ -55,7 +57,7 @@ final class Candidate {
         if (!needed.add(term)) {
             return;
         }
-        Universal universal = refutation.universal(term);
+        Universal universal = byName.get(term);
         if (universal != null) {
             universals.add(universal);
             universal.terms().forEach(this::need);
@@ -90,7 +92,7 @@ final class Candidate {
             table.put(key(term, inModel), inModel(term));
         }
         if (term.sort() != Sort.BOOL) {
-            Element element = new Element(inModel(term), term, refutation.cost(term));
+            Element element = new Element(inModel(term), term, cost.applyAsInt(term));
             elements.computeIfAbsent(term.sort().key(), any -> new LinkedHashMap<>())
                     .merge(element.value(), element, (old, now) -> now.cost() < old.cost() ? now : old);
         }

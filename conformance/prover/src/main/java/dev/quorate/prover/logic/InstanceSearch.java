@@ -1,7 +1,6 @@
 package dev.quorate.prover.logic;
 
 import dev.quorate.prover.logic.Candidate.Element;
-import dev.quorate.prover.logic.Refutation.Universal;
 import dev.quorate.prover.logic.Term.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -19,15 +19,6 @@ import java.util.Set;
  * this class, and not on {@link Candidate} or {@link InstanceSearch}.
  */
 final class Refutation {
-    /**
-     * A formula that begins with "for all".
-     *
-     * @param name the constant that stands for it
-     * @param terms its parts that have no bound variables, and are no formulas
-     * @param instances what z3 knows of it
-     * @param tried the values of the variables in these
-     */
-    record Universal(Term name, Term formula, Set<Term> terms, List<Term> instances, Set<List<Term>> tried) {}
 
     private final Z3 z3;
     private final List<Term> facts = new ArrayList<>();
@@ -67,7 +58,7 @@ final class Refutation {
             if (answer != Z3.Answer.SATISFIABLE) {
                 return answer == Z3.Answer.UNSATISFIABLE;
             }
-            Candidate candidate = new Candidate(z3, this);
+            Candidate candidate = new Candidate(z3, facts, universals, this::cost);
             List<Instance> broken = new InstanceSearch(candidate, limit - work).next();
             if (broken.isEmpty()) {
                 return false;
@@ -156,17 +147,8 @@ final class Refutation {
         return switches.get(term);
     }
 
-    List<Term> facts() {
-        return facts;
-    }
-
-    /** The formula that has this name; null if it is no such name. */
-    Universal universal(Term name) {
-        return universals.get(name);
-    }
-
     /** How far a term is from the formulas that were given: each instantiation and each function adds to it. */
-    int cost(Term term) {
+    private int cost(Term term) {
         int cost = costs.getOrDefault(term, 0);
         for (Term operand : term.operands()) {
             cost = Math.max(cost, 1 + cost(operand));
