@@ -1,9 +1,8 @@
-package dev.quorate.suite;
+package dev.quorate.checker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.checker.Repository;
 import java.io.BufferedReader;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
