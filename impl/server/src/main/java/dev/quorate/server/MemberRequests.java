@@ -188,7 +188,9 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
                 .filter(this::takesPart)
                 .forEach(id -> here.add(membership.roster().node(id)));
         here.retainAll(voters);
-        if (2 * here.size() <= voters.size()) {
+        if (voters.isEmpty()) {
+            return refused("a cluster needs at least one voter");
+        } else if (2 * here.size() <= voters.size()) {
             // Nothing could be committed after this change, not even its own end.
             return refused("after this change, only " + here.size() + " of " + voters.size()
                     + " voters would take part, which is no majority; first start the other servers, or see"

@@ -63,7 +63,8 @@ public final class Replica<S, E, M> implements Turns {
      *     if that is larger. An entry counts one more for every 256 characters. Each time a replica picks a random
      *     number between half of it and all of it. Otherwise all replicas would compact at the same time, and none
      *     could serve clients
-     * @param kept how many entries remain after the snapshot for replicas that lag behind, counted likewise
+     * @param kept how many entries remain after the snapshot for replicas that lag behind, counted likewise. With fewer
+     *     than a window, a restarted node of Multi-Paxos may fetch a snapshot although its log is complete
      * @param pieceBytes how many bytes of a snapshot a message to another replica contains
      * @param quota maximum size of the state, as {@link dev.quorate.summary.StateSummary#bytes} counts it
      * @param applied maximum number of entries that a turn applies, counted like {@code compactEvery}

@@ -97,6 +97,7 @@ public final class ForwardingBugs {
             value = "Each new leader starts all timeouts again, so changes of leader keep a dead client's lease alive.",
             method = "inherited",
             model = "forwarding/timers-start-again",
+            simulate = "multi-paxos sick",
             seen = "etcd-io/etcd#9888 leases do not expire while the leader keeps changing")
     public static long timersStartAgain(View v, long x) {
         return 0;

@@ -86,7 +86,9 @@ public final class BuggyReplicas implements BugSource.LayerSearch {
     private static Optional<BugFinding> replicas(KnownBug bug, int first) {
         String spec = bug.family().spec();
         String own = bug.about().simulate();
-        String simulation = PROTOCOLS.containsKey(spec)
+        // A protocol's own simulations are those of its cores. Forwarding has none.
+        boolean isOfCores = own.isEmpty() || bug.family().simulate().length > 0;
+        String simulation = PROTOCOLS.containsKey(spec) && isOfCores
                 ? PROTOCOLS.get(spec)
                 : own.isEmpty() ? bug.family().simulate()[0] : own;
         // A recorded run may lie beyond the usual number.

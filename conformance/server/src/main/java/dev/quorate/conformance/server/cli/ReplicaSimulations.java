@@ -43,7 +43,7 @@ final class ReplicaSimulations {
             Optional<String> problem) {}
 
     ReplicaSimulations(String protocol, Options options, Optional<Path> logs) {
-        BadInputException.checkOneOf("--protocol", protocol, SupportedProtocols.names());
+        BadInputException.checkOneOf("SPEC", protocol, SupportedProtocols.names());
         BadInputException.checkRange("--nodes", options.nodes(), 2, 30);
         if (logs.isPresent() && options.onlyRun().isEmpty()) {
             throw new BadInputException("--log: only one run can be logged; choose it with --run N");
@@ -55,6 +55,10 @@ final class ReplicaSimulations {
         this.logs = logs;
         ClusterSimulation.silence();
         traced = new TracedProtocol(protocol, options.nodeIds(), logs);
+        if (!traced.canGrow()
+                && options.profile().changes().stream().anyMatch(change -> change.startsWith("resize=1"))) {
+            throw new BadInputException("--set resize=1: only clusters of raft grow and shrink, and not with --log");
+        }
     }
 
     private ClusterSimulation.Options optionsOf(long run) {
