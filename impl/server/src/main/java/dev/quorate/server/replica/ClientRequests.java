@@ -158,6 +158,7 @@ public final class ClientRequests<S, E> {
         boolean leads = leads();
         if (!leads || driver.status().term() != reign) {
             commands.forgetLogged();
+            commands.forgetUrgent();
             readers.giveUp(leader());
         }
         if (!leads && leader().isPresent()) {

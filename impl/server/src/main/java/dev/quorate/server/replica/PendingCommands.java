@@ -99,8 +99,15 @@ final class PendingCommands {
     void forgetWaiting() {
         waiting.forEach(all::remove);
         waiting.clear();
+        overtaking = 0;
+    }
+
+    /**
+     * Decisions are for one term. Suppose that they stayed, and the same server led again. Its takeover would void them,
+     * and no lease could end until all of them had passed through the log.
+     */
+    void forgetUrgent() {
         hurrying.forEach(all::remove);
         hurrying.clear();
-        overtaking = 0;
     }
 }

@@ -68,6 +68,16 @@ class ClientRequestsTest {
     }
 
     @Test
+    void decisionsDoNotWaitForTheNextTerm() {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
+            Input decision = new Input.Submit(cluster.put("old", "x"), Priority.URGENT);
+            cluster.all().forEach(one -> one.replica.mailbox().offer(decision));
+            cluster.apply(cluster.put("new", "x"));
+            assertFalse(cluster.leader().value("old").isPresent());
+        }
+    }
+
+    @Test
     void laterUrgentCommandsDoNotBuryARenewal() {
         PendingCommands commands = new PendingCommands(10, 100);
         commands.add(new Command("earlier"), Priority.URGENT);
