@@ -2,6 +2,7 @@ package dev.quorate.server.zookeeper;
 
 import static dev.quorate.server.service.ClientMachine.count;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.quorate.forwarding.View;
 import dev.quorate.server.service.Chores;
@@ -28,6 +29,8 @@ import dev.quorate.zookeeper.Transaction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -165,13 +168,19 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
         return new Chores<>() {
             private int looks;
 
+            /** Suppose that each look began with the first path. Busy containers could keep all later znodes for ever. */
+            private Iterator<List<String>> portions = Collections.emptyIterator();
+
             @Override
             public List<Transaction> due(State state, long millis) {
                 looks = (looks + 1) % CLEAN;
-                return looks != 0
+                if (looks == 0 && !portions.hasNext()) {
+                    portions =
+                            Lists.partition(state.unused(millis), MAX_CLEANED).iterator();
+                }
+                return looks != 0 || !portions.hasNext()
                         ? List.of()
-                        : state.unused(millis).stream()
-                                .limit(MAX_CLEANED)
+                        : portions.next().stream()
                                 .<Transaction>map(path -> new Transaction.DeleteUnused(path, millis))
                                 .toList();
             }

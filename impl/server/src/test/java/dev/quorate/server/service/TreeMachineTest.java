@@ -82,11 +82,12 @@ class TreeMachineTest {
             state = machine.apply(state, TreeMachine.COMMANDS.write(next)).state();
         }
         Chores<Transaction, State> chores = machine.chores(Long.MAX_VALUE);
-        int due = 0;
-        for (int look = 0; look < 10; look++) {
-            due += chores.due(state, 1000).size();
+        List<Transaction> due = new ArrayList<>();
+        for (int look = 1; look <= 20; look++) {
+            due.addAll(chores.due(state, 1000));
+            assertEquals(look / 10 * 500, due.size());
         }
-        assertEquals(500, due);
+        assertEquals(1000, due.stream().distinct().count(), "each has its turn, even if earlier ones come back");
     }
 
     @Test
