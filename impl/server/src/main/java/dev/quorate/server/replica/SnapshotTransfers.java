@@ -72,7 +72,7 @@ final class SnapshotTransfers implements Service {
     // For the snapshot that this replica needs.
     private final BackgroundTask<Saved> saving;
     private Optional<Fetch> fetch = Optional.empty();
-    private Optional<SnapshotStore.Receipt> abandoned = Optional.empty();
+    private Optional<Fetch> abandoned = Optional.empty();
     private long pausedUntil = Long.MIN_VALUE;
 
     /** Since when another snapshot than the one that is being fetched is needed. */
@@ -177,10 +177,7 @@ final class SnapshotTransfers implements Service {
             arrived.clear();
             long until = received;
             boolean complete = received == size;
-            Optional<SnapshotStore.Receipt> before = abandoned;
-            abandoned = Optional.empty();
             saving.start(() -> {
-                before.ifPresent(SnapshotStore.Receipt::drop);
                 receipt.write(pieces);
                 if (complete) {
                     receipt.end();
@@ -258,6 +255,7 @@ final class SnapshotTransfers implements Service {
         now = micros;
         boolean sent = answer();
         saved();
+        dropAbandoned();
         fetch.ifPresent(Fetch::save);
         fetch.ifPresent(Fetch::request);
         if (sent || fetch.isPresent()) {
@@ -296,17 +294,9 @@ final class SnapshotTransfers implements Service {
      * its sender led again. With Multi-Paxos, this replica would get no proposal until the whole state is copied.
      */
     void cancelIf(Predicate<SnapshotReference> isNeedless) {
-        if (fetch.isEmpty() || !isNeedless.test(fetch.get().snapshot)) {
-            return;
+        if (fetch.isPresent() && isNeedless.test(fetch.get().snapshot)) {
+            end();
         }
-        saved();
-        fetch.filter(one -> saving.isIdle()).ifPresent(one -> {
-            fetch = Optional.empty();
-            saving.start(() -> {
-                one.receipt.drop();
-                return new Saved(one, 0);
-            });
-        });
     }
 
     /** Whether a snapshot is being fetched. If not, it is in the store, or the transfer has failed. */
@@ -336,9 +326,21 @@ final class SnapshotTransfers implements Service {
     }
 
     private void end() {
-        fetch.ifPresent(one -> abandoned = Optional.of(one.receipt));
+        // While an earlier transfer still has the file, this one has written nothing.
+        abandoned = abandoned.or(() -> fetch);
         fetch = Optional.empty();
         otherSince = Long.MAX_VALUE;
+    }
+
+    private void dropAbandoned() {
+        if (abandoned.isPresent() && saving.isIdle()) {
+            Fetch one = abandoned.get();
+            abandoned = Optional.empty();
+            saving.start(() -> {
+                one.receipt.drop();
+                return new Saved(one, 0);
+            });
+        }
     }
 
     private void saved() {

@@ -105,6 +105,25 @@ class SnapshotTransfersTest {
         }
     }
 
+    /** The rest of a longer snapshot would be at the end of the next file, and spoil it. */
+    @Test
+    void anAbandonedPartIsDeletedEvenIfTheNextTransferBringsNothing() {
+        receiver.fetch(write("long"), ONE);
+        while (arrived < 2 * PIECES) {
+            step();
+        }
+        while (!receiver.isFetching(second)) {
+            now += SECOND;
+            step();
+            receiver.fetch(second, TWO);
+        }
+        receiver.fetch(first, ONE);
+        while (receiver.isFetching(first)) {
+            step();
+        }
+        assertTrue(has(first));
+    }
+
     @ParameterizedTest
     @CsvSource({"10000, 8", "1, 32"})
     void theWindowWidensOnlyOnAFastLink(long micros, int window) {
