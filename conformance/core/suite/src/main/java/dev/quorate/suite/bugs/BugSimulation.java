@@ -20,7 +20,9 @@ record BugSimulation(String words, int runSteps, Optional<Long> run) {
     /** The simulations that look for a bug. */
     static List<BugSimulation> of(KnownBug bug) {
         String own = bug.about().simulate();
-        return (own.isEmpty() ? List.of(bug.family().simulate()) : List.of(own))
+        List<String> usual = List.of(bug.family().simulate());
+        // In a family without simulations of cores, a bug names one of whole servers.
+        return (own.isEmpty() || usual.isEmpty() ? usual : List.of(own))
                 .stream().map(words -> parse(words, bug.family().runSteps())).toList();
     }
 
