@@ -156,7 +156,7 @@ final class Messages {
             long lease = number(condition.getUnknownFields(), COMPARE_LEASE);
             return new Compare.Metadata(keys, expected, Compare.Field.LEASE, lease);
         } else if (condition.getUnknownFields().hasField(COMPARE_LEASE)) {
-            // In etcd's schema, the lease replaces any other operand.
+            // In etcd's schema, only the last operand counts. Encoders write the lease last.
             return condition(condition.toBuilder()
                     .clearTargetUnion()
                     .setUnknownFields(UnknownFieldSet.getDefaultInstance())
