@@ -23,7 +23,6 @@ import io.etcd.jetcd.api.WatchCreateRequest;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -42,9 +41,11 @@ final class Deployment {
     private long revision;
 
     /** etcd 3.4.23 loses the deletions of a revision when it compacts up to that revision (its issue 18089). */
-    private final Set<Long> compacted = new HashSet<>();
+    private final Set<Long> compacted;
 
-    Deployment(Channel channel) {
+    /** @param compacted the revisions that earlier lists have compacted at this server; a watch may begin at one */
+    Deployment(Channel channel, Set<Long> compacted) {
+        this.compacted = compacted;
         this.channel = channel;
         store = KVGrpc.newBlockingStub(channel);
         leases = LeaseGrpc.newBlockingStub(channel);
@@ -120,8 +121,9 @@ final class Deployment {
         } else if (request instanceof TxnRequest transaction) {
             return store.txn(transaction);
         } else if (request instanceof CompactionRequest compaction) {
+            Message reply = store.compact(compaction);
             compacted.add(compaction.getRevision());
-            return store.compact(compaction);
+            return reply;
         } else if (request instanceof LeaseGrantRequest grant) {
             return grant(grant);
         } else if (request instanceof LeaseRevokeRequest revoke) {

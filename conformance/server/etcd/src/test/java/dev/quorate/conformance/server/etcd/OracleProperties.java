@@ -8,7 +8,9 @@ import io.grpc.Channel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
@@ -29,6 +31,8 @@ import net.jqwik.api.lifecycle.BeforeContainer;
 @Tag("long")
 class OracleProperties {
     private static final int REQUESTS = 60;
+    private static final Set<Long> COMPACTED_AT_ETCD = new HashSet<>();
+    private static final Set<Long> COMPACTED_AT_QUORATE = new HashSet<>();
 
     private static Cluster etcd;
     private static Cluster quorate;
@@ -88,9 +92,10 @@ class OracleProperties {
 
     private static void compare(List<Message> requests, Function<Cluster, Channel> way)
             throws InterruptedException, ExecutionException {
-        FutureTask<List<String>> reference = new FutureTask<>(() -> new Deployment(way.apply(etcd)).run(requests));
+        FutureTask<List<String>> reference =
+                new FutureTask<>(() -> new Deployment(way.apply(etcd), COMPACTED_AT_ETCD).run(requests));
         new Thread(reference).start();
-        List<String> actual = new Deployment(way.apply(quorate)).run(requests);
+        List<String> actual = new Deployment(way.apply(quorate), COMPACTED_AT_QUORATE).run(requests);
         List<String> expected = reference.get();
         for (int i = 0; i < Math.min(expected.size(), actual.size()); i++) {
             int line = i;
