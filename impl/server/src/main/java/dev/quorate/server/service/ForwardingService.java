@@ -86,6 +86,13 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private Chores<C, S> chores;
     private final Map<Command, Consumer<A>> unanswered = new HashMap<>();
     private long unansweredBytes;
+
+    /**
+     * Whether a command was lost, so that new ones wait for the open ones. Suppose that they did not. Each would reach the
+     * log before the repetition of the one before it, and so be repeated itself, for as long as clients write.
+     */
+    private boolean hasGap;
+
     private final Deque<Read> reads = new ArrayDeque<>();
 
     /** What the replica takes in its next turn. */
@@ -251,6 +258,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private boolean canSubmit() {
         Submitted<A> next = submitted.peek();
         return next != null
+                && !hasGap
                 && unansweredBytes < WINDOW_BYTES
                 && !unanswered.containsKey(next.command())
                 && !node.writes().early().contains(next.command());
@@ -394,6 +402,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
                     node, new Event.Apply(self, command, rules.isPremature(executed.command(), executed.answer())));
             node = step.state();
             if (step.messages().isEmpty()) {
+                hasGap = true;
                 resendAt = Math.min(resendAt, now + PAUSE);
                 return;
             }
@@ -402,6 +411,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
             }
             Consumer<A> answered = unanswered.remove(command);
             unansweredBytes -= command.name().length();
+            hasGap &= !unanswered.isEmpty();
             if (step.messages().iterator().next() instanceof Message.Answer) {
                 answered.accept(executed.answer());
             }
@@ -462,6 +472,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         } else {
             unanswered.clear();
             unansweredBytes = 0;
+            hasGap = false;
             reads.clear();
             askAt = now;
             clients.interrupted(

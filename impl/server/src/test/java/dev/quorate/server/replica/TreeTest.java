@@ -153,6 +153,29 @@ class TreeTest {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"RAFT", "MULTI_PAXOS"})
+    void oneLostWriteDoesNotMakeAllLaterOnesPremature(TestAdapters engines) {
+        try (Replicas cluster = new Replicas(engines, Replica.Options.DEFAULT, 1, true)) {
+            NodeId server = follower(cluster);
+            Client client = new Client(new Port(cluster, cluster.at(server)));
+            cluster.delayLinks(20_000);
+            cluster.isolate(server);
+            for (int i = 0; i < 200; i++) {
+                client.create("/n", CreateMode.PERSISTENT_SEQUENTIAL);
+                // A real server wakes for each write.
+                cluster.resume(server);
+                cluster.passExactly(10_000);
+                if (i == 3) {
+                    cluster.heal();
+                }
+            }
+            client.finish();
+            long entries = cluster.leader().replica.status().lastIndex();
+            assertTrue(entries < 300, entries + " entries for 200 writes");
+        }
+    }
+
+    @ParameterizedTest
     @EnumSource
     void writesTakeEffectOnceAndInOrderAlthoughMessagesGetLostAndTheLeaderDies(TestAdapters engines) {
         try (Replicas cluster = cluster(engines)) {
