@@ -206,13 +206,15 @@ final class SessionClient {
         });
     }
 
+    /** Waits for the earlier requests. The end of a session has no number, so it could overtake a write that was lost. */
     private void close(RequestHeader header, Place place) {
         Answer.Connected open = session.orElseThrow();
         closing = true;
         connection.pause();
-        frontEnd.submit(
-                new Transaction.CloseSession(open.session(), open.connection()),
-                answer -> replyAndEnd(place, header, ReplyBody.of()));
+        place.answer(() -> frontEnd.submit(new Transaction.CloseSession(open.session(), open.connection()), answer -> {
+            send(header, ReplyBody.of());
+            connection.end();
+        }));
     }
 
     private void write(WriteRequest write, RequestHeader header, Place place) throws RequestException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.quorate.server.service.CheckedService;
 import dev.quorate.server.service.Executed;
 import dev.quorate.server.service.OneServer;
+import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.ErrorCode;
 import dev.quorate.zookeeper.Operation;
@@ -17,8 +18,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.EdgeCasesMode;
@@ -27,10 +30,17 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.RandomDistribution;
+import net.jqwik.api.constraints.IntRange;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.proto.AuthPacket;
+import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.DeleteRequest;
+import org.apache.zookeeper.proto.ExistsRequest;
 import org.apache.zookeeper.proto.ReconfigRequest;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.proto.SetDataRequest;
+import org.apache.zookeeper.proto.SyncRequest;
 
 /** Sends every request of ZooKeeper's protocol with any value in any field, and follows it from the wire to apply. */
 class ClientPortProperties {
@@ -53,7 +63,7 @@ class ClientPortProperties {
                 && (failed.error() == ErrorCode.INVALID_ACL || (failed.error() == ErrorCode.BAD_ARGUMENTS && !creates));
     }
 
-    private static ClientPort open(CheckedService<Transaction, Outcome, State> service) throws IOException {
+    private static ClientPort open(ReplicatedService<Transaction, Outcome, State> service) throws IOException {
         String superuser = new Authentication(Optional.empty())
                 .prove(new AuthPacket(0, "digest", PASSWORD), List.of())
                 .get(0)
@@ -121,6 +131,45 @@ class ClientPortProperties {
                 .list()
                 .ofMaxSize(300)
                 .withSizeDistribution(RandomDistribution.uniform());
+    }
+
+    /** ZooKeeper executes the requests of a session in the order in which they were sent. */
+    @Property(tries = 10)
+    void lostForwardsChangeNoReply(
+            @ForAll("pipelines") List<ExtremeRequest> requests, @ForAll Set<@IntRange(max = 5) Integer> lost)
+            throws IOException {
+        assertEquals(errors(requests, Set.of()), errors(requests, lost));
+    }
+
+    /** Sends all requests and the end of the session at once, and returns the error code of each reply. */
+    private static List<Integer> errors(List<ExtremeRequest> requests, Set<Integer> lost) throws IOException {
+        try (LocalService service = new LocalService();
+                ClientPort port = open(service);
+                RawClient client = connect(port, false)) {
+            service.loseForwards(lost::contains);
+            for (ExtremeRequest request : requests) {
+                client.packet(new RequestHeader(1, request.type()), request);
+            }
+            client.send(2, OpCode.CLOSE_SESSION);
+            List<Integer> errors = new ArrayList<>();
+            while (errors.size() <= requests.size()) {
+                errors.add(client.skip().getErr());
+            }
+            return errors;
+        }
+    }
+
+    @Provide
+    Arbitrary<List<ExtremeRequest>> pipelines() {
+        List<ACL> open = List.of(new ACL(31, new Id("world", "anyone")));
+        return Arbitraries.of(
+                        new ExtremeRequest(OpCode.CREATE.number, List.of(new CreateRequest("/a", PASSWORD, open, 0))),
+                        new ExtremeRequest(OpCode.SET_DATA.number, List.of(new SetDataRequest("/a", PASSWORD, 0))),
+                        new ExtremeRequest(OpCode.DELETE.number, List.of(new DeleteRequest("/a", -1))),
+                        new ExtremeRequest(OpCode.EXISTS.number, List.of(new ExistsRequest("/a", false))),
+                        new ExtremeRequest(OpCode.SYNC.number, List.of(new SyncRequest("/a"))))
+                .list()
+                .ofMaxSize(8);
     }
 
     @Example

@@ -7,6 +7,8 @@ import dev.quorate.zookeeper.State;
 import dev.quorate.zookeeper.StateMachine;
 import dev.quorate.zookeeper.StateMachine.Applied;
 import dev.quorate.zookeeper.Transaction;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +17,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /** A cluster of one server, in memory. */
 final class LocalService implements ReplicatedService<Transaction, Outcome, State>, AutoCloseable {
@@ -28,6 +31,14 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
     private Listener<Transaction, Outcome, State> listener;
     private State state = StateMachine.initial();
 
+    /** The transactions that were forwarded and have no answer yet, in order. */
+    private final List<Submitted> open = new ArrayList<>();
+
+    private volatile IntPredicate isForwardLost = number -> false;
+    private int forwards;
+
+    private record Submitted(Transaction transaction, Consumer<Outcome> answered) {}
+
     @Override
     public void listen(Listener<Transaction, Outcome, State> newListener) {
         heard.clear();
@@ -39,6 +50,7 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
     }
 
     private void clean() {
+        List.copyOf(open).forEach(this::arrive);
         long now = System.currentTimeMillis();
         for (Map.Entry<Long, Session> session : state.sessions().byId().entrySet()) {
             if (now - heard.computeIfAbsent(session.getKey(), id -> now)
@@ -66,8 +78,29 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
             interrupt();
             thread.execute(() -> lost.complete(null));
         } else {
-            thread.execute(() -> apply(transaction, answered));
+            thread.execute(() -> forward(new Submitted(transaction, answered)));
         }
+    }
+
+    private void forward(Submitted next) {
+        open.add(next);
+        if (!isForwardLost.test(forwards++)) {
+            arrive(next);
+        }
+    }
+
+    private void arrive(Submitted next) {
+        apply(next.transaction(), outcome -> {
+            if (!new TreeMachine().isPremature(next.transaction(), outcome)) {
+                open.remove(next);
+                next.answered().accept(outcome);
+            }
+        });
+    }
+
+    /** Loses the transactions with these numbers, from 0, on their first way to the leader. Later ones overtake them. */
+    void loseForwards(IntPredicate which) {
+        isForwardLost = which;
     }
 
     /** Lets the leader seem to fail while the next transaction is on its way. Completes when it has. */
