@@ -112,7 +112,9 @@ public final class RaftTiming implements Timing<Node, Event> {
             timers.start(SEND, 0, 0);
         } else if (event instanceof Event.CheckQuorum) {
             timers.start(CHECK_QUORUM, electionMax, electionMax);
-        } else if (event instanceof Event.TransferLeadership) {
+        } else if (event instanceof Event.TransferLeadership
+                && before.leading().transferee().isEmpty()) {
+            // A request that is ignored must not prolong the transfer, because clients wait until it ends.
             timers.start(TRANSFER, electionMax, electionMax);
         }
     }

@@ -126,7 +126,10 @@ public final class ClientRequests<S, E> {
             return;
         }
         S before = driver.state();
-        driver.step(event.get());
+        // Commands that have waited for one handover go first. Otherwise requests for a dead server would starve them.
+        if (!ignored) {
+            driver.step(event.get());
+        }
         if (!driver.state().equals(before) || (leads() && transfer.to().equals(self))) {
             reply.accept(new Reply.Begun());
         } else if (leads() && !isVoter(transfer.to())) {

@@ -90,6 +90,30 @@ class FailoverProperties {
         }
     }
 
+    /** A leader takes no commands while it hands over. Operators' programs ask again and again. */
+    @Property(tries = 20, shrinking = ShrinkingMode.OFF)
+    void requestsToHandOverToADeadServerDoNotStopWrites(@ForAll long seed) {
+        RandomGenerator random = new SplittableRandom(seed);
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, seed)) {
+            cluster.apply(cluster.put("first", "x"));
+            Replicas.Running leader = cluster.leader();
+            NodeId dead = TestAdapters.NODES.get(TestAdapters.NODES.indexOf(cluster.id(leader)) == 0 ? 1 : 0);
+            cluster.stop(dead);
+            long maxPause = 1000L << random.nextInt(10);
+            for (int i = 0; i < 5; i++) {
+                String key = "k" + i;
+                leader.submit(cluster.put(key, "x"), () -> {});
+                for (long waited = 0; waited < 3 * SECOND / 2; ) {
+                    leader.replica.mailbox().offer(new Input.Transfer(dead, reply -> {}));
+                    long pause = random.nextLong(1, maxPause);
+                    cluster.passExactly(pause);
+                    waited += pause;
+                }
+                assertTrue(leader.value(key).isPresent(), "write " + i + " has waited for more than one handover");
+            }
+        }
+    }
+
     /** The last ones are still on their way. */
     private static void writeLargeCommands(Replicas cluster, RandomGenerator random) {
         String value = "x".repeat(random.nextInt(300_000, 1_500_000));
