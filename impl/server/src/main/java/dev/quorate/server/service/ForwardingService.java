@@ -402,8 +402,9 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
                     node, new Event.Apply(self, command, rules.isPremature(executed.command(), executed.answer())));
             node = step.state();
             if (step.messages().isEmpty()) {
+                // One repetition for each gap. One for each premature command would fill the link with copies.
+                resendAt = hasGap ? resendAt : Math.min(resendAt, now + PAUSE);
                 hasGap = true;
-                resendAt = Math.min(resendAt, now + PAUSE);
                 return;
             }
             if (node.writes().open().size() < open && resendAt > now + PAUSE) {

@@ -17,6 +17,7 @@ import dev.quorate.server.service.ForwardingService;
 import dev.quorate.server.storage.FolderIdentity;
 import dev.quorate.server.storage.Options;
 import dev.quorate.server.storage.Storage;
+import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.zookeeper.TreeMachine;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.Transaction;
@@ -64,6 +65,7 @@ final class Replicas implements AutoCloseable {
 
     private final Set<Set<NodeId>> cut = new HashSet<>();
     private final Set<NodeId> paused = new HashSet<>();
+    private int toLose;
     private long now;
     private int sent;
     private long sentBytes;
@@ -299,6 +301,11 @@ final class Replicas implements AutoCloseable {
         TestAdapters.NODES.forEach(other -> cut.add(Set.copyOf(List.of(id, other))));
     }
 
+    /** Loses the next few messages that servers exchange for their clients, such as forwarded commands. */
+    void loseForClients(int messages) {
+        toLose = messages;
+    }
+
     void heal() {
         cut.clear();
     }
@@ -315,7 +322,9 @@ final class Replicas implements AutoCloseable {
         sent++;
         sentBytes += payload.length;
         longest = Math.max(longest, payload.length);
-        if (running.containsKey(to) && !cut.contains(Set.copyOf(List.of(from, to)))) {
+        if (toLose > 0 && Service.Kind.read(new Decoder(ByteBuffer.wrap(payload))) == Service.Kind.CLIENTS) {
+            toLose--;
+        } else if (running.containsKey(to) && !cut.contains(Set.copyOf(List.of(from, to)))) {
             long start = Math.max(now, busyUntil.getOrDefault(List.of(from, to), now));
             long end = start + payload.length * SECOND / bytesPerSecond;
             busyUntil.put(List.of(from, to), end);

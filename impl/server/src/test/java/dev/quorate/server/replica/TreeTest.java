@@ -19,7 +19,14 @@ import dev.quorate.zookeeper.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -152,26 +159,34 @@ class TreeTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"RAFT", "MULTI_PAXOS"})
-    void oneLostWriteDoesNotMakeAllLaterOnesPremature(TestAdapters engines) {
-        try (Replicas cluster = new Replicas(engines, Replica.Options.DEFAULT, 1, true)) {
+    /** A write is logged once too early, and once in its place. Further copies would fill the link. */
+    @Tag("long")
+    @Property(tries = 9, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    void lostForwardsCostOneRepetitionOfTheOpenWrites(@ForAll TestAdapters engines, @ForAll long seed) {
+        RandomGenerator random = new SplittableRandom(seed);
+        try (Replicas cluster = new Replicas(engines, Replica.Options.DEFAULT, seed, true)) {
             NodeId server = follower(cluster);
             Client client = new Client(new Port(cluster, cluster.at(server)));
-            cluster.delayLinks(20_000);
-            cluster.isolate(server);
-            for (int i = 0; i < 200; i++) {
-                client.create("/n", CreateMode.PERSISTENT_SEQUENTIAL);
+            cluster.limitLinks(12_500_000);
+            cluster.delayLinks(random.nextInt(1, 100) * 1000L);
+            String data = "x".repeat(random.nextInt(1000));
+            int open = random.nextInt(1, 1000);
+            int perTurn = random.nextInt(1, 20);
+            for (int turn = 0; turn < 300; turn++) {
+                for (int i = 0; i < perTurn && client.writes - client.answers.size() < open; i++) {
+                    client.create("/n", CreateMode.PERSISTENT_SEQUENTIAL, data);
+                }
+                if (turn == 0) {
+                    cluster.loseForClients(random.nextInt(1, 4));
+                }
                 // A real server wakes for each write.
                 cluster.resume(server);
-                cluster.passExactly(10_000);
-                if (i == 3) {
-                    cluster.heal();
-                }
+                cluster.passExactly(5_000);
             }
             client.finish();
-            long entries = cluster.leader().replica.status().lastIndex();
-            assertTrue(entries < 300, entries + " entries for 200 writes");
+            assertEquals(0, client.port.interruptions);
+            long copies = cluster.leader().replica.status().lastIndex() - client.writes;
+            assertTrue(copies < open + 20, copies + " copies of " + open + " open writes");
         }
     }
 
