@@ -963,7 +963,7 @@
 - id: raft-complete/pre-vote
   claim: With PreVote, a node whose link comes and goes deposes no leader.
   source: Ongaro (2014), section 9.6
-  command: check raft-complete/flapping
+  command: check raft-complete/sick-node
   finds: verified
   verdict: checked
 
@@ -988,7 +988,7 @@
 - id: raft-complete/check-quorum
   claim: With check-quorum, a leader that is cut off steps down after a while.
   source: Ongaro (2014), section 6.2
-  command: check raft-complete/cut-off
+  command: check raft-complete/sick-node
   finds: verified
   verdict: checked
 

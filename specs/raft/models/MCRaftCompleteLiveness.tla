@@ -52,43 +52,6 @@ Times(n) ==
     /\ UNCHANGED arrived
 
 -----------------------------------------------------------------------------
-\* Node Three hears nothing while its link is down, and asks for votes when the link is up.
-Flapping ==
-    \/ Past([n \in Node |-> LedBy(n, <<NoOpOf(1)>>)])
-    \/ HasPast /\ Settled(Node) /\ Times(Three)
-    \/ ReceiveOnce(Node)
-
-FlappingSpec == LiveInit /\ [][Flapping]_liveVars /\ WF_unhidden(Flapping)
-
-UndisturbedLeader == <>[](nodes[One].role = "Leader")
-
-\* Planted fault, for Timeout: a node without a leader starts an election at once, without
-\* pre-votes.
-StandAtOnce(n) ==
-    /\ nodes[n].role # "Leader"
-    /\ Campaign(n, nodes[n], FALSE)
-
------------------------------------------------------------------------------
-\* Node One is cut off, and checks its quorum.
-Looks ==
-    /\ HasPast
-    /\ CheckQuorum(One) /\ event' = [type |-> "CheckQuorum", node |-> One]
-    /\ UNCHANGED arrived
-
-CutOff ==
-    \/ Past([n \in Node |-> LedBy(n, <<NoOpOf(1)>>)])
-    \/ Looks
-
-CutOffSpec == LiveInit /\ [][CutOff]_liveVars /\ WF_unhidden(CutOff)
-
-StepsDown == <>(HasPast /\ nodes[One].role = "Follower")
-
-\* Planted fault, for CheckQuorum.
-NeverCheck(n) ==
-    LET s == nodes[n]
-    IN  s.role = "Leader" /\ Step(n, [s EXCEPT !.leading.active = {}], {})
-
------------------------------------------------------------------------------
 \* Node One has made Three a voter, and has stopped.  Two knows of the change, but Three does not.
 \* Three was in contact with One.  Its election timeout is the first to end.
 Joined ==

@@ -368,6 +368,15 @@ raft-complete/compact-all:
   depth: 15
   trace: compact-all
 
+raft-complete/deaf-leader:
+  about: >-
+    Planted fault: a leader without a quorum stays. It hears nobody, and its heartbeats prevent every election.
+  like: sick-node
+  with: CheckQuorum <- NeverCheck  PROPERTY WriteCommitted
+  size: medium
+  violates: WriteCommitted
+  distinct: 18579
+
 raft-complete/drop-the-rest:
   about: >-
     Planted fault: compaction also drops the entries that are not committed yet.
@@ -613,10 +622,11 @@ raft-complete/never-leave:
 raft-complete/no-check-quorum:
   about: >-
     Planted fault: a leader keeps leading although no quorum answers it.
-  like: cut-off
-  with: CheckQuorum <- NeverCheck
+  like: sick-node
+  with: CheckQuorum <- NeverCheck  PROPERTY StepsDown
+  size: medium
   violates: StepsDown
-  distinct: 3
+  distinct: 18579
   trace: no-check-quorum
 
 raft-complete/no-flow-control:
@@ -629,6 +639,14 @@ raft-complete/no-flow-control:
   distinct: 826
   depth: 18
   trace: no-flow-control
+
+raft-complete/no-pre-vote:
+  about: >-
+    Planted fault: a node starts an election without asking. A sick node raises its term again and again.
+  like: sick-node
+  with: Timeout <- StandAtOnce  INVARIANT TermsBounded
+  violates: TermsBounded
+  distinct: 813
 
 raft-complete/nobody-is-asked:
   about: >-
@@ -742,12 +760,12 @@ raft-complete/slow-backtracking:
 
 raft-complete/stands-at-once:
   about: >-
-    Without PreVote, and if nodes that have a leader still answer other candidates, a node whose link comes and goes
-    deposes the leader.
-  like: flapping
-  with: Timeout <- StandAtOnce  Disregards <- Regards
+    Planted fault: without PreVote, a node whose link comes and goes deposes the leader.
+  like: sick-node
+  with: Timeout <- StandAtOnce  INVARIANT UndisturbedLeader
+  size: medium
   violates: UndisturbedLeader
-  distinct: 15
+  distinct: 13387
   trace: stands-at-once
 
 raft-complete/stands-by-committed:

@@ -1066,6 +1066,15 @@ zab-complete/unfair:
   violates: LeaderEstablished
   distinct: 4147
 
+zab-complete/wait-for-all:
+  about: >-
+    Planted fault: a leader waits for every follower that has joined it. One sick follower stops all writes.
+  like: sick-follower
+  with: Deliver <- WaitForAll
+  size: medium
+  violates: HealthyDeliver
+  distinct: 3748
+
 zab-complete/wiped:
   about: >-
     Planted fault: a server gets an empty disk and takes part at once, as if it were new (ZOOKEEPER-261). Together with
