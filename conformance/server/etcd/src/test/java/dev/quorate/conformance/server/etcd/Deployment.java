@@ -32,7 +32,8 @@ import java.util.Set;
  * of the list.
  */
 final class Deployment {
-    private static final long FAR = 1 << 30;
+    /** A revision that is further from 0 than this is not relative. */
+    static final long FAR = 1 << 30;
 
     private final Channel channel;
     private final KVBlockingStub store;
@@ -93,7 +94,6 @@ final class Deployment {
         }
     }
 
-    /** A number that is far from 0 stays as it is. */
     private long absolute(long offset) {
         return offset < -FAR || offset > FAR ? offset : Math.max(1, revision + offset % 10);
     }

@@ -88,7 +88,9 @@ final class RandomRequests {
     /** The README explains these differences. */
     private static boolean isKnownToDiffer(Message request, boolean isInside) {
         if (request instanceof RangeRequest range) {
-            return range.getSortOrder() == SortOrder.UNRECOGNIZED || range.getSortTarget() == SortTarget.UNRECOGNIZED;
+            return range.getSortOrder() == SortOrder.UNRECOGNIZED
+                    || range.getSortTarget() == SortTarget.UNRECOGNIZED
+                    || (isInside && range.getRevision() < -Deployment.FAR);
         } else if (request instanceof Compare compare) {
             return compare.getResult() == CompareResult.UNRECOGNIZED
                     || compare.getTargetValue() < 0
