@@ -33,7 +33,7 @@ public final class Sources {
     private static final Pattern REPLACEMENT = Pattern.compile("(?m)^\\s*(\\w+) <- (\\w+)");
 
     /** A piece of a file. */
-    record Source(String file, String text) {}
+    public record Source(String file, String text) {}
 
     /**
      * An action.
@@ -41,7 +41,7 @@ public final class Sources {
      * @param why the comment above the action, which says what it does and why it is safe
      * @param texts its text in the {@code spec}, and in {@code java}
      */
-    record Action(String why, Map<String, Source> texts) {}
+    public record Action(String why, Map<String, Source> texts) {}
 
     /**
      * A fault that a model plants, by replacing an operator of the spec.
@@ -50,7 +50,7 @@ public final class Sources {
      */
     record Fault(String why, Source right, Source wrong) {}
 
-    record Operator(String comment, Source source) {}
+    public record Operator(String comment, Source source) {}
 
     /** The action that handles messages without an action of their own. */
     private static final String RECEIVE = "Receive";
@@ -73,7 +73,7 @@ public final class Sources {
     }
 
     /** The actions of a spec, by the types of their events. The action for a received message has the message's type. */
-    Map<String, Action> actions(Trace trace) {
+    public Map<String, Action> actions(Trace trace) {
         String spec = trace.header().spec();
         Map<String, Operator> operators = catalog.flatMap(all -> all.models().stream()
                         .filter(model -> model.spec().equals(spec))
@@ -152,7 +152,7 @@ public final class Sources {
     }
 
     /** The operators of a module and of those that it extends. */
-    Map<String, Operator> operators(Path module) {
+    public Map<String, Operator> operators(Path module) {
         Map<String, Operator> known = modules.get(module);
         if (known != null) {
             return known;

@@ -18,16 +18,16 @@ import java.util.function.UnaryOperator;
  * @param apply applies a command to a state
  * @param condense replaces commands by a shorter list that leads to the same state; used for snapshots
  */
-record ReplicatedMachine(BiFunction<State, Command, Applied> apply, UnaryOperator<List<Command>> condense) {
+public record ReplicatedMachine(BiFunction<State, Command, Applied> apply, UnaryOperator<List<Command>> condense) {
     /** The initial state, which is the same for all of these machines. */
-    static final State INITIAL = new StateMachine(1).initial();
+    public static final State INITIAL = new StateMachine(1).initial();
 
     /** A machine with this number of sessions. Without sessions, a duplicate request takes effect again. */
-    static ReplicatedMachine of(int sessions) {
+    public static ReplicatedMachine of(int sessions) {
         return sessions == 0 ? withoutSessions() : of(new StateMachine(sessions));
     }
 
-    static ReplicatedMachine of(StateMachine machine) {
+    public static ReplicatedMachine of(StateMachine machine) {
         return new ReplicatedMachine(machine::apply, machine::condense);
     }
 
@@ -45,7 +45,7 @@ record ReplicatedMachine(BiFunction<State, Command, Applied> apply, UnaryOperato
     }
 
     /** The state after applying these commands to the initial state. */
-    State fold(List<Command> commands) {
+    public State fold(List<Command> commands) {
         return fold(apply, commands);
     }
 

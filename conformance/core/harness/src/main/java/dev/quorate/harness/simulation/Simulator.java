@@ -99,7 +99,7 @@ public final class Simulator {
     }
 
     /** Simulates a cluster that replicates the given state machine, if its protocol keeps a log. */
-    static <S, E, M, G> Result simulate(
+    public static <S, E, M, G> Result simulate(
             World<S, E, M, G> world,
             Options options,
             ReplicatedMachine machine,

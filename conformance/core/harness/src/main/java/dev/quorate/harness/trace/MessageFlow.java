@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * equal messages of several nodes. This changes the order of the steps, but no node sees a difference. A message that
  * cannot be drawn this way, because it overtook others, has one row where it is sent and one where it arrives.
  */
-final class MessageFlow {
+public final class MessageFlow {
     /** Stands for all clients. Specs have no state for them. */
     static final Value CLIENT = Value.model("client");
 
@@ -49,14 +49,14 @@ final class MessageFlow {
     record Arrow(Value from, Value to, Delivery delivery) {}
 
     /** One row of the figure: events that can be seen as simultaneous. */
-    static final class Row {
+    public static final class Row {
         final String label;
-        final Set<Arrow> arrows = new LinkedHashSet<>();
+        public final Set<Arrow> arrows = new LinkedHashSet<>();
         /** The nodes at which something happens, apart from messages. */
         final Set<Value> nodes = new LinkedHashSet<>();
 
         final Set<String> notes = new LinkedHashSet<>();
-        final TreeSet<Integer> steps = new TreeSet<>();
+        public final TreeSet<Integer> steps = new TreeSet<>();
         private final Set<Row> next = new LinkedHashSet<>();
         private Set<Value> addressees = Set.of();
         private Row mergedInto;
@@ -101,7 +101,7 @@ final class MessageFlow {
     }
 
     /** The rows of the figure, from top to bottom. */
-    static List<Row> of(Trace trace) {
+    public static List<Row> of(Trace trace) {
         MessageFlow flow = new MessageFlow(trace);
         List<List<Clients.Request>> requests = Clients.of(trace);
         for (int i = 1; i < trace.states().size(); i++) {

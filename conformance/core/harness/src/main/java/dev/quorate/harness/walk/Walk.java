@@ -92,7 +92,7 @@ public final class Walk<S, E, M> {
         return thrown.isPresent() ? Optional.of(NO_EXCEPTION) : cluster.violated();
     }
 
-    Cluster<S, E, M, ?> cluster() {
+    public Cluster<S, E, M, ?> cluster() {
         return cluster;
     }
 

@@ -1,4 +1,4 @@
-package dev.quorate.harness.trace;
+package dev.quorate.suite.trace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +8,8 @@ import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.Words;
+import dev.quorate.harness.trace.FlowFigure;
+import dev.quorate.harness.trace.MessageFlow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.quorate.harness.log;
+package dev.quorate.suite.log;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,6 +11,11 @@ import dev.quorate.checker.value.Codec;
 import dev.quorate.checker.value.Value;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Step;
+import dev.quorate.harness.log.LogHeader;
+import dev.quorate.harness.log.LogLine;
+import dev.quorate.harness.log.LogSource;
+import dev.quorate.harness.log.LogWriter;
+import dev.quorate.harness.log.StateChange;
 import dev.quorate.raft.Event;
 import dev.quorate.raft.Message;
 import dev.quorate.raft.Node;

@@ -1,4 +1,4 @@
-package dev.quorate.harness.walk;
+package dev.quorate.suite.walk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -8,6 +8,9 @@ import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.verdict.Failure;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.trace.Replay;
+import dev.quorate.harness.walk.Walk;
+import dev.quorate.harness.walk.WalkSpec;
+import dev.quorate.harness.walk.Walks;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

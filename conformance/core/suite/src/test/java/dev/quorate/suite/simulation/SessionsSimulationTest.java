@@ -1,4 +1,4 @@
-package dev.quorate.harness.simulation;
+package dev.quorate.suite.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,7 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.core.Command;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.binding.World;
+import dev.quorate.harness.simulation.HistoryObserver;
+import dev.quorate.harness.simulation.Observer;
+import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Profile.Setting;
+import dev.quorate.harness.simulation.ReadMode;
+import dev.quorate.harness.simulation.ReplicatedMachine;
+import dev.quorate.harness.simulation.Simulator;
 import dev.quorate.harness.simulation.Simulator.Options;
 import dev.quorate.harness.simulation.Simulator.Result;
 import dev.quorate.histories.Checker;

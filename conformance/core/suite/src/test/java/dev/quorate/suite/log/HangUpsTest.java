@@ -1,10 +1,13 @@
-package dev.quorate.harness.log;
+package dev.quorate.suite.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Step;
 import dev.quorate.harness.binding.Binding;
+import dev.quorate.harness.log.LogLine;
+import dev.quorate.harness.log.LogSource;
+import dev.quorate.harness.log.LogWriter;
 import dev.quorate.zab.complete.Event;
 import dev.quorate.zab.complete.Message;
 import dev.quorate.zab.complete.Node;

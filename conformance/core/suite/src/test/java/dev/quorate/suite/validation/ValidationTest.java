@@ -1,4 +1,4 @@
-package dev.quorate.harness.validation;
+package dev.quorate.suite.validation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +11,7 @@ import dev.quorate.checker.verdict.Status;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
 import dev.quorate.core.Step;
+import dev.quorate.harness.validation.Validation;
 import dev.quorate.raft.Event;
 import dev.quorate.raft.Message;
 import dev.quorate.raft.Node;

@@ -1,4 +1,4 @@
-package dev.quorate.harness.simulation;
+package dev.quorate.suite.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,7 +11,12 @@ import dev.quorate.core.NodeId;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.binding.ClientService;
 import dev.quorate.harness.binding.World;
+import dev.quorate.harness.simulation.Observer;
+import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Profile.Setting;
+import dev.quorate.harness.simulation.ReadMode;
+import dev.quorate.harness.simulation.ReplicatedMachine;
+import dev.quorate.harness.simulation.Simulator;
 import dev.quorate.kv.State;
 import dev.quorate.suite.Faults;
 import dev.quorate.suite.bugs.BugCatalog;

@@ -1,4 +1,4 @@
-package dev.quorate.harness.simulation;
+package dev.quorate.suite.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -6,9 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.binding.Binding;
+import dev.quorate.harness.simulation.Observer;
+import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Profile.Setting;
+import dev.quorate.harness.simulation.ReadMode;
+import dev.quorate.harness.simulation.Simulator;
 import dev.quorate.harness.simulation.Simulator.Options;
 import dev.quorate.harness.simulation.Simulator.Result;
+import dev.quorate.harness.simulation.Statistics;
+import dev.quorate.harness.simulation.Violation;
 import dev.quorate.kv.Operation;
 import dev.quorate.kv.Operation.Outcome;
 import dev.quorate.raft.Event;

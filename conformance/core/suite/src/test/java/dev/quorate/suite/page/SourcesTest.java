@@ -1,4 +1,4 @@
-package dev.quorate.harness.page;
+package dev.quorate.suite.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +9,7 @@ import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
+import dev.quorate.harness.page.Sources;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

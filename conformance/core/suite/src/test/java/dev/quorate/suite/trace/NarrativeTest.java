@@ -1,10 +1,11 @@
-package dev.quorate.harness.trace;
+package dev.quorate.suite.trace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.trace.Itf;
+import dev.quorate.harness.trace.Narrative;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package dev.quorate.harness.log;
+package dev.quorate.suite.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.value.Value;
 import dev.quorate.core.NodeId;
+import dev.quorate.harness.log.LogLine;
+import dev.quorate.harness.log.LogSource;
 import dev.quorate.suite.raft.RandomWalk;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.quorate.harness.trace;
+package dev.quorate.suite.trace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -7,6 +7,7 @@ import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.core.Command;
 import dev.quorate.harness.scenario.ScenarioFile;
+import dev.quorate.harness.trace.Clients;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package dev.quorate.harness.walk;
+package dev.quorate.suite.walk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +15,9 @@ import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.binding.Cluster;
 import dev.quorate.harness.scenario.Playback;
 import dev.quorate.harness.scenario.ScenarioFile;
+import dev.quorate.harness.walk.Walk;
+import dev.quorate.harness.walk.WalkSpec;
+import dev.quorate.harness.walk.Walks;
 import dev.quorate.suite.bugs.BugCatalog;
 import java.nio.file.Files;
 import java.nio.file.Path;
