@@ -16,6 +16,7 @@ atomic-register/stale:
     Planted fault: a read returns the value from before the last write.
   like: small
   with: Seen <- SeenBefore  PROPERTY Refines
+  size: medium
   violates: Refines
   distinct: 448
   depth: 7
@@ -26,6 +27,7 @@ atomic-register/stale-state:
     not among the possible ones.
   like: small
   with: Seen <- SeenBefore  INVARIANT ShowsTheState
+  size: medium
   violates: ShowsTheState
   distinct: 180
   depth: 6
@@ -35,6 +37,7 @@ compare-and-set/last-wins:
     Planted fault: the last command wins, as if each were a plain write. Both clients win.
   like: log
   with: Winner <- LastWins  INVARIANT OneWinner
+  size: medium
   violates: OneWinner
   distinct: 55
   depth: 7
@@ -44,6 +47,7 @@ compare-and-set/nobody-wins:
     Planted fault: no client's command ever wins.
   like: log
   with: Winner <- NobodyWins  PROPERTY SomeoneWins
+  size: medium
   violates: SomeoneWins
   distinct: 69
 
@@ -70,6 +74,7 @@ sessions/answer-anew:
     Planted fault: a repeated request is answered from the current store, so it gets two different answers.
   like: one-session
   with: MaxSequence = 2  AnswerAgain <- AnswerAnew  INVARIANT SameAnswer
+  size: medium
   violates: SameAnswer
   distinct: 932
   depth: 7
@@ -79,6 +84,7 @@ sessions/answered-again:
     Witness: a request arrives twice, and the second time its session returns the stored answer.
   like: one-session
   with: MaxCommands = 3  PROPERTY NeverAnsweredAgain
+  size: medium
   violates: NeverAnsweredAgain
   distinct: 218
   depth: 7
@@ -108,6 +114,7 @@ sessions/expired:
     Witness: a session expires, and its client is told so.
   like: one-session
   with: MaxCommands = 3  PROPERTY NeverExpired
+  size: medium
   violates: NeverExpired
   distinct: 196
   depth: 7
@@ -127,6 +134,7 @@ sessions/expires-silently:
     Planted fault: a client is not told that its session has expired.
   like: one-session
   with: MaxCommands = 3  Refuse <- RefuseSilently  PROPERTY ExpiredIsTold
+  size: medium
   violates: ExpiredIsTold
   distinct: 196
   depth: 7
@@ -147,6 +155,7 @@ sessions/none:
     Planted fault: there are no sessions, so a repeated request takes effect twice.
   like: one-session
   with: MaxCommands = 3  Serve <- ServeAlways  INVARIANT AppliedOnce
+  size: medium
   violates: AppliedOnce
   distinct: 218
   depth: 7
@@ -156,6 +165,7 @@ sessions/none-expires:
     Planted fault: sessions never expire, so there are more and more of them.
   like: one-session
   with: MaxCommands = 3  Expire <- NothingExpires  INVARIANT BoundedSessions
+  size: medium
   violates: BoundedSessions
   distinct: 73
   depth: 5
@@ -166,6 +176,7 @@ sessions/own-clock:
     are in different states.
   like: one-session
   with: MaxCommands = 3  Apply <- ApplyByOwnClock  INVARIANT SameState
+  size: medium
   violates: SameState
   distinct: 48
   depth: 4
@@ -176,6 +187,7 @@ sessions/snapshot-of-store:
     execute.
   like: one-session
   with: MaxCommands = 3  Snapshot <- StoreAlone  INVARIANT StateIsFold
+  size: medium
   violates: StateIsFold
   distinct: 40
   depth: 4
@@ -197,6 +209,7 @@ state-machine/any-order:
     states differ.
   like: small
   with: Maximum = 2  ApplyNext <- AnyOrder  INVARIANT OrderDoesNotMatter
+  size: medium
   violates: OrderDoesNotMatter
   distinct: 153
   depth: 7
@@ -216,6 +229,7 @@ state-machine/skip-one-replica:
     commands is in another state.
   like: small
   with: Maximum = 2  ApplyNext <- SkipOne  INVARIANT SameState
+  size: medium
   violates: SameState
   distinct: 37
   depth: 4

@@ -14,6 +14,7 @@ etcd/lost-deletion:
     Planted bug: a compaction forgets a deletion of its own revision (etcd #18089). A watch that starts there misses it.
   like: history
   with: Kept <- WithoutDeletion  INVARIANT EventsAreKept
+  size: medium
   violates: EventsAreKept
   distinct: 31
   depth: 5
@@ -59,6 +60,7 @@ etcd-watches/future:
     Planted bug: a client that waits for a future revision goes back to the present one (etcd #20221).
   like: small
   with: MaxRevision = 3  Compacts = {}  Progress <- EvenIfEarly  INVARIANT Reliable
+  size: medium
   violates: Reliable
   distinct: 133
   depth: 7
@@ -68,6 +70,7 @@ etcd-watches/lost-deletion:
     Planted bug: a compaction forgets a deletion of its own revision (etcd #18089).
   like: small
   with: Server = {s1}  Kept <- WithoutDeletion  INVARIANT Reliable
+  size: medium
   violates: Reliable
   distinct: 109
   depth: 8

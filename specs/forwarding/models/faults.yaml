@@ -17,6 +17,7 @@ forwarding/deposed-chore:
   with: |
     Command = {}  Chores = {a}  Options = {"Look"}  MaxTerm = 2  MaxMessages = 20  IsOfKeeper <- Always
     INVARIANT OnlyTheKeeperDecides
+  size: medium
   violates: OnlyTheKeeperDecides
   distinct: 31
   depth: 7
@@ -36,6 +37,7 @@ forwarding/expires:
     Witness: a session expires a timeout after its last sign of life.
   like: small
   with: INVARIANT NeverExpiresAfterASign
+  size: medium
   violates: NeverExpiresAfterASign
   distinct: 265
   depth: 11
@@ -75,6 +77,7 @@ forwarding/heard-too-late:
     Planted fault: a leader confirms a sign of life while its own decision against the session is on the way.
   like: small
   with: IsEnding <- NeverEnding  INVARIANT NoDecisionAgainstAPromise
+  size: medium
   violates: NoDecisionAgainstAPromise
   distinct: 304
   depth: 10

@@ -17,6 +17,7 @@ basic-paxos/fickle-learner:
     Planted fault: a learner forgets the value that it has learned, without a restart.
   like: one-acceptor
   with: ProposerSet = {p1}  Learners = {}  MaxBallot = 1  Learn <- FickleLearn  PROPERTY Stability
+  size: medium
   violates: Stability
   distinct: 62
   depth: 10
@@ -28,6 +29,7 @@ basic-paxos/first-round:
     scenario, run `quorate show paxos-first-round`.
   like: medium
   with: ProposerSet = {p1}  MaxBallot = 1  MaxInFlight = 9  ACTION_CONSTRAINT NoFault  INVARIANT NeverFirstRound
+  size: medium
   violates: NeverFirstRound
   distinct: 281
   depth: 15
@@ -58,6 +60,7 @@ basic-paxos/forget-promise-monotonic:
     Planted fault: as in `forget-promise`, a restarted acceptor forgets its promise. Its promised ballot goes back.
   like: one-acceptor
   with: Learners = {}  Durable <- ForgetPromise  PROPERTY BallotMonotonic
+  size: medium
   violates: BallotMonotonic
   distinct: 43
   depth: 5
@@ -77,6 +80,7 @@ basic-paxos/ill-typed:
     Planted fault: an acceptor records the ballot of its vote but not the value.
   like: one-acceptor
   with: ProposerSet = {p1}  Learners = {}  MaxBallot = 1  Vote <- VoteForNothing  INVARIANT TypeOK
+  size: medium
   violates: TypeOK
   distinct: 35
   depth: 7
@@ -86,6 +90,7 @@ basic-paxos/invented-value:
     Planted fault: a proposer proposes a value that no client asked for.
   like: one-acceptor
   with: ProposerSet = {p1}  Learners = {}  MaxBallot = 1  Pick <- InventedValue  INVARIANT Nontriviality
+  size: medium
   violates: Nontriviality
   symmetry: Acceptor
   distinct: 35
@@ -98,6 +103,7 @@ basic-paxos/livelock:
     ballots once; real ballots only grow. For a narrated scenario, run `quorate show paxos-duel`.
   like: stable-proposer
   with: Acceptor = {a1, a2, a3}  MaxBallot = 4  SPECIFICATION DuelSpec
+  size: medium
   violates: ValueLearned
   distinct: 183
 
@@ -154,6 +160,7 @@ basic-paxos/vote-without-promise:
     Planted fault: an acceptor votes in a ballot without promising it, so it may still vote in a lower one.
   like: small
   with: MaxBallot = 1  Vote <- VoteWithoutPromise  PROPERTY RefinesVoting
+  size: medium
   violates: RefinesVoting
   distinct: 217
   depth: 10
@@ -174,6 +181,7 @@ fast-paxos/collision:
     next ballot, without a new Prepare. For a narrated scenario, run `quorate show fast-paxos-collision`.
   like: majority
   with: MaxInFlight = 9  MaxRequests = 2  ACTION_CONSTRAINT NoFault AnyFirst  INVARIANT NeverResolved
+  size: medium
   violates: NeverResolved
   distinct: 239
   depth: 17
@@ -183,6 +191,7 @@ fast-paxos/fickle-learner:
     Planted fault: a learner forgets the value that it has learned, without a restart.
   like: small
   with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  Learn <- FickleLearn  PROPERTY Stability
+  size: medium
   violates: Stability
   distinct: 295
   depth: 10
@@ -212,6 +221,7 @@ fast-paxos/forget-vote:
     Planted fault: a restarted acceptor forgets its vote and votes again in the same fast ballot.
   like: small
   with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  Durable <- ForgetVote  INVARIANT OneVotePerBallot
+  size: medium
   violates: OneVotePerBallot
   distinct: 387
   depth: 11
@@ -221,6 +231,7 @@ fast-paxos/ill-typed:
     Planted fault: an acceptor records the ballot of its vote but not the value.
   like: small
   with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  Vote <- VoteForNothing  INVARIANT TypeOK
+  size: medium
   violates: TypeOK
   distinct: 144
   depth: 7
@@ -230,6 +241,7 @@ fast-paxos/invented-value:
     Planted fault: a coordinator proposes a value that no client asked for.
   like: small
   with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  Pick <- InventedValue  INVARIANT Nontriviality
+  size: medium
   violates: Nontriviality
   symmetry: Acceptor
   distinct: 110
@@ -240,6 +252,7 @@ fast-paxos/no-quorum:
     Planted fault: there is never a quorum, so no value is learned.
   like: stable-coordinator
   with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  MaxBallot = 0  IsClassicQuorum <- NoQuorum
+  size: medium
   violates: ValueLearned
   distinct: 106
 
@@ -249,6 +262,7 @@ fast-paxos/own-value:
     chosen.
   like: small
   with: Acceptor = {a1}  ClassicQuorum = 1  FastQuorum = 1  Pick <- OwnValue  PROPERTY RefinesConsensus
+  size: medium
   violates: RefinesConsensus
   distinct: 734
   depth: 17
@@ -261,6 +275,7 @@ fast-paxos/small-fast-quorum:
   with: |
     MaxInFlight = 10  MaxRequests = 3  IsFastQuorum <- OneTooSmall  ACTION_CONSTRAINT NoFault AnyFirst
     INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 694
   depth: 16
@@ -283,6 +298,7 @@ multi-paxos/first-commit:
     Witness: a leader is elected, a command is chosen, and every node learns it.
   like: refinement
   with: MaxBallot = 1  INVARIANT NeverCommittedEverywhere
+  size: medium
   violates: NeverCommittedEverywhere
   distinct: 170
   depth: 12
@@ -343,6 +359,7 @@ multi-paxos/invented-command:
     Planted fault: a new leader ignores what promises report, and proposes a command that no client has sent.
   like: refinement
   with: Node = {n1, n2}  Command = {a, b}  MaxAccepted = 2  Pick <- Invented  PROPERTY Nontriviality
+  size: medium
   violates: Nontriviality
   distinct: 243
   depth: 11
@@ -352,6 +369,7 @@ multi-paxos/last-word:
     Planted fault: a node believes the last Commit that arrives. An old one takes a command from its log.
   like: two-nodes
   with: MaxBallot = 1  MaxInFlight = 3  Longer <- LastWord  PROPERTY LogMonotonic
+  size: medium
   violates: LogMonotonic
   distinct: 808
   depth: 17
@@ -361,6 +379,7 @@ multi-paxos/own-command:
     Planted fault: a new leader ignores what promises report. It proposes a no-op in a slot where a command is chosen.
   like: refinement
   with: Pick <- OwnWay  INVARIANT ChosenStays
+  size: medium
   violates: ChosenStays
   distinct: 961
   depth: 13
@@ -435,6 +454,7 @@ multi-paxos-complete/committed-after-timeout:
   like: small
   module: MCMultiPaxosCompleteClients
   with: MaxBallot = 1  TheCommand = a  SPECIFICATION ClientSpec  VIEW ClientView  PROPERTY NeverCommittedAfterTimeout
+  size: medium
   violates: NeverCommittedAfterTimeout
   distinct: 378
   depth: 12
@@ -468,6 +488,7 @@ multi-paxos-complete/early-read:
     what the previous leader committed.
   like: reads-medium
   with: Node = {n1, n2}  TakenOver <- NothingBefore  PROPERTY ReadsLinearizable
+  size: medium
   violates: ReadsLinearizable
   distinct: 834
   depth: 21
@@ -551,6 +572,7 @@ multi-paxos-complete/half-quorum:
     same slot.
   like: small
   with: Node = {n1, n2}  Command = {a, b}  MaxSlots = 2  IsQuorum <- HalfIsQuorum  INVARIANT ChosenStays
+  size: medium
   violates: ChosenStays
   distinct: 72
   depth: 5
@@ -570,6 +592,7 @@ multi-paxos-complete/ill-typed:
     committed that it does not have.
   like: small
   with: MaxBallot = 1  Learned <- Believed  INVARIANT TypeOK
+  size: medium
   violates: TypeOK
   distinct: 406
   depth: 14
@@ -580,6 +603,7 @@ multi-paxos-complete/installed:
     it.
   like: compaction-three-nodes
   with: MaxBallot = 1  MaxSlots = 3  PROPERTY NeverInstalled
+  size: medium
   violates: NeverInstalled
   distinct: 750
   depth: 19
@@ -645,6 +669,7 @@ multi-paxos-complete/no-catch-up:
     Planted fault: a leader ignores a lagging node that asks for the slots it lacks. The node never learns them.
   like: compaction-liveness
   with: Without = {"Compact", "ReadIndex", "Replace"}  HandleCatchUp <- Deaf  PROPERTY AllCatchUp
+  size: medium
   violates: AllCatchUp
   distinct: 109
 
@@ -653,6 +678,7 @@ multi-paxos-complete/no-pre-vote:
     Planted fault: a node begins a ballot without asking. A node that hears no leader deposes one after the other.
   like: sick-node
   with: Suspect <- Timeout  INVARIANT LeaderStays
+  size: medium
   violates: LeaderStays
   distinct: 932
 
@@ -680,6 +706,7 @@ multi-paxos-complete/no-quorum:
     Planted fault: no number of promises is enough. Even a stable cluster never gets a leader.
   like: compaction-liveness
   with: Node = {n1, n2}  Without = {"Compact", "ReadIndex", "Replace"}  IsQuorum <- NoQuorum  PROPERTY LeaderElected
+  size: medium
   violates: LeaderElected
   distinct: 48
 
@@ -689,6 +716,7 @@ multi-paxos-complete/no-snapshot:
     learns the compacted slots.
   like: compaction-liveness
   with: HandleCatchUp <- NoSnapshots  PROPERTY AllCatchUp
+  size: medium
   violates: AllCatchUp
   distinct: 586
 
@@ -737,6 +765,7 @@ multi-paxos-complete/own-command:
     may be chosen.
   like: gaps
   with: Command = {a, b}  MaxSlot = 1  MaxSlots = 3  Merge <- OwnWay  INVARIANT ChosenStays
+  size: medium
   violates: ChosenStays
   distinct: 535
   depth: 17
@@ -808,6 +837,7 @@ multi-paxos-complete/shared-ballots:
   with: |
     Node = {n1, n2}  Command = {a, b}  MaxBallot = 1  MaxSlots = 2  NextBallot <- NextNumber
     INVARIANT OneProposalPerBallot
+  size: medium
   violates: OneProposalPerBallot
   distinct: 756
   depth: 10
@@ -819,6 +849,7 @@ multi-paxos-complete/two-disks:
   like: pairs
   with: |
     MaxSlot = 1  NewBallots = {1, 3}  Played = {"two disks"}  KnowsBallots <- AskPeersOnly  INVARIANT PromisesAreTrue
+  size: medium
   violates: PromisesAreTrue
   distinct: 34
 
@@ -839,6 +870,7 @@ multi-paxos-complete/unasked-read:
     has committed.
   like: reads-two-leaders
   with: Heard <- Everybody  PROPERTY ReadsLinearizable
+  size: medium
   violates: ReadsLinearizable
   distinct: 363
   depth: 18
@@ -870,6 +902,7 @@ multi-paxos-rules/accept-late:
     know, and both leaders commit.
   like: proof
   with: NoHigherPromise <- Dropped2  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 456
 
@@ -878,6 +911,7 @@ multi-paxos-rules/commit-alone:
     Without Chosen, a command is committed that no quorum has accepted. The next leader commits another one.
   like: proof
   with: Chosen <- Dropped1  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 161
 
@@ -886,6 +920,7 @@ multi-paxos-rules/own-command:
     Without RespectsEarlier, a new leader proposes its own command in a slot where another one is chosen.
   like: proof
   with: RespectsEarlier <- Dropped1  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 446
 
@@ -894,6 +929,7 @@ multi-paxos-rules/two-commands:
     Without OneCommand, a ballot has two commands for one slot, and both are committed.
   like: proof
   with: OneCommand <- Dropped1  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 722
 
@@ -911,6 +947,7 @@ multi-paxos-rules/own-command-proposed:
     As in `own-command`. ChosenStays notices the proposal, before anybody accepts it.
   like: proof
   with: RespectsEarlier <- Dropped1  INVARIANT ChosenStays
+  size: medium
   violates: ChosenStays
   distinct: 127
 
@@ -920,6 +957,7 @@ multi-paxos-rules/any-reported:
     chosen.
   like: three-ballots
   with: IsHighest <- Dropped2  INVARIANT HighestSuffices
+  size: medium
   violates: HighestSuffices
   distinct: 657
 
@@ -928,6 +966,7 @@ multi-paxos-rules/overruled:
     Witness: the second leader commits a command in a slot for which the first has proposed another one.
   like: proof
   with: INVARIANT NeverOverruled
+  size: medium
   violates: NeverOverruled
   distinct: 172
 
@@ -945,6 +984,7 @@ multi-paxos/rules-own-command:
     The planted fault of `own-command` breaks the rules with the proposal of the second leader.
   like: rules
   with: Command = {a}  Pick <- OwnWay  PROPERTY KeepsRules
+  size: medium
   violates: KeepsRules
   distinct: 468
 
@@ -994,6 +1034,7 @@ multi-paxos-complete/rules-half-quorum:
     The planted fault of `half-quorum` breaks the rules: a leader proposes without the promises of a majority.
   like: rules-compaction
   with: IsQuorum <- HalfIsQuorum  PROPERTY KeepsRules
+  size: medium
   violates: KeepsRules
   distinct: 37
 

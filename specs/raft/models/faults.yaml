@@ -26,6 +26,7 @@ raft/applied-twice:
   like: small
   module: MCRaftClients
   with: MaxTerm = 1  TheCommand = a  SPECIFICATION RetrySpec  VIEW ClientView  INVARIANT NeverAppliedTwice
+  size: medium
   violates: NeverAppliedTwice
   distinct: 713
   depth: 13
@@ -104,6 +105,7 @@ raft/endless-split-vote:
     itself.
   like: liveness
   with: Node = {n1, n2}  MaxTerm = 2  MaxLog = 0  MaxEntries = 0  SPECIFICATION LockstepSpec  PROPERTY LeaderElected
+  size: medium
   violates: LeaderElected
   distinct: 862
 
@@ -123,6 +125,7 @@ raft/flapping:
   like: cut-off-majority
   module: MCRaftFlapping
   with: MaxTerm = 4  One = n1  Three = n3  SPECIFICATION FlappingSpec  PROPERTY LeaderForGood
+  size: medium
   violates: LeaderForGood
   distinct: 87
 
@@ -216,6 +219,7 @@ raft/no-commit:
     Planted fault: a leader never commits, so requests wait forever.
   like: liveness
   with: Node = {n1, n2}  MaxEntries = 2  MayCommit <- NoCommit  PROPERTY RequestCommitted
+  size: medium
   violates: RequestCommitted
   distinct: 673
 
@@ -224,6 +228,7 @@ raft/no-quorum:
     Planted fault: no number of votes is enough. Even a stable cluster never gets a leader.
   like: liveness
   with: Node = {n1, n2}  MaxEntries = 2  IsQuorum <- NoQuorum  PROPERTY LeaderElected
+  size: medium
   violates: LeaderElected
   distinct: 339
 
@@ -282,6 +287,7 @@ raft/split-vote:
   like: tiny-elections
   with: MaxTerm = 1  MaxInFlight = 9  INVARIANT NeverSplitVote
   without: ACTION_CONSTRAINT
+  size: medium
   violates: NeverSplitVote
   distinct: 360
   depth: 7
@@ -327,6 +333,7 @@ raft-complete/any-entry:
     MaxRound = 0  Without = {"Compact", "ChangeMembership", "TransferLeadership", "AbortTransfer", "ReadIndex",
     "LeaseExpires", "CheckQuorum", "Restart", "Removed", "Learner"}  Agrees <- AnyEntry  Arrives <- FirstInVain
     ClocksAgree <- AnyClock  INVARIANT LogMatching
+  size: medium
   violates: LogMatching
   distinct: 120
   depth: 28
@@ -363,6 +370,7 @@ raft-complete/compact-all:
   with: |
     MaxTerm = 1  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer", "ReadIndex", "LeaseExpires",
     "CheckQuorum", "Restart", "Removed", "Learner"}  Compacted <- CompactAll  INVARIANT StateMachineSafety
+  size: medium
   violates: StateMachineSafety
   distinct: 386
   depth: 15
@@ -385,6 +393,7 @@ raft-complete/drop-the-rest:
   with: |
     MaxTerm = 1  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer", "ReadIndex", "LeaseExpires",
     "CheckQuorum", "Restart", "Removed", "Learner"}  Compacted <- DropTheRest  PROPERTY LeaderAppendOnly
+  size: medium
   violates: LeaderAppendOnly
   distinct: 386
   depth: 15
@@ -414,6 +423,7 @@ raft-complete/elected-by-learner:
     "LeaseExpires", "CheckQuorum", "ClientRequest", "Removed", "Learner"}  ClocksAgree <- AnyClock
     INVARIANT NeverElectedByLearner
   without: Arrives
+  size: medium
   violates: NeverElectedByLearner
   distinct: 859
   depth: 29
@@ -448,6 +458,7 @@ raft-complete/forget-term:
   like: earlier-entries
   module: MCRaftCompleteFaults
   with: MaxBatch = 2  Window = 2  MaxTerm = 1  MaxEntries = 4  Durable <- ForgetTerm  PROPERTY TermMonotonic
+  size: medium
   violates: TermMonotonic
   distinct: 34
   depth: 6
@@ -491,6 +502,7 @@ raft-complete/half-quorum-log:
   module: MCRaftCompleteFaults
   with: |
     Command = {a, b}  MaxBatch = 2  MaxLog = 2  MaxEntries = 4  IsQuorum <- HalfIsQuorum  PROPERTY RefinesReplicatedLog
+  size: medium
   violates: RefinesReplicatedLog
   distinct: 33
   depth: 5
@@ -540,6 +552,7 @@ raft-complete/late-refusal:
     lease relies on it.
   like: pairs-late
   with: Chosen = {"LeaseAndCandidate"}  Delayed = {}  Informed <- LateRefusal  PROPERTY ContactIsKept
+  size: medium
   violates: ContactIsKept
   distinct: 62
 
@@ -574,6 +587,7 @@ raft-complete/learners-count:
     "ReadIndex", "LeaseExpires", "CheckQuorum", "Restart", "ClientRequest", "Removed"}  Fourth = n4
     IsQuorum <- LearnersCount  MayBecome <- FirstAddsLearner  Arrives <- ToLearner  ClocksAgree <- AnyClock
     INVARIANT LeaderCompleteness
+  size: medium
   violates: LeaderCompleteness
   distinct: 984
   depth: 37
@@ -596,6 +610,7 @@ raft-complete/matched-by-index:
     not have.
   like: pairs-late
   with: Chosen = {"LeaderSkips"}  Delayed = {}  Agrees <- AnyEntry  INVARIANT MatchedAgrees
+  size: medium
   violates: MatchedAgrees
   distinct: 91
 
@@ -614,6 +629,7 @@ raft-complete/never-leave:
   like: membership
   module: MCRaftCompleteFaults
   with: Node = {n1, n2}  MaxEntries = 4  AdvanceCommitIndex <- NeverLeave  INVARIANT LeadersAreVoters
+  size: medium
   violates: LeadersAreVoters
   distinct: 514
   depth: 19
@@ -635,6 +651,7 @@ raft-complete/no-flow-control:
   like: batches
   module: MCRaftCompleteFaults
   with: MaxEntries = 6  Batch <- AllThereIs  INVARIANT FlowControl
+  size: medium
   violates: FlowControl
   distinct: 826
   depth: 18
@@ -645,6 +662,7 @@ raft-complete/no-pre-vote:
     Planted fault: a node starts an election without asking. A sick node raises its term again and again.
   like: sick-node
   with: Timeout <- StandAtOnce  INVARIANT TermsBounded
+  size: medium
   violates: TermsBounded
   distinct: 813
 
@@ -654,6 +672,7 @@ raft-complete/nobody-is-asked:
   like: reads-left-behind
   with: MaxInFlight = 12  Answerers <- NobodyIsAsked
   without: IsSlow
+  size: medium
   violates: ReadsLinearizable
   distinct: 838
   depth: 39
@@ -665,6 +684,7 @@ raft-complete/old-round:
     node leads again, and has an answer to a round that has not begun.
   like: pairs-late
   with: Chosen = {"ReadsReelection"}  Delayed = {"ReadsReelection"}  Outdated <- OldRound  INVARIANT AnswersFollowRounds
+  size: medium
   violates: AnswersFollowRounds
   distinct: 381
 
@@ -673,6 +693,7 @@ raft-complete/old-round-of-snapshot:
   like: pairs-late
   with: |
     Chosen = {"ReadsSnapshots"}  Delayed = {"ReadsSnapshots"}  Outdated <- OldRoundOfSnapshot  PROPERTY RoundsStayInTerm
+  size: medium
   violates: RoundsStayInTerm
   distinct: 230
 
@@ -692,6 +713,7 @@ raft-complete/pipelined:
   like: pipeline
   module: MCRaftCompleteFaults
   with: MaxEntries = 6  MaxInFlight = 3  INVARIANT NeverPipelined
+  size: medium
   violates: NeverPipelined
   distinct: 675
   depth: 11
@@ -745,6 +767,7 @@ raft-complete/send-and-believe:
   like: stale-candidates
   module: MCRaftCompleteFaults
   with: MaxTerm = 1  MaxInFlight = 2  SendAppendEntries <- SendAndBelieve  INVARIANT MatchedIsHeld
+  size: medium
   violates: MatchedIsHeld
   distinct: 52
   depth: 9
@@ -755,6 +778,7 @@ raft-complete/slow-backtracking:
     Planted fault, which this spec once had: after a refusal, the leader goes back by one entry only.
   like: pairs-late
   with: Chosen = {"LeaderSkips"}  Delayed = {}  AgreesAtMost <- OneByOne  INVARIANT IsAsExpected
+  size: medium
   violates: IsAsExpected
   distinct: 92
 
@@ -795,6 +819,7 @@ raft-complete/stepped-down:
   with: |
     MaxTerm = 1  MaxInFlight = 2  Without = {"Compact", "ChangeMembership", "TransferLeadership", "AbortTransfer",
     "ReadIndex", "LeaseExpires", "Restart", "ClientRequest", "Removed", "Learner"}  PROPERTY NeverSteppedDown
+  size: medium
   violates: NeverSteppedDown
   distinct: 384
   depth: 15
@@ -810,6 +835,7 @@ raft-complete/term-zero:
     MaxRound = 0  Without = {"TransferLeadership", "AbortTransfer", "ReadIndex", "LeaseExpires", "CheckQuorum",
     "Restart", "ClientRequest", "Removed"}  TermAt <- TermOrZero  Agrees <- SameTerm  IsCompacted <- NeverCompacted
     EntriesBetween <- HeldBetween  INVARIANT StateMachineSafety
+  size: medium
   violates: StateMachineSafety
   distinct: 41
   depth: 6
@@ -866,6 +892,7 @@ raft-rules/acknowledge-late:
     entry, which the old one commits.
   like: proof
   with: Node = {n1}  Config = {{n1}}  MaxLog = 1  NoLaterVote <- Dropped2  INVARIANT LeaderCompleteness
+  size: medium
   violates: LeaderCompleteness
   distinct: 35
 
@@ -875,6 +902,7 @@ raft-rules/any-change:
     leader that lacks it.
   like: proof
   with: SmallChange <- Dropped2  INVARIANT LeaderCompleteness
+  size: medium
   violates: LeaderCompleteness
   distinct: 426
 
@@ -883,6 +911,7 @@ raft-rules/any-log:
     Without UpToDate, a node votes for a candidate that lacks a committed entry.
   like: proof
   with: Node = {n1}  Config = {{n1}}  MaxLog = 1  UpToDate <- Dropped3  INVARIANT LeaderCompleteness
+  size: medium
   violates: LeaderCompleteness
   distinct: 35
 
@@ -901,6 +930,7 @@ raft-rules/commit-alone:
     Without Replicated, a leader commits an entry that no quorum holds.
   like: proof
   with: Node = {n1}  Config = {{n1}}  MaxLog = 1  Replicated <- Dropped3  INVARIANT LeaderCompleteness
+  size: medium
   violates: LeaderCompleteness
   distinct: 32
 
@@ -910,6 +940,7 @@ raft-rules/commit-by-counting:
     entry, as in Figure 8.
   like: proof
   with: Node = {n1}  Config = {{n1}}  MaxTerm = 3  MaxLog = 1  OwnTerm <- Dropped2  INVARIANT LeaderCompleteness
+  size: medium
   violates: LeaderCompleteness
   distinct: 210
 
@@ -918,6 +949,7 @@ raft-rules/entries-without-leader:
     Without HasLeader, an entry is made and committed in a term for which nobody was elected.
   like: proof
   with: Node = {n1}  Config = {{n1}}  MaxLog = 1  HasLeader <- Dropped1  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 166
 
@@ -971,6 +1003,7 @@ raft-rules/new-voters:
     Witness: a leader commits an entry, and then another one with other voters.
   like: proof
   with: INVARIANT NeverCommittedByOthers
+  size: medium
   violates: NeverCommittedByOthers
   distinct: 256
 
@@ -979,6 +1012,7 @@ raft/rules-any-log:
     The planted fault of `any-log-wins` breaks the rules with the vote.
   like: rules
   with: UpToDate <- AnyLog
+  size: medium
   violates: KeepsRules
   distinct: 980
 
@@ -996,6 +1030,7 @@ raft/rules-forget-vote:
     The planted fault of `forget-vote` breaks the rules with the second vote.
   like: rules
   with: Durable <- ForgetVote
+  size: medium
   violates: KeepsRules
   distinct: 125
 
@@ -1013,6 +1048,7 @@ raft-complete/rules-any-entry:
     The planted fault of `any-entry` breaks the rules.
   like: rules
   with: Chosen = {"LeaderSkips"}  Agrees <- AnyEntry  PROPERTY KeepsRules
+  size: medium
   violates: KeepsRules
   distinct: 137
 
@@ -1021,6 +1057,7 @@ raft-complete/rules-change-at-once:
     The planted fault of `two-majorities` breaks the rules with the first change.
   like: rules
   with: Chosen = {}  Surprised = {"Start"}  IsEstablished <- AtOnce  PROPERTY KeepsRules
+  size: medium
   violates: KeepsRules
   distinct: 53
 
@@ -1029,6 +1066,7 @@ raft-complete/rules-learners-count:
     The planted fault of `learners-count` breaks the rules with the commit.
   like: rules
   with: Chosen = {"ReadsMembership"}  IsQuorum <- LearnersCount  PROPERTY KeepsRules
+  size: medium
   violates: KeepsRules
   distinct: 58
 
@@ -1037,6 +1075,7 @@ raft-complete/rules-second-leader:
     Witness: in the model `rules`, two leaders commit one after the other.
   like: rules
   with: INVARIANT NeverSecondCommitter
+  size: medium
   violates: NeverSecondCommitter
   distinct: 583
 
@@ -1066,6 +1105,7 @@ raft-complete/old-voters-commit:
   about: "Planted fault: a leader commits a change with the quorum of the configuration before it."
   like: pairs-late
   with: AdvanceCommitIndex <- ByCommittedVoters  CHECK_DEADLOCK FALSE  PROPERTY CommitsAskAQuorum
+  size: medium
   violates: CommitsAskAQuorum
   distinct: 410
 
@@ -1081,5 +1121,6 @@ raft-complete/overwritten-tail:
   about: "Planted fault: a follower drops entries that agree with those of its leader."
   like: pairs-late
   with: Merge <- OneTooShort  CHECK_DEADLOCK FALSE  PROPERTY OnlyConflictsTruncate
+  size: medium
   violates: OnlyConflictsTruncate
   distinct: 166

@@ -39,6 +39,7 @@ abd/compare-and-set:
   like: liveness
   module: MCAbdCompareAndSet
   with: Command = {c1, c2}  SPECIFICATION CompareAndSetSpec  INVARIANT OneWinner
+  size: medium
   violates: OneWinner
   distinct: 449
   depth: 37
@@ -60,6 +61,7 @@ abd/forget-stored:
     Planted fault: a restarted node forgets the value that it stores.
   like: one-client
   with: MaxOperations = 1  Durable <- ForgetStored  PROPERTY TimestampMonotonic
+  size: medium
   violates: TimestampMonotonic
   distinct: 80
   depth: 9
@@ -70,6 +72,7 @@ abd/forget-stored-quorum:
     what was written.
   like: one-client
   with: MaxOperations = 1  Durable <- ForgetStored  INVARIANT StoredByQuorum
+  size: medium
   violates: StoredByQuorum
   distinct: 274
   depth: 15
@@ -100,6 +103,7 @@ abd/ill-typed:
     Planted fault: a node does not clear its list of answers when an operation ends.
   like: one-client
   with: MaxOperations = 1  End <- EndUntidily  INVARIANT TypeOK
+  size: medium
   violates: TypeOK
   distinct: 192
   depth: 14
@@ -141,6 +145,7 @@ abd/no-write-back-quorum:
     stores its value.
   like: small
   with: Proceed <- ProceedWithoutWriteBack  ACTION_CONSTRAINT InTurn  INVARIANT StoredByQuorum
+  size: medium
   violates: StoredByQuorum
   distinct: 616
   depth: 16
@@ -203,6 +208,7 @@ dns-cache/as-stale-as-can-be:
     holds.
   like: one-resolver
   with: TTL = 1  MaxClock = 3  INVARIANT NeverSoStale
+  size: medium
   violates: NeverSoStale
   distinct: 140
   depth: 7
@@ -241,6 +247,7 @@ dns-cache/from-arrival:
     old by as long as the response took.
   like: one-resolver
   with: TTL = 1  MaxClock = 3  CountedFrom <- FromArrival  INVARIANT BoundedStaleness
+  size: medium
   violates: BoundedStaleness
   distinct: 429
   depth: 9
@@ -251,6 +258,7 @@ dns-cache/from-arrival-convergence:
     value for too long.
   like: one-resolver
   with: TTL = 1  MaxClock = 3  CountedFrom <- FromArrival  INVARIANT Convergence
+  size: medium
   violates: Convergence
   distinct: 429
   depth: 9
@@ -260,6 +268,7 @@ dns-cache/ill-typed:
     Planted fault: a resolver does not record when it got a value.
   like: one-resolver
   with: TTL = 1  MaxClock = 2  Remember <- RememberNoTime  INVARIANT TypeOK
+  size: medium
   violates: TypeOK
   distinct: 39
   depth: 5
@@ -269,6 +278,7 @@ dns-cache/invented:
     Planted fault: a resolver answers with a value that nobody has written.
   like: one-resolver
   with: TTL = 1  MaxClock = 2  Remember <- Invent  INVARIANT Integrity
+  size: medium
   violates: Integrity
   distinct: 39
   depth: 5
@@ -278,6 +288,7 @@ dns-cache/never-converges:
     Planted fault: cached values never expire, so a resolver keeps the old value forever.
   like: liveness
   with: TTL = 1  MaxClock = 3  Expire <- NeverExpire  PROPERTY Converges
+  size: medium
   violates: Converges
   distinct: 491
 
@@ -286,6 +297,7 @@ dns-cache/never-expire:
     Planted fault: cached values never expire, so answers get older and older.
   like: one-resolver
   with: TTL = 1  MaxClock = 3  Expire <- NeverExpire  INVARIANT BoundedStaleness
+  size: medium
   violates: BoundedStaleness
   distinct: 430
   depth: 9
@@ -307,6 +319,7 @@ dns-cache/silent:
     Planted fault: the authority does not answer. A client whose resolver has nothing in its cache waits forever.
   like: liveness
   with: TTL = 1  MaxClock = 3  HandleQuery <- Silent  PROPERTY Answered
+  size: medium
   violates: Answered
   distinct: 62
 
@@ -315,6 +328,7 @@ dns-cache/stale-read:
     Witness: a resolver answers with a value that the authority has already replaced.
   like: one-resolver
   with: TTL = 1  MaxClock = 2  INVARIANT NeverStale
+  size: medium
   violates: NeverStale
   distinct: 73
   depth: 6
@@ -333,6 +347,7 @@ gossip/keep-all:
     Planted fault: a node keeps every version, even the older ones.
   like: small
   with: Exchanges = {"Push"}  Merge <- KeepAll  INVARIANT NoFalseSiblings
+  size: medium
   violates: NoFalseSiblings
   distinct: 48
   depth: 5
@@ -343,6 +358,7 @@ gossip/keep-own:
     which versions arrive.
   like: same-writes
   with: Exchanges = {"Push"}  Merge <- KeepOwn
+  size: medium
   violates: SameWritesSameCopy
   distinct: 196
   depth: 7
@@ -352,6 +368,7 @@ gossip/keep-own-liveness:
     Planted fault: of two versions with equal counters, a node keeps its own. Copies never become equal.
   like: liveness
   with: ReplicaSet = {n1, n2}  Exchanges = {"PushPull"}  Merge <- KeepOwn
+  size: medium
   violates: Convergence
   distinct: 247
 
@@ -360,6 +377,7 @@ gossip/last-arrival:
     Planted fault: a node takes whatever arrives last. A late message brings back an old copy.
   like: small
   with: Exchanges = {"Push"}  Merge <- LastArrival  PROPERTY CopiesGrow
+  size: medium
   violates: CopiesGrow
   distinct: 50
   depth: 5
@@ -369,6 +387,7 @@ gossip/lost-write:
     Witness: the last writer wins, so one of two concurrent writes is lost, although it was acknowledged.
   like: small
   with: Value = {v1, v2}  Exchanges = {"Push"}  INVARIANT NoWriteLost
+  size: medium
   violates: NoWriteLost
   distinct: 136
   depth: 5
@@ -380,6 +399,7 @@ gossip/memory-only:
     timestamp twice.
   like: small
   with: Value = {v1, v2}  Exchanges = {"Push"}  Durable <- ForgetCopy  INVARIANT UniqueStamps
+  size: medium
   violates: UniqueStamps
   distinct: 59
   depth: 4
@@ -408,6 +428,7 @@ gossip/skewed-clock:
     that it replaced, and nobody is told.
   like: small
   with: Value = {v1, v2}  Exchanges = {"Push"}  NextStamp <- SkewedClock  INVARIANT OnlyConcurrentLost
+  size: medium
   violates: OnlyConcurrentLost
   distinct: 567
   depth: 6
@@ -427,6 +448,7 @@ gossip-vector/drop-sibling:
     Planted fault: of two siblings, a node keeps only the one that arrives. An acknowledged write is lost.
   like: small
   with: Value = {v1, v2}  Exchanges = {"Push"}  Merge <- DropSibling  INVARIANT NoWriteLost
+  size: medium
   violates: NoWriteLost
   distinct: 100
   depth: 5
@@ -436,6 +458,7 @@ gossip-vector/keep-own-liveness:
     Planted fault: of two concurrent versions, a node keeps its own. Copies never become equal.
   like: liveness
   with: ReplicaSet = {n1, n2}  Exchanges = {"PushPull"}  Merge <- KeepOwn
+  size: medium
   violates: Convergence
   distinct: 247
 
@@ -444,6 +467,7 @@ gossip-vector/own-entry:
     Planted fault: a version vector counts the writes of its own node, but not the others that it has seen.
   like: small
   with: Exchanges = {"Push"}  NextStamp <- OwnEntry  INVARIANT ClockCondition
+  size: medium
   violates: ClockCondition
   distinct: 47
   depth: 5
@@ -453,6 +477,7 @@ gossip-vector/reconciled:
     Witness: a write that has seen two siblings replaces both of them on every node.
   like: three-writes
   with: INVARIANT NeverReconciled
+  size: medium
   violates: NeverReconciled
   distinct: 799
   depth: 9
@@ -463,6 +488,7 @@ gossip-vector/shared-entry:
     Planted fault: all nodes count in the same entry of the vector. A version looks older than one that has not seen it.
   like: small
   with: Value = {v1, v2}  Exchanges = {"Push"}  NextStamp <- SharedEntry  INVARIANT StrongClockCondition
+  size: medium
   violates: StrongClockCondition
   distinct: 34
   depth: 4
@@ -472,6 +498,7 @@ gossip-vector/siblings:
     Witness: every node keeps both of two concurrent writes.
   like: small
   with: Value = {v1, v2}  Exchanges = {"Push"}  INVARIANT NeverSiblings
+  size: medium
   violates: NeverSiblings
   distinct: 392
   depth: 7
@@ -526,6 +553,7 @@ majority-register/forget-value:
     Planted fault: a restarted node forgets the value that it stores.
   like: late-writes
   with: MaxOperations = 1  MaxInFlight = 2  Durable <- ForgetValue  INVARIANT SettledAtQuorum
+  size: medium
   violates: SettledAtQuorum
   distinct: 423
   depth: 8
@@ -545,6 +573,7 @@ majority-register/ill-typed:
     Planted fault: a restarted node remembers the answers it had received, but not the operation they were for.
   like: late-writes
   with: MaxOperations = 1  MaxInFlight = 2  Durable <- ForgetRequestOnly  INVARIANT TypeOK
+  size: medium
   violates: TypeOK
   distinct: 283
   depth: 8
@@ -613,6 +642,7 @@ primary-backup/acknowledge-first-refinement:
     place, which ReplicatedLog forbids.
   like: two-nodes
   with: MaxLog = 1  MaxInFlight = 2  Settle <- AcknowledgeFirst  PROPERTY RefinesReplicatedLog
+  size: medium
   violates: RefinesReplicatedLog
   distinct: 37
   depth: 5
@@ -621,6 +651,7 @@ primary-backup/dead-backup:
   about: A backup stops, and nobody tells the primary. The primary waits for it forever, although no message is lost.
   like: all-up
   with: MaxLog = 1  SPECIFICATION NoDetectorSpec  PROPERTY Acknowledged
+  size: medium
   violates: Acknowledged
   distinct: 116
 
@@ -628,6 +659,7 @@ primary-backup/dead-primary:
   about: The primary stops, and nobody tells the backups. No backup takes over.
   like: all-up
   with: MaxLog = 1  SPECIFICATION NoDetectorSpec  PROPERTY SomebodyLeads
+  size: medium
   violates: SomebodyLeads
   distinct: 116
 
@@ -684,6 +716,7 @@ primary-backup/nobody-is-earlier:
     primary's own log.
   like: two-nodes
   with: MaxLog = 1  MaxInFlight = 2  IsEarlier <- NobodyIsEarlier  PROPERTY LogAppendOnly
+  size: medium
   violates: LogAppendOnly
   distinct: 73
   depth: 7
@@ -702,6 +735,7 @@ primary-backup/overwritten:
     Witness: a command that was not acknowledged is lost, because the next primary does not have it.
   like: small
   with: MaxLog = 1  PROPERTY NeverOverwritten
+  size: medium
   violates: NeverOverwritten
   distinct: 889
   depth: 10
@@ -714,6 +748,7 @@ primary-backup/split-brain:
     primary-backup-split-brain`.
   like: no-exclusion
   with: NodeSet = {n1, n2}  SPECIFICATION MCSpec  INVARIANT OneHistory
+  size: medium
   violates: OneHistory
   distinct: 79
   depth: 5
@@ -723,6 +758,7 @@ primary-backup/taken-over:
     Witness: two backups take over, one after the other. The second has what the first acknowledged.
   like: small
   with: Command = {a}  MaxLog = 1  PROPERTY NeverTakenOver
+  size: medium
   violates: NeverTakenOver
   distinct: 414
   depth: 9
@@ -733,6 +769,7 @@ primary-backup/truncate-always:
     Planted fault: a copy that arrives late makes a backup drop the commands after it.
   like: two-nodes
   with: Command = {a}  Merge <- TruncateAlways  INVARIANT OnEveryReplica
+  size: medium
   violates: OnEveryReplica
   distinct: 164
   depth: 11

@@ -14,6 +14,7 @@ fast-leader-election/any-round:
     Planted fault: a server switches to any other round that it hears of, even an earlier one.
   like: two-nodes
   with: NewEpoch = {}  IsAhead <- IsOther  IsStale <- NeverStale  PROPERTY RoundMonotonic
+  size: medium
   violates: RoundMonotonic
   distinct: 86
   depth: 9
@@ -23,6 +24,7 @@ fast-leader-election/elected:
     Witness: the server with the latest history leads, and all others follow it.
   like: medium
   with: NewEpoch = {}  Restarting = {}  MaxInFlight = 7  ACTION_CONSTRAINT NoFault  INVARIANT NeverElected
+  size: medium
   violates: NeverElected
   distinct: 620
   depth: 10
@@ -76,6 +78,7 @@ fast-leader-election/never-settles:
   like: liveness-hasty
   with: ServerSet = {n1, n2}  Longer = {}  Ahead = {n1, n2}  MaxRound = 1  MaxRounds = 2  Better <- EpochOrZxidOrId
   without: Arriving IsFirst
+  size: medium
   violates: LeaderFollowed
   distinct: 281
 
@@ -113,6 +116,7 @@ fast-leader-election/stale-votes:
     Planted fault: a server counts votes of an earlier round.
   like: two-nodes
   with: NewEpoch = {}  IsStale <- NeverStale  INVARIANT QuorumSupport
+  size: medium
   violates: QuorumSupport
   distinct: 225
   depth: 11
@@ -144,6 +148,7 @@ fast-leader-election/two-leaders:
   like: medium
   with: |
     NewEpoch = {}  Longer = {}  Restarting = {}  MaxInFlight = 7  ACTION_CONSTRAINT NoFault  INVARIANT NeverTwoLeaders
+  size: medium
   violates: NeverTwoLeaders
   distinct: 445
   depth: 10
@@ -166,6 +171,7 @@ fast-leader-election/won-back:
     gone are won back by those that have not, forever.
   like: deserted
   with: MaxRound = 2  MaxRounds = 10  LeaderSays <- OthersSay
+  size: medium
   violates: LeaderFollowed
   distinct: 73
 
@@ -173,6 +179,7 @@ zab/delivered-everywhere:
   about: Every server delivers a transaction.
   like: late-follower
   with: MaxHistory = 1  ACTION_CONSTRAINT NoRestart Calm  INVARIANT NeverDeliveredEverywhere
+  size: medium
   violates: NeverDeliveredEverywhere
   distinct: 265
   depth: 20
@@ -184,6 +191,7 @@ zab/half-quorum:
   with: |
     Node = {n1, n2, n3, n4}  MaxEpoch = 1  IsQuorum <- HalfIsQuorum  ACTION_CONSTRAINT NoRestart Calm
     INVARIANT OneLeaderPerEpoch
+  size: medium
   violates: OneLeaderPerEpoch
   distinct: 122
   depth: 16
@@ -193,6 +201,7 @@ zab/ill-typed:
     Planted fault: after a restart, a server knows how many transactions it has delivered, but not which.
   like: two-nodes
   with: MaxEpoch = 1  MaxHistory = 1  Durable <- ForgetHistory  INVARIANT TypeOK
+  size: medium
   violates: TypeOK
   distinct: 176
   depth: 13
@@ -202,6 +211,7 @@ zab/in-front:
     Planted fault: a follower puts a new transaction before the others.
   like: two-nodes
   with: MaxEpoch = 1  HandlePropose <- InFront  ACTION_CONSTRAINT NoRestart  INVARIANT LocalPrimaryOrder
+  size: medium
   violates: LocalPrimaryOrder
   distinct: 257
   depth: 15
@@ -211,6 +221,7 @@ zab/in-front-refinement:
     Planted fault: a follower puts a new transaction before the others. It does not apply a prefix of the log.
   like: refinement
   with: Command = {a, b}  MaxEpoch = 1  HandlePropose <- InFront  SYMMETRY Symmetry  ACTION_CONSTRAINT NoRestart
+  size: medium
   violates: RefinesReplicatedLog
   distinct: 513
   depth: 15
@@ -267,6 +278,7 @@ zab/renumbered:
     has broadcast what is delivered.
   like: small
   with: Node = {n1, n2}  InitialHistory <- Renumbered  CONSTRAINT Bounds  INVARIANT Integrity
+  size: medium
   violates: Integrity
   distinct: 659
   depth: 18
@@ -276,6 +288,7 @@ zab/rules-in-front:
     With the fault of `in-front`, a follower does not hold the history that it has acknowledged.
   like: rules
   with: Command = {a, b}  MaxEpoch = 1  MaxHistory = 2  HandlePropose <- InFront
+  size: medium
   violates: ServersMatchRules
   distinct: 851
 
@@ -284,6 +297,7 @@ zab/rules-like-raft:
     The fault of `like-raft` breaks the rules: a leader broadcasts before it is established.
   like: rules
   with: MaxHistory = 2  Deliver <- DeliverLikeRaft  ACTION_CONSTRAINT LinkNoRestart LinkCalm
+  size: medium
   violates: KeepsRules
   distinct: 374
 
@@ -319,6 +333,7 @@ zab/wiped:
     Planted fault: a server restarts with an empty disk. It accepts an epoch that already has a leader.
   like: discovery
   with: MaxEpoch = 1  Durable <- Wiped  ACTION_CONSTRAINT Calm  INVARIANT OneLeaderPerEpoch
+  size: medium
   violates: OneLeaderPerEpoch
   distinct: 130
   depth: 17
@@ -393,6 +408,7 @@ zab-complete/any-server:
   with: |
     Kinds = {"Read"}  Knows <- AnyServer  ACTION_CONSTRAINT NoGiveUp CalmClients NoDisconnect NoRestart FollowLeaders
     PROPERTY SequentiallyConsistent
+  size: medium
   violates: SequentiallyConsistent
   distinct: 159
   depth: 14
@@ -439,6 +455,7 @@ zab-complete/deliver-again:
   like: refinement
   module: MCZabCompleteFaults
   with: Command = {a}  Adopt <- DeliverAgain  SYMMETRY Symmetry  CONSTRAINT Bounds  PROPERTY LastCommittedMonotonic
+  size: medium
   violates: LastCommittedMonotonic
   distinct: 617
   depth: 19
@@ -460,6 +477,7 @@ zab-complete/deliver-nothing:
   like: compaction
   module: MCZabCompleteCompaction
   with: MaxEpoch = 1  MaxHistory = 1  Holding <- DeliverNothing  INVARIANT TypeOK
+  size: medium
   violates: TypeOK
   distinct: 175
   depth: 11
@@ -559,6 +577,7 @@ zab-complete/forget-snapshot:
   with: |
     MaxHistory = 1  Durable <- ForgetSnapshot  ACTION_CONSTRAINT NoDisconnect FollowLeaders OneLeads Calm
     INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 934
   depth: 23
@@ -592,6 +611,7 @@ zab-complete/half-quorum-refinement:
   like: refinement
   module: MCZabCompleteFaults
   with: Node = {n1, n2}  MaxEpoch = 1  IsQuorum <- HalfIsQuorum  CONSTRAINT Bounds
+  size: medium
   violates: RefinesReplicatedLog
   distinct: 39
   depth: 5
@@ -602,6 +622,7 @@ zab-complete/ill-typed:
   like: medium
   module: MCZabCompleteFaults
   with: MaxEpoch = 1  Durable <- ForgetHistory  ACTION_CONSTRAINT NoDisconnect FollowLeaders Calm  INVARIANT TypeOK
+  size: medium
   violates: TypeOK
   distinct: 80
   depth: 13
@@ -720,6 +741,7 @@ zab-complete/no-quorum:
     Planted fault: no set of servers is a quorum. Even a stable cluster never gets a leader.
   like: liveness
   with: Node = {n1, n2}  MaxHistory = 0  IsQuorum <- NoQuorum  PROPERTY LeaderEstablished
+  size: medium
   violates: LeaderEstablished
   distinct: 33
 
@@ -732,6 +754,7 @@ zab-complete/observers-count:
   with: |
     Node = {n1, n2, n3, o1}  Observer = {o1}  Command = {a}  MaxEpoch = 1  MaxHistory = 0  IsQuorum <- ObserversCount
     CONSTRAINT Bounds  INVARIANT OneLeaderPerEpoch
+  size: medium
   violates: OneLeaderPerEpoch
   distinct: 924
   depth: 16
@@ -744,6 +767,7 @@ zab-complete/old-followers:
   with: |
     Without = {"Disconnect", "Restart", "Replace", "Compact"}  Played = {"reads, re-election"}  Timeout <- KeepLearners
     INVARIANT AcknowledgedIsHeld
+  size: medium
   violates: AcknowledgedIsHeld
   distinct: 36
 
@@ -789,6 +813,7 @@ zab-complete/propose-early:
     MaxEpoch = 1  MaxHistory = 3  MaxInFlight = 3
     Without = {"Compact", "ReadIndex", "Replace"}  Proposees <- ProposeEarly
     ACTION_CONSTRAINT NoDisconnect  INVARIANT LocalPrimaryOrder
+  size: medium
   violates: LocalPrimaryOrder
   distinct: 741
   depth: 19
@@ -820,6 +845,7 @@ zab-complete/read-confirmed:
   like: reads-three
   module: MCZabCompleteReads
   with: MaxEpoch = 1  INVARIANT NeverConfirmed
+  size: medium
   violates: NeverConfirmed
   distinct: 53
   depth: 12
@@ -866,6 +892,7 @@ zab-complete/read-without-round:
   like: reads-three
   module: MCZabCompleteReads
   with: Confirm <- AskNobody  INVARIANT ReadsLinearizable
+  size: medium
   violates: ReadsLinearizable
   distinct: 926
   depth: 22
@@ -896,6 +923,7 @@ zab-complete/replaced-leads:
     transaction is lost.
   like: replaced
   with: Accepting <- LeadBlank  INVARIANT DeliveredSurvives
+  size: medium
   violates: DeliveredSurvives
   distinct: 873
   depth: 22
@@ -920,6 +948,7 @@ zab-complete/request-early:
   with: |
     MaxEpoch = 1  ClientRequest <- RequestEarly  ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders CalmElections
     INVARIANT Integrity
+  size: medium
   violates: Integrity
   distinct: 92
   depth: 9
@@ -950,6 +979,7 @@ zab-complete/rules-second-leader:
     Witness: in the model that checks the rules, two different leaders deliver the same transaction.
   like: rules
   with: Played = {"snapshots, restarts"}  INVARIANT NeverSecondLeader
+  size: medium
   violates: NeverSecondLeader
   distinct: 77
 
@@ -961,6 +991,7 @@ zab-complete/shown-early:
   with: |
     MaxHistory = 1  Writer = {c1, c2}  Reader = {}  Kinds = {}  IsWritten <- InHistory
     ACTION_CONSTRAINT NoGiveUp CalmClients NoDisconnect NoRestart FollowLeaders  INVARIANT ClientsOK
+  size: medium
   violates: ClientsOK
   distinct: 49
   depth: 11
@@ -973,6 +1004,7 @@ zab-complete/snapshot-sent:
   with: |
     MaxEpoch = 1  MaxRound = 0  Without = {"ReadIndex", "Replace"}  SYMMETRY Symmetry  CONSTRAINT Bounds
     INVARIANT NeverSnapshotSent
+  size: medium
   violates: NeverSnapshotSent
   distinct: 256
   depth: 18
@@ -985,6 +1017,7 @@ zab-complete/snapshot-uncommitted:
   with: |
     MaxEpoch = 1  MaxRound = 0  Without = {"ReadIndex", "Replace"}  MayCompact <- CompactLogged  SYMMETRY Symmetry
     CONSTRAINT Bounds  INVARIANT SnapshotsDelivered
+  size: medium
   violates: SnapshotsDelivered
   distinct: 38
   depth: 11
@@ -996,6 +1029,7 @@ zab-complete/stale-read:
   with: |
     Reader = {c2}  Kinds = {"Read"}  ACTION_CONSTRAINT NoGiveUp CalmClients NoDisconnect NoRestart FollowLeaders
     INVARIANT LocalReadsLinearizable
+  size: medium
   violates: LocalReadsLinearizable
   distinct: 160
   depth: 14
@@ -1008,6 +1042,7 @@ zab-complete/start-again:
   with: |
     MaxEpoch = 1  Without = {"Compact", "ReadIndex", "Replace"}  HandleDiff <- StartAgain
     ACTION_CONSTRAINT NoDisconnect  INVARIANT LocalPrimaryOrder
+  size: medium
   violates: LocalPrimaryOrder
   distinct: 291
   depth: 15
@@ -1052,6 +1087,7 @@ zab-complete/two-leaders:
   like: refinement
   module: MCZabCompleteFaults
   with: Command = {a}  MaxHistory = 0  SYMMETRY Symmetry  CONSTRAINT Bounds  INVARIANT NeverTwoLeaders
+  size: medium
   violates: NeverTwoLeaders
   distinct: 192
   depth: 17
@@ -1115,6 +1151,7 @@ zab-rules/help-old-leader:
     Without NoLaterEpoch, a server helps an earlier leader to deliver a transaction that the later one lacks.
   like: proof
   with: Node = {n1}  NoLaterEpoch <- Dropped2  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 129
 
@@ -1123,6 +1160,7 @@ zab-rules/hide-history:
     Without HidesNothing, a server reports less than it has acknowledged. A delivered transaction is lost.
   like: proof
   with: Node = {n1}  HidesNothing <- Dropped2  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 129
 
@@ -1131,6 +1169,7 @@ zab-rules/inherited:
     Witness: a leader delivers a transaction of an earlier epoch without one of its own, which Raft forbids.
   like: proof
   with: INVARIANT NeverInherited
+  size: medium
   violates: NeverInherited
   distinct: 568
 
@@ -1147,6 +1186,7 @@ zab-rules/no-quorum:
     Without Replicated, a leader delivers a transaction that the next one need not hear of.
   like: proof
   with: Node = {n1}  Replicated <- Dropped2  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 199
 
@@ -1156,6 +1196,7 @@ zab-rules/one-epoch:
     stale history wins, and a delivered transaction is lost.
   like: proof
   with: Node = {n1}  Adopted <- Dropped2  INVARIANT Agreement
+  size: medium
   violates: Agreement
   distinct: 407
 
@@ -1164,6 +1205,7 @@ zookeeper/delivered:
     Witness: two servers elect a leader, and both deliver a transaction.
   like: small
   with: ACTION_CONSTRAINT NoStop  INVARIANT NeverDeliveredEverywhere
+  size: medium
   violates: NeverDeliveredEverywhere
   distinct: 235
   depth: 18

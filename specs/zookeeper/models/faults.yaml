@@ -5,6 +5,7 @@ tree/data-count-for-parent:
     Planted bug: new data of a child change its parent's cversion and pzxid (ClickHouse #115457).
   like: small
   with: SetData <- DataCountForParent  INVARIANT ChildrenAreCounted
+  size: medium
   violates: ChildrenAreCounted
   distinct: 175
   depth: 4
@@ -14,6 +15,7 @@ tree/ephemeral-parent:
     Planted bug: ephemeral znodes may have children. When the session ends, they lose their parent.
   like: small
   with: MayHaveChildren <- Always  INVARIANT IsTree
+  size: medium
   violates: IsTree
   distinct: 195
   depth: 4
@@ -23,6 +25,7 @@ tree/forgotten-ephemerals:
     Planted bug: a session ends, but its ephemeral znodes stay.
   like: small
   with: CloseSession <- ForgetEphemerals  INVARIANT EphemeralsEnd
+  size: medium
   violates: EphemeralsEnd
   distinct: 183
   depth: 4
@@ -53,6 +56,7 @@ tree/old-connection:
   like: children
   with: IsCurrent <- AnyConnection  INVARIANT ClientOrder
   without: Operations
+  size: medium
   violates: ClientOrder
   distinct: 362
   depth: 5
@@ -63,6 +67,7 @@ tree/only-creations-count:
   like: children
   with: WithChild <- OnlyCreationsCount  INVARIANT ChildrenAreCounted
   without: Operations
+  size: medium
   violates: ChildrenAreCounted
   distinct: 169
   depth: 4
@@ -99,6 +104,7 @@ watches/any-server:
     Planted bug: a client continues at a server that has not applied what the client has seen.
   like: small
   with: Expires = FALSE  Writes <- One  ConnectTo <- AtOnce  INVARIANT NeverOlder
+  size: medium
   violates: NeverOlder
   distinct: 416
   depth: 9
@@ -108,6 +114,7 @@ watches/fires-again:
     Planted bug: a one-time watch fires again and again.
   like: one-server
   with: Types = {"Data"}  Writes <- Two  Remaining <- AllRemain  INVARIANT FiresOnce
+  size: medium
   violates: FiresOnce
   distinct: 208
   depth: 8
@@ -117,6 +124,7 @@ watches/forgotten-event:
     Planted bug: a client comes back, and its watches are set again as if nothing had happened.
   like: one-server
   with: Types = {"Data"}  Writes <- Two  Missed <- NothingHappened  INVARIANT NothingMissed
+  size: medium
   violates: NothingMissed
   distinct: 326
   depth: 9
@@ -126,6 +134,7 @@ watches/late-event:
     Planted bug: a server answers from a new state before it has sent the events that lead to it.
   like: cache
   with: Types = {"Data"}  Writes <- Some  ToReport <- OneLate  INVARIANT NothingMissed
+  size: medium
   violates: NothingMissed
   distinct: 86
   depth: 6
@@ -136,6 +145,7 @@ watches/new-session:
     vanishes with the old session.
   like: one-server
   with: Types = {}  Expires = TRUE  Writes = {}  Hello <- AlwaysNewSession  INVARIANT SessionIsKept
+  size: medium
   violates: SessionIsKept
   distinct: 172
   depth: 9
@@ -146,6 +156,7 @@ watches/path-of-watch:
     learn which znode is new.
   like: cache
   with: Writes <- Nested  Event <- PathOfWatch  INVARIANT CacheIsCurrent
+  size: medium
   violates: CacheIsCurrent
   distinct: 100
   depth: 8
