@@ -59,12 +59,14 @@
     <zookeeper.version>3.9.5</zookeeper.version>
     <!--
       Most tests are short: the optimizing compiler costs them more than it saves. Without it, the JVM would keep too
-      little room for compiled code. checks.jvm of the launcher explains the options for memory.
+      little room for compiled code. checks.jvm of the launcher explains the options for memory. Netty encrypts
+      each key of TLS in a store that never leaves the heap, and one round is enough for that.
     -->
     <surefire.jvm>
       -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
       -XX:NewRatio=1 -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=256m
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
+      -Dkeystore.pkcs12.keyPbeIterationCount=1
     </surefire.jvm>
     <!-- The source files that the published Javadoc of a library describes: those that its users call. -->
     <javadoc.files>**</javadoc.files>

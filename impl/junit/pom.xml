@@ -63,12 +63,14 @@
                 </excludes>
               </artifactSet>
               <relocations>
+                <!-- The first match counts. An exclusion would say the same, and double the time. -->
+                <relocation>
+                  <pattern>dev.quorate.junit.</pattern>
+                  <shadedPattern>dev.quorate.junit.</shadedPattern>
+                </relocation>
                 <relocation>
                   <pattern>dev.quorate.</pattern>
                   <shadedPattern>dev.quorate.junit.shaded.quorate.</shadedPattern>
-                  <excludes>
-                    <exclude>dev.quorate.junit.**</exclude>
-                  </excludes>
                 </relocation>
                 <relocation>
                   <pattern>com.google.</pattern>
