@@ -252,6 +252,7 @@ class JudgeTest {
                 quick(SmallRaft::new).seed(7).search().counts());
     }
 
+    @Tag("long")
     @Test
     void aRaftThatDoesNothingDoesNotPass() {
         Adapter.Factory idle = host -> new SmallRaft(host) {
@@ -402,6 +403,7 @@ class JudgeTest {
                         .getMessage());
     }
 
+    @Tag("long")
     @ParameterizedTest
     @EnumSource(Delivery.class)
     void aWholeRunSurvivesBeingWrittenAndRead(Delivery delivery) {

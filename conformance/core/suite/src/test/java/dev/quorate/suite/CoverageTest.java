@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,6 +25,7 @@ class CoverageTest {
                 .filter(spec -> Binding.of(spec).isPresent());
     }
 
+    @Tag("long")
     @ParameterizedTest
     @MethodSource("specs")
     void theCoverageTracesExecuteEveryBranch(String spec) throws IOException {

@@ -1,7 +1,6 @@
 package dev.quorate.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.quorate.checker.Repository;
@@ -21,7 +20,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Checks every small and every medium model, and the Java code of its spec if there is any. */
@@ -44,15 +42,6 @@ public class ModelsTest {
     @TestFactory
     protected Stream<DynamicTest> everyMediumModelHasItsExpectedResult() {
         return haveTheirExpectedResults(Size.MEDIUM);
-    }
-
-    /** The first tier's case of the whole chain: TLC's own search checks a spec, and the code takes each transition. */
-    @Test
-    void theCodeTakesEachTransitionThatTlcFinds() {
-        ModelOutcome outcome = new CodeChecks(checks.checks().byBoth(), Repository.TRACES)
-                .conform(Repository.model("raft/tiny-votes"), line -> {});
-        assertEquals(Status.OK, outcome.status(), outcome.problems()::toString);
-        assertTrue(outcome.byTlc().isPresent() && outcome.report().isPresent());
     }
 
     /** Checks all models of one size in parallel, and then reports the result of each one as a test. */

@@ -24,10 +24,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that only changed models are checked again. */
+@Tag("long")
 class ResultCacheTest {
     private static final Path COUNTERS = Path.of("../checker/src/test/resources/specs/counters");
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Does the exercise with and without mistakes. */
+@Tag("long")
 class ExerciseTest {
     @TempDir
     private Path folder;
@@ -69,7 +70,6 @@ class ExerciseTest {
         Run.of("exercise", folder.toString()).assertEnds(2, "MyRaft.java:10: error: ';' expected");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '@', textBlock = """
             while (role != null) { }                  @ the step does not end at MyRaft.java:8
@@ -83,7 +83,6 @@ class ExerciseTest {
         assertTrue(failure.contains(message), failure);
     }
 
-    @Tag("long")
     @Test
     void codeThatIsNotDeterministicGetsNoVerdict() throws IOException {
         Grader grader = grader(
@@ -93,20 +92,17 @@ class ExerciseTest {
         assertTrue(message.startsWith("Your code is not deterministic"), message);
     }
 
-    @Tag("long")
     @Test
     void theRaftOfThePaperPasses() throws IOException {
         assertPasses(Variant.PAPER, 10_000, ExerciseStage.values());
     }
 
-    @Tag("long")
     @Test
     void aStageDoesNotNeedTheRulesOfALaterOne() throws IOException {
         assertPasses(Variant.ONE_LEADER, 10_000, ELECTIONS, REPLICATION);
         assertTrue(failure(SAFETY, Variant.ONE_LEADER).startsWith("broken"));
     }
 
-    @Tag("long")
     @Test
     void theMistakeOfFigure8HasARuleAPageAndAHint() throws IOException {
         String failure = failure(SAFETY, Variant.FIGURE_8.variant());
@@ -116,7 +112,6 @@ class ExerciseTest {
         assertTrue(Files.readString(page).contains("Breaks OwnTerm"));
     }
 
-    @Tag("long")
     @Test
     void aHarmlessDoubtMakesTheSearchLongerAndDoesNotFail() throws IOException {
         Variant variant = Variant.of("counts a ghost", "votesGranted.add(id);", "$0 votesGranted.add(\"ghost\");")

@@ -209,6 +209,7 @@ class FoundingTest {
         assertEquals(37_540, seen.size(), "distinct states");
     }
 
+    @Tag("long")
     @Test
     void withoutAnOperatorNoMemberAcceptsAnEmptiedFolder() {
         World start = start(1, Set.of());

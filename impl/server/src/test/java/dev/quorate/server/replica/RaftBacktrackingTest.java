@@ -7,10 +7,12 @@ import dev.quorate.core.NodeId;
 import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.replica.Replicas.Running;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A Raft leader quickly finds the prefix that it shares with a follower. All times are virtual. */
+@Tag("long")
 class RaftBacktrackingTest {
     private static final int UNCOMMITTED = 10_000;
 

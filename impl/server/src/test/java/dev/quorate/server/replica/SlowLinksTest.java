@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A server that lags behind must catch up, and its link is slow. All times are virtual. */
+@Tag("long")
 class SlowLinksTest {
     private static final Replica.Options SHORT_LOG = new Replica.Options(4096, 4 << 20, 20_000, 400, 100, 4000);
 
@@ -82,7 +83,6 @@ class SlowLinksTest {
     }
 
     /** Zab proposes without a window. */
-    @Tag("long")
     @ParameterizedTest
     @EnumSource(names = "ZAB")
     void messagesDoNotPileUpBeforeAHangingDisk(TestAdapters engines) {

@@ -144,6 +144,7 @@ class TreeTest {
                 .orElseThrow();
     }
 
+    @org.junit.jupiter.api.Tag("long")
     @ParameterizedTest
     @EnumSource
     void longWritesAtAFollowerDoNotCutItOff(TestAdapters engines) {

@@ -119,6 +119,7 @@ class MutationTest {
         assertThrows(BadInputException.class, () -> new KeptResults(folder.resolve("raft.txt"), "the next version"));
     }
 
+    @Tag("long")
     @Test
     void badInputIsReportedInOneMessage() {
         Run.of("mutants", "raft", "--only", "code", "--resumable", "target").assertEnds(2, "--resumable has no effect");

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class ClaimsCommandTest {
         assertEnds(1, run, "the Java code does not follow the trace");
     }
 
+    @Tag("long")
     @Test
     void badInputIsReportedInOneMessage() throws IOException {
         assertEnds(2, claims(claim("cheque raft/small", "verified", "")), "invalid command \"cheque raft/small\"");

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -196,6 +197,7 @@ class ShowScenarioTest {
         }
     }
 
+    @Tag("long")
     @Test
     void withoutAFileTheCommittedScenariosAreListed() {
         Run.of("show").assertEnds(0, "raft-figure-8 ");

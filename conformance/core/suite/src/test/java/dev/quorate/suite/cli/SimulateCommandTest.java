@@ -18,6 +18,7 @@ class SimulateCommandTest {
     @TempDir
     private Path folder;
 
+    @Tag("long")
     @Test
     void theSameSeedGivesTheSameValidLog() throws IOException {
         Path one = folder.resolve("one.ndjson");

@@ -30,6 +30,7 @@ class WrongVerdictsTest {
     @TempDir
     private Path folder;
 
+    @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             FieldChange  | 1 | Frozen, after 2 steps
@@ -100,6 +101,7 @@ class WrongVerdictsTest {
         check(CASES, "PowerSet").assertEnds(1, "violates Inv");
     }
 
+    @Tag("long")
     @Test
     void aJavaOverrideMakesACachedResultVoid() throws Exception {
         Path specs = copy("Limit.tla", "Limit.cfg");
@@ -156,6 +158,7 @@ class WrongVerdictsTest {
         check(CASES, "Keywords", "--tla2tools", bundledJar().toString()).assertEnds(2, "line 4");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             show --json report.json                          | Unknown option

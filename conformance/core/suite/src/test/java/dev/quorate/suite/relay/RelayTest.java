@@ -165,6 +165,7 @@ class RelayTest {
         assertTrue(refusal.getMessage().contains(why), refusal::getMessage);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"calm", "lossy", "partitions", "crashes", "chaos"})
     void aConnectionDeliversEveryMessageInOrder(String profile) {

@@ -16,12 +16,14 @@ import dev.quorate.replication.primarybackup.Event;
 import dev.quorate.replication.primarybackup.Message;
 import dev.quorate.replication.primarybackup.Node;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Primary–backup relies on a failure detector that is always right. Real ones are not, and then clients notice. */
 class FailureDetectorTest {
     private final PrimaryBackupBinding binding = new PrimaryBackupBinding();
 
+    @Tag("long")
     @Test
     void clientsNoticeAWrongFailureDetector() {
         Options options = options(3, 100_000, Profile.PARTITIONS);

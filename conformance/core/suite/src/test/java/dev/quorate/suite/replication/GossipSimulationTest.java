@@ -40,6 +40,7 @@ class GossipSimulationTest {
     /** One client, so that writes are rarely concurrent. */
     private static final Profile ALONE = BUSY.with(Setting.CLIENTS, 1);
 
+    @Tag("long")
     @Tag("sized")
     @ParameterizedTest
     @CsvSource({

@@ -21,6 +21,7 @@ import dev.quorate.replication.majority.Node;
 import dev.quorate.suite.Faults;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,6 +33,7 @@ class MajorityRegisterSimulationTest {
 
     private final MajorityRegisterBinding binding = new MajorityRegisterBinding();
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 7})
     void withOneWriterEveryReadHearsTheLatestValue(int nodes) {

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulatorTest {
     private final RaftBinding binding = new RaftBinding();
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"calm", "lossy", "partitions", "crashes", "chaos"})
     void theCodeKeepsItsPropertiesUnderEveryProfile(String profile) {
@@ -49,6 +50,7 @@ class SimulatorTest {
         assertTrue(happened.of("requests answered") > 100, () -> "requests are answered: " + happened.all());
     }
 
+    @Tag("long")
     @Test
     void chaosHasEveryKindOfFault() {
         Statistics happened = simulate(options("chaos", 5, 200_000)).statistics();

@@ -31,6 +31,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.opentest4j.AssertionFailedError;
 
@@ -103,6 +104,7 @@ class StateMachineProperties {
         return new Simulator.Options(nodes, seed, 1, 2_000, Optional.of(1L), Profile.CHAOS, ReadMode.LOG);
     }
 
+    @Tag("long")
     @Property(tries = 60)
     void theStateDependsOnlyOnTheAppliedCommands(
             @ForAll("logs") Binding<?, ?, ?> binding, @ForAll int seed, @ForAll @IntRange(min = 2, max = 5) int nodes) {

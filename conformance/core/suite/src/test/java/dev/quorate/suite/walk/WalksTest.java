@@ -121,6 +121,7 @@ class WalksTest {
         assertEquals(Set.of("RefinesReplicatedLog"), ofSpec);
     }
 
+    @Tag("long")
     @Tag("sized")
     @ParameterizedTest
     @ValueSource(strings = {"raft-complete", "multi-paxos-complete", "zab-complete"})

@@ -8,12 +8,14 @@ import dev.quorate.suite.cli.FailureReportsTest;
 import dev.quorate.suite.cli.Run;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The simulation of whole servers explains a bug. {@code PlantedBugsTest} plants them all. */
 class BuggyReplicasTest {
 
+    @Tag("long")
     @Test
     void aWrongReadIsExplained(@TempDir Path folder) {
         String history = folder.resolve("history.jsonl").toString();
@@ -44,6 +46,7 @@ class BuggyReplicasTest {
         Run.of("history", history).assertEnds(1, "fits nowhere");
     }
 
+    @Tag("long")
     @Test
     void theStoryOfABugShowsTheFailure() {
         Run run = Run.of("bugs", "server/stale-reader");

@@ -102,6 +102,7 @@ class MachinesTest {
         assertEquals(cases, String.join(", ", reached), "every request with every type of answer");
     }
 
+    @Tag("long")
     @Test
     void tlcFindsTheSameStepsAsTheEngine() {
         Model model = Repository.model("etcd/transactions");
