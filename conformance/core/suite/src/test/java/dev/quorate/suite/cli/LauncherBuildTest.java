@@ -1,0 +1,59 @@
+package dev.quorate.suite.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.quorate.checker.Repository;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A check of stale classes would be a wrong "ok". Like Maven, the stand-in keeps a class that is newer than its source. */
+class LauncherBuildTest {
+    private static final String CLONE = """
+            set -euo pipefail
+            home=$PWD
+            mkdir -p impl/m/src/main conformance/core specs/abstract
+            echo '<version>1</version>' > pom.xml
+            touch quorate {impl,impl/m,conformance,conformance/core}/pom.xml specs/abstract/TraceLog.tla
+            code=impl/m/src/main/Code target=impl/m/target
+            echo first > $code && echo older > backup && touch -t 200001010000 backup
+            source "$1"
+            # The clock of a file system may tick only every few milliseconds.
+            tick() { touch mark; until touch now && [[ $(find now -newer mark) ]]; do :; done; }
+            mvn() {
+                tick
+                mkdir -p $target/classes
+                [[ $(find $target/classes -type f -newer $code) ]] || cp $code $target/classes
+                tick && eval "$meanwhile" && tick
+                cp $target/classes/Code $target/quorate-m-1.jar
+                printf %s "$home/$target/quorate-m-1.jar" > $target/classpath
+                echo -n 'built, ' >> log
+            }
+            meanwhile=$2 && tick && build impl/m 2> /dev/null
+            meanwhile=: && eval "$3" && tick && build impl/m 2> /dev/null
+            cat log $target/quorate-m-1.jar
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            :                  | :                                 | built, first
+            :                  | echo newer > $code                | built, built, newer
+            echo newer > $code | :                                 | built, built, newer
+            :                  | mv backup $code                   | built, built, older
+            :                  | cp -p backup $code                | built, built, older
+            :                  | touch specs/abstract/TraceLog.tla | built, built, first
+            """)
+    void theJarHasThePresentSource(String duringBuild, String afterBuild, String expected, @TempDir Path home)
+            throws IOException {
+        Path script =
+                Repository.ROOT.resolve("conformance/core/launcher/modules").toAbsolutePath();
+        Process bash = new ProcessBuilder("bash", "-c", CLONE, "bash", script.toString(), duringBuild, afterBuild)
+                .directory(home.toFile())
+                .redirectErrorStream(true)
+                .start();
+        assertEquals(expected, new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+    }
+}
