@@ -50,6 +50,11 @@ final class TlcErrors {
             "OutOfMemoryError|Java heap space|GC overhead|ran out of memory|No space left|exception was a java\\.n?io");
     private static final Pattern EVALUATION = Pattern.compile("Attempted to|In evaluation|Overflow|StackOverflowError");
     private static final String ASSERT = "The first argument of Assert evaluated to FALSE";
+
+    /** After these words, TLC quotes the values of the spec. They may contain any text, so they decide nothing. */
+    private static final Pattern BEFORE_VALUES =
+            Pattern.compile("Attempted to (?!apply the operator overridden)|In evaluation|" + ASSERT);
+
     private static final Pattern NAMED = Pattern.compile(
             "^(?:Invariant|Postcondition|(?:Action p|Temporal p|P)ropert(?:y|ies)) (?!line \\d)(.+?) (?:is|was|were|at) ");
 
@@ -90,16 +95,18 @@ final class TlcErrors {
      */
     Verdict verdict(int exitStatus, boolean hasStarted) {
         Printed first = first();
+        Matcher values = BEFORE_VALUES.matcher(first.text);
+        String cause = values.find() ? first.text.substring(0, values.end()) : first.text;
         if (TlcMessages.isViolation(first.code)) {
             return Verdict.VIOLATED;
         } else if (exitStatus == 150
                 || exitStatus == 151
                 || UNSUPPORTED.contains(first.code)
-                || MISSING.matcher(first.text).find()) {
+                || MISSING.matcher(cause).find()) {
             return Verdict.INVALID;
-        } else if (first.text.contains(ASSERT)) {
+        } else if (cause.contains(ASSERT)) {
             return Verdict.VIOLATED;
-        } else if (SYSTEM.contains(first.code) || RESOURCES.matcher(first.text).find()) {
+        } else if (SYSTEM.contains(first.code) || RESOURCES.matcher(cause).find()) {
             return Verdict.UNDECIDED;
         }
         boolean isEvaluation = hasStarted

@@ -31,6 +31,10 @@ class TlcOutputTest {
             INVALID   | 255 | 2213 | TLC cannot handle the temporal formula
             UNDECIDED | 255 | 1001 | Java ran out of memory.
             UNDECIDED | 75  | 1000 | The exception was a java.io.IOException: No space left on device
+            UNDECIDED | 75  | 2154 | Attempted to apply the operator overridden by the Java method F: Java heap space
+            ERROR     | 75  | 1000 | Attempted to apply the record r to nonexistent record field No space left.
+            ERROR     | 75  | 1000 | Attempted to compare 1 with "The first argument of Assert evaluated to FALSE"
+            VIOLATED  | 76  | 2111 | The first argument of Assert evaluated to FALSE; it was: "only with --workers 1"
             """)
     void theFirstErrorDecides(Verdict verdict, int status, int code, String text) {
         assertEquals(verdict, read(STARTED + message(code + ":1", text), status).verdict());

@@ -22,6 +22,9 @@ import java.util.Set;
  * @param <M> the messages
  */
 public final class Code<S, E, M> {
+    /** How the description of an exception begins. */
+    public static final String THROWS = "the code throws ";
+
     private final Constants constants;
     private final Protocol<S, E, M> protocol;
     private final Binding<S, E, M> binding;
@@ -179,7 +182,8 @@ public final class Code<S, E, M> {
     public static String thrown(Throwable e, Object code) {
         String[] names = code.getClass().getName().split("\\.", -1);
         String root = names.length > 2 ? names[0] + "." + names[1] + "." : names[0];
-        return "the code throws " + e
+        return THROWS
+                + e
                 + Arrays.stream(e.getStackTrace())
                         .filter(frame -> frame.getClassName().startsWith(root))
                         .findFirst()

@@ -6,6 +6,7 @@ import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.ValueParser;
 import dev.quorate.checker.value.Words;
 import dev.quorate.checker.verdict.Failure;
+import dev.quorate.harness.binding.Code;
 import java.util.Comparator;
 import java.util.List;
 
@@ -51,7 +52,7 @@ public record Divergence(
     }
 
     private boolean isException() {
-        return differences.get(0).startsWith("the code throws");
+        return differences.get(0).startsWith(Code.THROWS);
     }
 
     private boolean changesNode() {
