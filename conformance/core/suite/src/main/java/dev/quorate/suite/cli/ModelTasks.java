@@ -56,7 +56,8 @@ final class ModelTasks {
         boolean isKnown =
                 models.stream().allMatch(model -> model.expectation().distinct().isPresent());
         long work = models.stream().mapToLong(ModelTasks::workOf).sum();
-        return !isKnown || done.get() == 0 || seconds < 5
+        // The first models are slow, because the JVM has compiled nothing yet.
+        return !isKnown || done.get() <= work / 4 || seconds < 5
                 ? ""
                 : "about %d s left; ".formatted(seconds * (work - done.get()) / done.get());
     }

@@ -60,7 +60,8 @@ public final class Quorate {
             System.err.println("`quorate %s` is now `quorate %s`".formatted(arguments[0], RENAMED.get(arguments[0])));
             return Status.BAD_INPUT.exitStatus();
         }
-        return commandLine(List.of(arguments)).execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
+        boolean wantsHelp = arguments.length == 0 || List.of(arguments).equals(List.of("help"));
+        return commandLine(List.of(arguments)).execute(wantsHelp ? new String[] {"--help"} : arguments);
     }
 
     /**

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -92,8 +93,12 @@ final class SimulationTasks {
             log.toFile().deleteOnExit();
             AtomicFile.partial(log).toFile().deleteOnExit();
             Result simulated = simulate(binding, SEED, LOGGED_STEPS, Optional.of(log));
-            Validation validation =
-                    Validation.of(binding.spec(), List.of(log), checks.library(), checks.tlc(), console::progress);
+            Validation validation = Validation.of(
+                    binding.spec(),
+                    List.of(log),
+                    checks.library(),
+                    checks.tlc(),
+                    progress("TLC checks a log of ", binding));
             Path copy = UnexplainedLog.file(checks.output(), binding.spec());
             Result explained = ResultOf.log(validation, UnexplainedLog.copy(log, copy, validation));
             Files.delete(log);
@@ -115,6 +120,16 @@ final class SimulationTasks {
         return ResultOf.simulation(
                 binding,
                 Simulated.of(
-                        binding, options, log, Optional.empty(), Optional.empty(), checks.output(), console::progress));
+                        binding,
+                        options,
+                        log,
+                        Optional.empty(),
+                        Optional.empty(),
+                        checks.output(),
+                        progress("simulating ", binding)));
+    }
+
+    private Consumer<String> progress(String doing, Binding<?, ?, ?> binding) {
+        return line -> console.progress(doing + binding.spec() + ": " + line);
     }
 }

@@ -12,7 +12,6 @@ import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Result.Kind;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.binding.Binding;
-import dev.quorate.harness.binding.MachineBinding;
 import dev.quorate.harness.check.CodeChecks;
 import dev.quorate.harness.trace.Replay;
 import dev.quorate.suite.claim.Claim;
@@ -29,7 +28,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -77,11 +75,14 @@ final class VerifyCommand implements Callable<Integer> {
         boolean isCacheUsed = !fresh && checks.engine() == Engine.STEPS && System.getenv("CI") == null;
         ResultCache cache = new ResultCache(inputs.output().resolve("checked"), isCacheUsed, checks);
         console.line(
-                "Checking %d models of %d specs, and the Java code of %d protocols and %d state machines against them.",
+                "Checking the specs, and the Java code against them. Models: %d. Specs: %d, with code for %d.",
                 models.size(),
                 models.stream().map(Model::spec).distinct().count(),
-                specsWithCode(models, spec -> Binding.of(spec).isPresent()),
-                specsWithCode(models, spec -> MachineBinding.of(spec).isPresent()));
+                models.stream()
+                        .filter(CodeChecks::canConform)
+                        .map(Model::spec)
+                        .distinct()
+                        .count());
         if (!checks.tlc().jars().isEmpty()) {
             console.line("The logs of the simulations are checked with the bundled TLC, not with that of --tla2tools.");
         }
@@ -223,15 +224,6 @@ final class VerifyCommand implements Callable<Integer> {
     private static ModelOutcome confirm(CodeChecks code, Model model, Consumer<String> progress) {
         ModelOutcome byBoth = new CodeChecks(code.checks().byBoth(), code.traces()).check(model, progress);
         return byBoth.status() == Status.OK ? code.verify(model, progress) : byBoth;
-    }
-
-    private static long specsWithCode(List<Model> models, Predicate<String> isOfKind) {
-        return models.stream()
-                .filter(CodeChecks::canConform)
-                .map(Model::spec)
-                .distinct()
-                .filter(isOfKind)
-                .count();
     }
 
     private static int rank(Model model) {

@@ -129,8 +129,10 @@ public final class ResultOf {
         int folder = path.lastIndexOf("/" + spec + "/");
         String name = path.substring(folder < 0 ? path.lastIndexOf('/') + 1 : folder + spec.length() + 2);
         String found = replay.divergedAt().isPresent()
-                ? "the code refuses to reach state " + replay.divergedAt().getAsInt() + (passed ? ", as expected" : "")
-                : replay.nodeSteps() + " steps executed, " + replay.environmentSteps() + " steps outside the nodes";
+                ? (passed ? "ok: the trace has a planted fault, and " : "") + "the code refuses to reach state "
+                        + replay.divergedAt().getAsInt()
+                : "%sthe code takes %d steps as in the trace; the network and others take %d"
+                        .formatted(passed ? "ok: " : "", replay.nodeSteps(), replay.environmentSteps());
         return new Result(
                 Kind.TRACE,
                 spec,
