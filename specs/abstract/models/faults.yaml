@@ -27,7 +27,6 @@ atomic-register/stale-state:
     not among the possible ones.
   like: small
   with: Seen <- SeenBefore  INVARIANT ShowsTheState
-  size: medium
   violates: ShowsTheState
   distinct: 180
   depth: 6

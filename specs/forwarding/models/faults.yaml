@@ -17,7 +17,6 @@ forwarding/deposed-chore:
   with: |
     Command = {}  Chores = {a}  Options = {"Look"}  MaxTerm = 2  MaxMessages = 20  IsOfKeeper <- Always
     INVARIANT OnlyTheKeeperDecides
-  size: medium
   violates: OnlyTheKeeperDecides
   distinct: 31
   depth: 7

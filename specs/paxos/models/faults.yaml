@@ -947,7 +947,6 @@ multi-paxos-rules/own-command-proposed:
     As in `own-command`. ChosenStays notices the proposal, before anybody accepts it.
   like: proof
   with: RespectsEarlier <- Dropped1  INVARIANT ChosenStays
-  size: medium
   violates: ChosenStays
   distinct: 127
 

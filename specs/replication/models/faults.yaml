@@ -488,7 +488,6 @@ gossip-vector/shared-entry:
     Planted fault: all nodes count in the same entry of the vector. A version looks older than one that has not seen it.
   like: small
   with: Value = {v1, v2}  Exchanges = {"Push"}  NextStamp <- SharedEntry  INVARIANT StrongClockCondition
-  size: medium
   violates: StrongClockCondition
   distinct: 34
   depth: 4
@@ -573,7 +572,6 @@ majority-register/ill-typed:
     Planted fault: a restarted node remembers the answers it had received, but not the operation they were for.
   like: late-writes
   with: MaxOperations = 1  MaxInFlight = 2  Durable <- ForgetRequestOnly  INVARIANT TypeOK
-  size: medium
   violates: TypeOK
   distinct: 283
   depth: 8

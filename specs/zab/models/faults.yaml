@@ -191,7 +191,6 @@ zab/half-quorum:
   with: |
     Node = {n1, n2, n3, n4}  MaxEpoch = 1  IsQuorum <- HalfIsQuorum  ACTION_CONSTRAINT NoRestart Calm
     INVARIANT OneLeaderPerEpoch
-  size: medium
   violates: OneLeaderPerEpoch
   distinct: 122
   depth: 16

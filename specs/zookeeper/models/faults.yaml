@@ -134,7 +134,6 @@ watches/late-event:
     Planted bug: a server answers from a new state before it has sent the events that lead to it.
   like: cache
   with: Types = {"Data"}  Writes <- Some  ToReport <- OneLate  INVARIANT NothingMissed
-  size: medium
   violates: NothingMissed
   distinct: 86
   depth: 6

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -35,20 +36,28 @@ public class ModelsTest {
     @Tag("long")
     @TestFactory
     protected Stream<DynamicTest> everySmallModelHasItsExpectedResult() {
-        return haveTheirExpectedResults(Size.SMALL);
+        return haveTheirExpectedResults(model -> model.size() == Size.SMALL);
     }
 
     @Tag("full")
     @TestFactory
     protected Stream<DynamicTest> everyMediumModelHasItsExpectedResult() {
-        return haveTheirExpectedResults(Size.MEDIUM);
+        return haveTheirExpectedResults(model -> model.size() == Size.MEDIUM);
     }
 
-    /** Checks all models of one size in parallel, and then reports the result of each one as a test. */
-    private Stream<DynamicTest> haveTheirExpectedResults(Size size) {
+    /** These models are too slow for {@code verify}, but no small one ties their specs to the proved rules. */
+    @Tag("long")
+    @TestFactory
+    protected Stream<DynamicTest> theSpecsKeepTheProvedRules() {
+        Set<String> links = Set.of("raft-complete/rules", "zab/rules", "zab-complete/rules");
+        return haveTheirExpectedResults(model -> links.contains(model.id()));
+    }
+
+    /** Checks the chosen models in parallel, and then reports the result of each one as a test. */
+    private Stream<DynamicTest> haveTheirExpectedResults(Predicate<Model> isChosen) {
         Set<String> specs = specs();
         List<Model> models = Repository.CATALOG.models().stream()
-                .filter(model -> model.size() == size && specs.contains(model.spec()))
+                .filter(model -> isChosen.test(model) && specs.contains(model.spec()))
                 .toList();
         List<ModelOutcome> outcomes = new ArrayList<>();
         ParallelTasks.run(ParallelTasks.longestFirst(models), model -> checks.verify(model, line -> {}), outcomes::add);

@@ -49,7 +49,7 @@ class EngineTest {
     @TestFactory
     Stream<DynamicTest> evaluatesEachStepAsTlcDoes() {
         Set<String> specs = new HashSet<>();
-        return Repository.CATALOG.select(List.of(), Size.SMALL).stream()
+        return Repository.CATALOG.select(List.of(), Size.MEDIUM).stream()
                 .filter(model -> states(model) <= MOST_STATES)
                 .filter(model -> Boolean.getBoolean("quorate.full") || specs.add(model.spec()))
                 .map(model -> dynamicTest(
