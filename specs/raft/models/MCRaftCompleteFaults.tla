@@ -58,6 +58,10 @@ SendAndBelieve(n, p) ==
 \* For Agrees: any entry at this index is accepted.
 AnyEntry(log, prevLogIndex, prevLogTerm) == prevLogIndex <= LastIndex(log)
 
+\* For Installed: the entries after a snapshot stay, even if the log conflicts with it.
+KeepsTail(log, snapshot) ==
+    [snapshot |-> snapshot, entries |-> EntriesBetween(log, snapshot.lastIndex + 1, LastIndex(log))]
+
 \* For AgreesAtMost: terms are not compared, so each refusal goes back by one entry.
 OneByOne(log, index, term) == Min(index, LastIndex(log))
 

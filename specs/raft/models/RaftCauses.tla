@@ -43,6 +43,16 @@ MatchedAgrees ==
                 other == nodes[p].log
             IN  i \in Max(own.snapshot.lastIndex, other.snapshot.lastIndex)..LastIndex(other) => TermAt(other, i) = TermAt(own, i)
 
+\* LogMatching for the term that a snapshot keeps: equal entries have predecessors of equal terms.
+LogsHaveOneHistory ==
+    \A n, p \in Node :
+        LET one == nodes[n].log
+            other == nodes[p].log
+            i == Max(one.snapshot.lastIndex, other.snapshot.lastIndex)
+        IN  i < Min(LastIndex(one), LastIndex(other)) =>
+               /\ TermAt(one, i) <= TermAt(one, i + 1)
+               /\ TermAt(one, i + 1) = TermAt(other, i + 1) => TermAt(one, i) = TermAt(other, i)
+
 \* A change only exists once the change before it, and an entry of its own term, are committed.
 OneChangeAtATime ==
     \A n \in Node :

@@ -522,6 +522,15 @@ raft-complete/ill-typed:
   depth: 4
   trace: forget-snapshot
 
+raft-complete/keeps-tail:
+  about: >-
+    Planted fault: a follower keeps its entries after a snapshot that they conflict with. Its log mixes two histories.
+  like: pairs-late
+  with: Delayed = {}  Installed <- KeepsTail  INVARIANT LogsHaveOneHistory
+  size: medium
+  violates: LogsHaveOneHistory
+  distinct: 1178
+
 raft-complete/last-word:
   about: >-
     Planted fault: a leader believes every answer of a follower, even an old one. Its match index for the follower goes

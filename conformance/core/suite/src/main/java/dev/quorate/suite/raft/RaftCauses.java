@@ -37,6 +37,7 @@ final class RaftCauses {
                         (before, event, after) -> transfersStayInTerm(code, before, event, after)),
                 Property.inEveryStep("VotesAreRemembered", RaftCauses::votesAreRemembered),
                 Property.invariant("MatchedAgrees", m -> m.nodes().stream().allMatch(s -> matchedAgrees(s, m))),
+                Property.invariant("LogsHaveOneHistory", RaftCauses::logsHaveOneHistory),
                 Property.invariant("OneChangeAtATime", RaftCauses::oneChangeAtATime),
                 Property.invariant("VotersHaveCaughtUp", m -> votersHaveCaughtUp(m, window, bytes)),
                 Property.step("OnlySentIsMatched", (before, event, after) -> onlySentIsMatched(code, before, event)),
@@ -112,6 +113,17 @@ final class RaftCauses {
                             || (i <= s.log().lastIndex()
                                     && p.log().termAt(i) == s.log().termAt(i));
                 });
+    }
+
+    /** LogMatching for the term that a snapshot keeps: equal entries have predecessors of equal terms. */
+    private static boolean logsHaveOneHistory(ClusterStep<Node, Event, ?> m) {
+        Log one = m.after().log();
+        return m.nodes().stream().map(Node::log).allMatch(other -> {
+            long i = Math.max(one.snapshot().lastIndex(), other.snapshot().lastIndex());
+            return i >= Math.min(one.lastIndex(), other.lastIndex())
+                    || (one.termAt(i) <= one.termAt(i + 1)
+                            && (one.termAt(i + 1) != other.termAt(i + 1) || one.termAt(i) == other.termAt(i)));
+        });
     }
 
     private static boolean oneChangeAtATime(ClusterStep<Node, Event, Ghost<Entry>> m) {
