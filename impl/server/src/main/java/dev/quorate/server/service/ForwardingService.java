@@ -45,9 +45,6 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     /** If the oldest command has no answer for this many microseconds, all are sent again. */
     private static final long RETRY = 2_000_000;
 
-    /** After this many microseconds, the commands that follow a lost one have been applied, without an effect. */
-    private static final long PAUSE = 20_000;
-
     /** How often a leader looks for what is due, in microseconds. */
     private static final long LOOK = 100_000;
 
@@ -398,17 +395,19 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
 
         private void answer(Command command, Executed<C, A> executed) {
             int open = node.writes().open().size();
-            Step<Node, Message> step = core.step(
-                    node, new Event.Apply(self, command, rules.isPremature(executed.command(), executed.answer())));
+            boolean isPremature = rules.isPremature(executed.command(), executed.answer());
+            boolean isLast = (hasGap || isPremature) && isNewest(command);
+            Step<Node, Message> step = core.step(node, new Event.Apply(self, command, isPremature));
             node = step.state();
+            if (isLast) {
+                // Not earlier: the leader drops the copy of a command that it has not applied yet.
+                resendAt = now;
+            } else if (node.writes().open().size() < open && resendAt > now) {
+                resendAt = now + RETRY;
+            }
             if (step.messages().isEmpty()) {
-                // One repetition for each gap. One for each premature command would fill the link with copies.
-                resendAt = hasGap ? resendAt : Math.min(resendAt, now + PAUSE);
                 hasGap = true;
                 return;
-            }
-            if (node.writes().open().size() < open && resendAt > now + PAUSE) {
-                resendAt = now + RETRY;
             }
             Consumer<A> answered = unanswered.remove(command);
             unansweredBytes -= command.name().length();
@@ -416,6 +415,16 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
             if (step.messages().iterator().next() instanceof Message.Answer) {
                 answered.accept(executed.answer());
             }
+        }
+
+        /** Whether all commands that were sent after this one have an answer. */
+        private boolean isNewest(Command command) {
+            List<Command> open = node.writes().open();
+            int last = open.size() - 1;
+            while (!unanswered.containsKey(open.get(last))) {
+                last--;
+            }
+            return open.get(last).equals(command);
         }
 
         @Override

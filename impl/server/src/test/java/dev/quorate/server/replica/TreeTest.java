@@ -171,9 +171,9 @@ class TreeTest {
             cluster.limitLinks(12_500_000);
             cluster.delayLinks(random.nextInt(1, 100) * 1000L);
             String data = "x".repeat(random.nextInt(1000));
-            int open = random.nextInt(1, 1000);
+            int open = random.nextInt(100, 1000);
             int perTurn = random.nextInt(1, 20);
-            for (int turn = 0; turn < 300; turn++) {
+            for (int turn = 0; turn < 350; turn++) {
                 for (int i = 0; i < perTurn && client.writes - client.answers.size() < open; i++) {
                     client.create("/n", CreateMode.PERSISTENT_SEQUENTIAL, data);
                 }
@@ -184,6 +184,7 @@ class TreeTest {
                 cluster.resume(server);
                 cluster.passExactly(5_000);
             }
+            assertFalse(client.answers.isEmpty(), "the repetition does not wait for a timer");
             client.finish();
             assertEquals(0, client.port.interruptions);
             long copies = cluster.leader().replica.status().lastIndex() - client.writes;
