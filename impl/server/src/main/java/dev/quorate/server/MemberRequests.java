@@ -154,6 +154,11 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
         if (!present.contains(to)) {
             reply.accept(refused("unknown server " + to + "; the cluster's servers are " + Roster.names(present)));
             return;
+        } else if (replica.status().leads() && condition(to, replica.configuration()) != Condition.CONNECTED) {
+            // Clients would wait until the attempt has timed out.
+            reply.accept(new Response.Refused(
+                    Cause.NOT_NOW, "server " + to + " cannot take over now; see `quorate admin list`"));
+            return;
         }
         Input.Transfer transfer = new Input.Transfer(membership.roster().node(to), answer -> {
             if (answer instanceof Reply.NotLeader other) {
