@@ -34,6 +34,10 @@ import org.slf4j.LoggerFactory;
  * went on at once. Its history is as good as any, so it can win the next election, and fail at its first write. With
  * Zab, it wins every time if it has the highest id.
  *
+ * <p>A replica also falls silent while it waits for a snapshot on a disk that hangs. Suppose that it did not. A leader would
+ * take no commands, but its heartbeats would prevent an election. A follower's refusals would keep a leader in office that
+ * can commit nothing.
+ *
  * @param <S> the local state of a node
  * @param <E> the events at a node
  * @param <M> the messages
@@ -42,7 +46,7 @@ public final class Replica<S, E, M> implements Turns {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
     /** How often a replica with a full disk looks for space, in microseconds. Others can elect a leader in that time. */
-    private static final long FULL_MICROS = 2_000_000;
+    private static final long SILENT_MICROS = 2_000_000;
 
     /** Sends messages to other replicas. */
     public interface Network {
@@ -134,6 +138,7 @@ public final class Replica<S, E, M> implements Turns {
     private final HeldMessages<S, E, M> held;
     private final StateLoader loader;
     private final SnapshotCleanup cleanup;
+    private final HangDetector snapshotDisk;
     private final List<Service> services;
     private final Options options;
     private final ProtocolDriver<S, E, M> driver;
@@ -151,11 +156,14 @@ public final class Replica<S, E, M> implements Turns {
     /** Whether the first turn was taken. Before that, the replica does not know the time. */
     private boolean started;
 
-    /** Whether the disk is full, so that the replica takes no part in the protocol. */
-    private boolean full;
+    /** Whether the disk is full or hangs, so that the replica takes no part in the protocol. */
+    private boolean silent;
 
-    /** When the disk was last found to be full. */
-    private long fullAt;
+    /** Which of the two it is. */
+    private boolean hasHung;
+
+    /** When the disk was last found to be so. */
+    private long silentAt;
 
     /** What was applied when the disk last refused a snapshot. Until that grows, nobody can count on this replica. */
     private long stuckAt = -1;
@@ -207,6 +215,7 @@ public final class Replica<S, E, M> implements Turns {
         loader = new StateLoader(
                 self, machine, snapshots, options.headStart(), new BackgroundTask<>(background, this::wake));
         cleanup = new SnapshotCleanup(self, snapshots, new BackgroundTask<>(background, this::wake));
+        snapshotDisk = new HangDetector(snapshots::progress);
         this.services =
                 Stream.concat(Stream.of(transfers, catchUps), services.stream()).toList();
         requests = new ClientRequests<>(self, adapter, driver, machine, compaction, options);
@@ -215,7 +224,7 @@ public final class Replica<S, E, M> implements Turns {
         if (checkpointed > 0) {
             loader.loadNow(checkpointed, adapter.log().snapshot(state));
         }
-        status = ReplicaStatus.of(self, adapter.name(), driver.status(), full, machine, List.of());
+        status = ReplicaStatus.of(self, adapter.name(), driver.status(), silent, machine, List.of());
         configuration = adapter.features().configuration(state);
         impaired = driver.status().recovering();
         LOG.info("{}: recovered from disk: {}", self, status);
@@ -272,7 +281,13 @@ public final class Replica<S, E, M> implements Turns {
         if (inbox.stream().mapToLong(Input::bytes).sum() < Options.DEFAULT.turnBytes()) {
             mailbox.drain(inbox, options.turn() - inbox.size());
         }
-        if (full && now - fullAt >= FULL_MICROS) {
+        snapshotDisk.look(now, needsSnapshotDisk());
+        if (snapshotDisk.hangs()) {
+            if (!silent) {
+                takeBack("the disk hangs on a snapshot");
+            }
+            silentAt = now;
+        } else if (silent && now - silentAt >= SILENT_MICROS) {
             lookForSpace(now);
         }
         if (transfers.hasFailed()) {
@@ -290,7 +305,7 @@ public final class Replica<S, E, M> implements Turns {
             services.forEach(service -> service.inputs(now).forEach(this::take));
             requests.submit(answers);
             help();
-            if (!full) {
+            if (!silent) {
                 driver.ring();
             }
             driver.sync();
@@ -300,7 +315,7 @@ public final class Replica<S, E, M> implements Turns {
         driver.send();
         apply();
         report();
-        long next = full ? fullAt + FULL_MICROS : driver.alarms().next();
+        long next = silent ? silentAt + SILENT_MICROS : driver.alarms().next();
         for (Service service : services) {
             next = Math.min(next, service.turn(now));
         }
@@ -332,7 +347,7 @@ public final class Replica<S, E, M> implements Turns {
     }
 
     private void receive(Input.Received input) {
-        if (full) {
+        if (silent) {
             return;
         }
         Envelope<M> envelope;
@@ -378,6 +393,12 @@ public final class Replica<S, E, M> implements Turns {
     }
 
     // Snapshots.
+
+    private boolean needsSnapshotDisk() {
+        return compaction.isOverdue()
+                || transfers.waitsForDisk()
+                || driver.status().snapshotIndex() > machine.applied();
+    }
 
     private void help() {
         Set<NodeId> others = transfers.fetching();
@@ -435,8 +456,8 @@ public final class Replica<S, E, M> implements Turns {
 
     /** Undoes the turn: the core restarts from what is on disk, as after a crash. */
     private void takeBack(String why) {
-        if (!full) {
-            LOG.error("{}: undid a turn; commands will fail until the disk has free space: {}", self, why);
+        if (!silent) {
+            LOG.error("{}: undid a turn; commands will fail until the disk works again: {}", self, why);
         }
         fallSilent();
         driver.takeBack();
@@ -444,16 +465,17 @@ public final class Replica<S, E, M> implements Turns {
     }
 
     private void fallSilent() {
-        full = true;
-        fullAt = driver.alarms().now();
+        silent = true;
+        hasHung = snapshotDisk.hangs();
+        silentAt = driver.alarms().now();
     }
 
     private void lookForSpace(long now) {
-        fullAt = now;
+        silentAt = now;
         if (disk.reserveSpace()) {
-            full = false;
+            silent = false;
             driver.start();
-            LOG.info("{}: the disk has free space again; commands succeed", self);
+            LOG.info("{}: the disk works again; commands succeed", self);
         }
     }
 
@@ -477,7 +499,7 @@ public final class Replica<S, E, M> implements Turns {
             cleanup.turn(this::neededSnapshots);
         }
         long snapshot = driver.status().snapshotIndex();
-        if ((snapshot > checkpointed || (!full && disk.hasAbandonedRecords())) && disk.checkpoint(state)) {
+        if ((snapshot > checkpointed || (!silent && disk.hasAbandonedRecords())) && disk.checkpoint(state)) {
             checkpointed = snapshot;
         }
     }
@@ -496,7 +518,7 @@ public final class Replica<S, E, M> implements Turns {
     private void report() {
         requests.answer(!isBehind());
         S state = driver.state();
-        ReplicaStatus now = ReplicaStatus.of(self, adapter.name(), driver.status(), full, machine, alarms());
+        ReplicaStatus now = ReplicaStatus.of(self, adapter.name(), driver.status(), silent, machine, alarms());
         // A server without a majority tries again and again to lead, in higher and higher terms. That is no news.
         if (!now.leader().equals(status.leader()) || (now.leader().isPresent() && now.term() != status.term())) {
             LOG.info(
@@ -509,13 +531,13 @@ public final class Replica<S, E, M> implements Turns {
         }
         status = now;
         configuration = adapter.features().configuration(state);
-        impaired = full || stuckAt == machine.applied() || driver.status().recovering();
+        impaired = silent || stuckAt == machine.applied() || driver.status().recovering();
     }
 
     private List<String> alarms() {
         List<String> all = new ArrayList<>();
-        if (full) {
-            all.add("the disk is full, so all commands fail");
+        if (silent) {
+            all.add("the disk %s, so all commands fail".formatted(hasHung ? "hangs on a snapshot" : "is full"));
         } else if (stuckAt == machine.applied()) {
             all.add("the disk had no space for the snapshot that it needs");
         }

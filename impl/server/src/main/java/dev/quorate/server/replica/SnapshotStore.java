@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -35,6 +36,7 @@ public final class SnapshotStore {
 
     private final Folder folder;
     private final Pace pace;
+    private final LongAdder pieces = new LongAdder();
 
     /** The commands that refer to the snapshots in the store. */
     private final Set<Command> present =
@@ -121,6 +123,11 @@ public final class SnapshotStore {
         }
     }
 
+    /** A number that grows while snapshots are written, read or sent. */
+    long progress() {
+        return folder.streamed().sum() + pieces.sum();
+    }
+
     /** Writes at full speed, or at the usual pace again. */
     public void hurry(boolean urgent) {
         pace.hurry(urgent);
@@ -193,6 +200,7 @@ public final class SnapshotStore {
 
     /** Reads a part of a snapshot's file, which is shorter at its end. Returns empty if the snapshot is not here. */
     public synchronized Optional<Piece> piece(SnapshotReference snapshot, long offset, int length) {
+        pieces.increment();
         if (!has(List.of(snapshot.command()))) {
             return Optional.empty();
         }

@@ -318,6 +318,11 @@ final class SnapshotTransfers implements Service {
         return has;
     }
 
+    /** Whether pieces are being saved or read. */
+    boolean waitsForDisk() {
+        return !saving.isIdle() || !reading.isIdle();
+    }
+
     /** Whether the disk has refused a snapshot since the last call. */
     boolean hasFailed() {
         boolean has = failed;

@@ -3,7 +3,6 @@ package dev.quorate.server.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
  * An open file as a stream of bytes, from its start. While a long file is written, it is forced every few megabytes.
@@ -13,13 +12,13 @@ public final class FileStream implements ByteChannel {
     private static final int FORCE_BYTES = 4 << 20;
 
     private final DiskFile file;
-    private final LongAdder fsyncs;
+    private final Folder folder;
     private long position;
     private long forced;
 
-    FileStream(DiskFile file, LongAdder fsyncs) {
+    FileStream(DiskFile file, Folder folder) {
         this.file = file;
-        this.fsyncs = fsyncs;
+        this.folder = folder;
     }
 
     @Override
@@ -27,6 +26,7 @@ public final class FileStream implements ByteChannel {
         boolean wants = into.hasRemaining();
         int read = file.read(into, position);
         position += read;
+        folder.streamed().add(read);
         return wants && read == 0 ? -1 : read;
     }
 
@@ -35,6 +35,7 @@ public final class FileStream implements ByteChannel {
         int length = from.remaining();
         file.write(from, position);
         position += length;
+        folder.streamed().add(length);
         if (position - forced >= FORCE_BYTES) {
             force();
         }
@@ -43,7 +44,7 @@ public final class FileStream implements ByteChannel {
 
     void force() throws IOException {
         file.force();
-        fsyncs.increment();
+        folder.fsyncs().increment();
         forced = position;
     }
 

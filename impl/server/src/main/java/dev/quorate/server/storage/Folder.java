@@ -10,15 +10,16 @@ import java.util.concurrent.atomic.LongAdder;
  * A folder whose files are either complete or do not exist.
  *
  * @param fsyncs counts the fsync calls
+ * @param streamed counts the bytes that its streams have read or written
  */
-public record Folder(Disk disk, Path path, LongAdder fsyncs) {
+public record Folder(Disk disk, Path path, LongAdder fsyncs, LongAdder streamed) {
     /** Writes the contents of a file. */
     public interface Contents {
         void writeTo(FileStream out) throws IOException;
     }
 
     public Folder(Disk disk, Path path) {
-        this(disk, path, new LongAdder());
+        this(disk, path, new LongAdder(), new LongAdder());
     }
 
     public Path file(String name) {
@@ -36,7 +37,7 @@ public record Folder(Disk disk, Path path, LongAdder fsyncs) {
 
     /** Opens an existing file, to read it from its start. */
     public FileStream stream(String name) throws IOException {
-        return new FileStream(open(name), fsyncs);
+        return new FileStream(open(name), this);
     }
 
     /** Writes a short file; see {@link #put(String, Contents)}. */

@@ -48,7 +48,7 @@ final class SegmentReader implements Closeable {
 
         try {
             Path path = folder.file(name);
-            long[] header = FileHeader.SEGMENT.read(new FileStream(file, folder.fsyncs()), path, secret);
+            long[] header = FileHeader.SEGMENT.read(new FileStream(file, folder), path, secret);
             if (header[1] != first) {
                 throw DiskException.corrupt(
                         path, 0, "its header says that it starts at record " + header[1] + ", not " + first);

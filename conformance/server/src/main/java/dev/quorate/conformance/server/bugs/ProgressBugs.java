@@ -92,4 +92,13 @@ public final class ProgressBugs {
             method = "fallSilent",
             simulate = "zab sick")
     public static void fullDiskStands() {}
+
+    @Bug(
+            value = "A leader whose snapshot hangs takes no commands. Its heartbeats prevent an election.",
+            in = Replica.class,
+            method = "needsSnapshotDisk",
+            simulate = "raft sick")
+    public static boolean hangingSnapshot() {
+        return false;
+    }
 }

@@ -89,7 +89,13 @@ record SickServers(
 
     @Override
     public Map<String, IntFunction<Runnable>> ownFaults() {
-        return Map.of("has a full disk", this::fillDisk, "has a hanging disk", this::hangDisk);
+        return Map.of(
+                "has a full disk",
+                this::fillDisk,
+                "has a hanging disk",
+                this::hangDisk,
+                "has hanging snapshots",
+                this::hangSnapshots);
     }
 
     @Override
@@ -101,10 +107,7 @@ record SickServers(
     private Runnable fillDisk(int node) {
         SimulatedServer server = server(node);
         server.limitDisk(0);
-        for (int i = 0; i < 1000 && !server.isOutOfSpace(); i++) {
-            writers.forEach(SimulatedClient::load);
-            cluster.environment.await(server::isOutOfSpace, electionTimeout() / 50);
-        }
+        writeUntil(server::isOutOfSpace);
         if (server.isOutOfSpace()) {
             cluster.environment.statistics.count("disks out of space");
         }
@@ -117,6 +120,22 @@ record SickServers(
     private Runnable hangDisk(int node) {
         server(node).life().orElseThrow().stall(FOR_EVER);
         return server(node)::repair;
+    }
+
+    /** The fault begins when the log has grown so long that the server needs the snapshot. */
+    private Runnable hangSnapshots(int node) {
+        SimulatedServer.Life life = server(node).life().orElseThrow();
+        life.hangInBackground();
+        writeUntil(life.parts.replica()::isImpaired);
+        return server(node)::repair;
+    }
+
+    /** Writes a lot, for at most 20 election timeouts. */
+    private void writeUntil(BooleanSupplier holds) {
+        for (int i = 0; i < 1000 && !holds.getAsBoolean(); i++) {
+            writers.forEach(SimulatedClient::load);
+            cluster.environment.await(holds, electionTimeout() / 50);
+        }
     }
 
     @Override

@@ -103,6 +103,9 @@ final class SimulatedServer {
 
         private boolean isStalled;
 
+        /** The background tasks that wait for a disk that hangs; empty if it does not. */
+        private Optional<List<Runnable>> hanging = Optional.empty();
+
         private Life() {
             SplittableRandom own = random.split();
             LongSupplier millis = () -> EPOCH_MILLIS + process.now() / 1000;
@@ -147,6 +150,17 @@ final class SimulatedServer {
             stall = micros;
         }
 
+        /** Lets every task in the background hang, such as a snapshot. The log is still written. */
+        void hangInBackground() {
+            hanging = Optional.of(new ArrayList<>());
+        }
+
+        private void endHang() {
+            List<Runnable> tasks = hanging.orElse(List.of());
+            hanging = Optional.empty();
+            tasks.forEach(this::inBackground);
+        }
+
         private void endStall() {
             isStalled = false;
             due = Long.MAX_VALUE;
@@ -159,7 +173,7 @@ final class SimulatedServer {
         }
 
         private void inBackground(Runnable task) {
-            process.in(random.nextLong(1, 50_000), task);
+            hanging.ifPresentOrElse(tasks -> tasks.add(task), () -> process.in(random.nextLong(1, 50_000), task));
         }
 
         private void turnIn(long micros) {
@@ -327,6 +341,7 @@ final class SimulatedServer {
         disk.cancelFaults();
         life.ifPresent(up -> {
             up.stall(0);
+            up.endHang();
             up.process.run(up::endStall);
         });
     }

@@ -1,0 +1,34 @@
+package dev.quorate.server.replica;
+
+import java.util.function.LongSupplier;
+
+/** Notices that work in the background makes no progress. Slow work is fine, however long it takes. */
+final class HangDetector {
+    /** In microseconds. With the next election, this is less than the ten election timeouts that a fault may cost. */
+    private static final long LIMIT = 4_000_000;
+
+    /** Of a longer time between two looks, only this much counts. The whole process may have been paused. */
+    private static final long LONGEST_STEP = 1_000_000;
+
+    private final LongSupplier progress;
+    private long seen;
+    private long lookedAt;
+    private long waited;
+
+    /** @param progress a number that changes while the work goes on */
+    HangDetector(LongSupplier progress) {
+        this.progress = progress;
+    }
+
+    /** @param isAwaited whether somebody waits for the work now */
+    void look(long micros, boolean isAwaited) {
+        long now = progress.getAsLong();
+        waited = isAwaited && now == seen ? waited + Math.min(micros - lookedAt, LONGEST_STEP) : 0;
+        seen = now;
+        lookedAt = micros;
+    }
+
+    boolean hangs() {
+        return waited > LIMIT;
+    }
+}
