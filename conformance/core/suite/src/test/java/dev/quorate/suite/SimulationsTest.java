@@ -87,13 +87,11 @@ class SimulationsTest {
             fast-paxos           | 4         | LOG    | 100000 | chaos clients=8 think=50 crash-every=200          | 3     | values learned in a fast ballot, values learned in a classic ballot, collisions recovered from, votes for another value
             gossip               | 5         | LOG    | 20000  | calm, lossy, partitions, crashes, chaos           | 1000  | copies brought up to date
             gossip-vector        | 5         | LOG    | 20000  | calm, lossy, partitions, crashes, chaos           | 1000  | copies brought up to date
-            gossip-vector        | 2,3,7     | LOG    | 20000  | chaos stragglers=0.3 clients=8 think=20 crash-every=100 | 100   | siblings met, siblings reconciled
             majority-register    | 5         | LOG    | 40000  | calm, lossy, partitions, crashes, chaos           | 20    | writes
             multi-paxos-complete          | 5         | LOG    | 60000  | calm, lossy, partitions, crashes, chaos           | 100   | requests answered
             multi-paxos-complete          | 5         | QUORUM | 60000  | calm, chaos                                       | 100   | rounds of reads confirmed
             multi-paxos-complete          | 1         | LOG    | 2000   | chaos                                             | 100   | requests answered
             multi-paxos-complete          | 2,3,4,7   | LOG    | 30000  | chaos                                             | 100   | requests answered
-            multi-paxos-complete          | 3         | LOG    | 500000 | chaos loss=0.5 clients=20 think=5 crash-every=300 lost-disks=0 | 4     | elections won with gaps to fill, leaders deposed, proposals overwritten, compactions, snapshots taken, snapshots taken by candidates
             multi-paxos            | 5         | LOG    | 30000  | calm, lossy, partitions, crashes, chaos           | 5     | elections won, requests answered
             multi-paxos            | 2,3,4     | LOG    | 30000  | chaos                                             | 5     | elections won, requests answered
             primary-backup       | 5         | LOG    | 40000  | calm, lossy, partitions, crashes, chaos           | 500   | requests answered
@@ -102,13 +100,11 @@ class SimulationsTest {
             raft-complete        | 5         | QUORUM | 60000  | calm, lossy, partitions, crashes, chaos           | 100   | requests answered
             raft-complete        | 1         | QUORUM | 2000   | chaos                                             | 50    | requests answered
             raft-complete        | 2,3,4,7   | QUORUM | 30000  | chaos                                             | 50    | requests answered
-            raft-complete        | 5         | QUORUM | 500000 | chaos loss=0.2 clients=20 think=5 crash-every=300 | 3     | elections won, leaders deposed, logs truncated, snapshots installed, ChangeMembership, TransferLeadership, AbortTransfer, CheckQuorum, LeaseExpires, ReadIndex, Compact
             zab-complete                  | 5         | LOG    | 60000  | calm, lossy, partitions, crashes, chaos           | 100   | requests answered
             zab-complete                  | 5         | QUORUM | 100000 | chaos                                             | 100   | reads confirmed
             zab-complete                  | 1         | LOG    | 2000   | chaos                                             | 100   | requests answered
             zab-complete                  | 2,3,4     | LOG    | 30000  | chaos                                             | 100   | requests answered
             zab-complete                  | 7         | LOG    | 60000  | chaos                                             | 100   | requests answered
-            zab-complete                  | 3         | LOG    | 300000 | chaos clients=20 think=5 crash-every=300 break-every=100 lost-disks=0 | 4     | leaders established, leaders that gave up, histories cut, histories compacted, snapshots got
             zab            | 5         | LOG    | 20000  | calm, lossy, partitions, crashes, chaos           | 100   | requests answered
             zab            | 2,3,4     | LOG    | 20000  | chaos                                             | 100   | requests answered
             """)
@@ -130,6 +126,20 @@ class SimulationsTest {
                 }
             }
         }
+    }
+
+    /** The same for events that need long runs. */
+    @Tag("full")
+    @ParameterizedTest(name = "{0}, {1} nodes, {4}")
+    @CsvSource(delimiter = '|', textBlock = """
+            gossip-vector | 2,3,7 | LOG | 20000 | chaos stragglers=0.3 clients=8 think=20 crash-every=100 | 100 | siblings met, siblings reconciled
+            multi-paxos-complete | 3 | LOG | 500000 | chaos loss=0.5 clients=20 think=5 crash-every=300 lost-disks=0 | 4 | elections won with gaps to fill, leaders deposed, proposals overwritten, compactions, snapshots taken, snapshots taken by candidates
+            raft-complete | 5 | QUORUM | 500000 | chaos loss=0.2 clients=20 think=5 crash-every=300 | 3 | elections won, leaders deposed, logs truncated, snapshots installed, ChangeMembership, TransferLeadership, AbortTransfer, CheckQuorum, LeaseExpires, ReadIndex, Compact
+            zab-complete | 3 | LOG | 300000 | chaos clients=20 think=5 crash-every=300 break-every=100 lost-disks=0 | 4 | leaders established, leaders that gave up, histories cut, histories compacted, snapshots got
+            """)
+    void propertiesHoldInRareEvents(
+            String spec, String nodes, ReadMode reads, long steps, String profiles, int least, String events) {
+        propertiesHold(spec, nodes, reads, steps, profiles, least, events);
     }
 
     /** These protocols promise less than linearizability, and the simulation shows it. */

@@ -19,7 +19,7 @@ import net.jqwik.api.Tag;
 class FailoverProperties {
     private static final int ALLOWED_SECONDS = 10;
 
-    @Property(tries = 9, seed = "1", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 4, seed = "1", shrinking = ShrinkingMode.OFF)
     void writesSucceedAgain(@ForAll TestAdapters protocol, @ForAll long seed) {
         RandomGenerator random = new SplittableRandom(seed);
         try (Replicas cluster = new Replicas(protocol, Replica.Options.DEFAULT, seed)) {

@@ -57,7 +57,7 @@ class MutationTest {
     }
 
     /** Nothing is explained here, so this also checks the mutants of the code. */
-    @Tag("long")
+    @Tag("full")
     @Tag("sized")
     @Test
     void survivorsAndOutdatedExplanationsAreReported() {

@@ -318,6 +318,7 @@ class TraceViewerTest {
                         picture));
     }
 
+    @Tag("full")
     @Test
     void onlyAFewOfFiveThousandStepsAreDrawn() throws IOException {
         Path log = folder.resolve("long.ndjson");

@@ -53,7 +53,7 @@ class FlowFigureTest {
         assertTrue(rows("raft/figure-8").contains("Step 16 stands above step 14 because neither affects the other."));
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void everyTraceFitsTheTerminalAndShowsEachStepThatReceivesAMessage() throws IOException {
         List<Path> files;

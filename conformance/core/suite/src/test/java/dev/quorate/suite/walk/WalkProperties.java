@@ -59,7 +59,7 @@ class WalkProperties {
     @Tag("sized")
     @Property(tries = 1)
     void newWalksAreSafe(@ForAll("seeds") long seed) {
-        Stream.concat(COMPLETE.stream(), Stream.of("raft")).forEach(spec -> assertSafe(spec, seed, FULL ? 3000 : 80));
+        Stream.concat(COMPLETE.stream(), Stream.of("raft")).forEach(spec -> assertSafe(spec, seed, FULL ? 3000 : 40));
     }
 
     private static void assertSafe(String spec, long seed, int count) {

@@ -66,7 +66,7 @@ class WalksTest {
     }
 
     /** Walks that only restart and time out would find nothing, and still pass. */
-    @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "raft, elections won",
