@@ -139,6 +139,13 @@ public final class Replica<S, E, M> implements Turns {
     private final StateLoader loader;
     private final SnapshotCleanup cleanup;
     private final HangDetector snapshotDisk;
+
+    /**
+     * Reads for others are watched apart. Suppose that they counted as progress of this replica's own snapshot. A follower
+     * without space fetches again and again, and would hide that its leader's writes hang.
+     */
+    private final HangDetector pieceReads;
+
     private final List<Service> services;
     private final Options options;
     private final ProtocolDriver<S, E, M> driver;
@@ -215,7 +222,8 @@ public final class Replica<S, E, M> implements Turns {
         loader = new StateLoader(
                 self, machine, snapshots, options.headStart(), new BackgroundTask<>(background, this::wake));
         cleanup = new SnapshotCleanup(self, snapshots, new BackgroundTask<>(background, this::wake));
-        snapshotDisk = new HangDetector(snapshots::progress);
+        snapshotDisk = new HangDetector(snapshots::streamed);
+        pieceReads = new HangDetector(snapshots::pieces);
         this.services =
                 Stream.concat(Stream.of(transfers, catchUps), services.stream()).toList();
         requests = new ClientRequests<>(self, adapter, driver, machine, compaction, options);
@@ -282,7 +290,8 @@ public final class Replica<S, E, M> implements Turns {
             mailbox.drain(inbox, options.turn() - inbox.size());
         }
         snapshotDisk.look(now, needsSnapshotDisk());
-        if (snapshotDisk.hangs()) {
+        pieceReads.look(now, transfers.isReading());
+        if (hangs()) {
             if (!silent) {
                 takeBack("the disk hangs on a snapshot");
             }
@@ -395,9 +404,11 @@ public final class Replica<S, E, M> implements Turns {
     // Snapshots.
 
     private boolean needsSnapshotDisk() {
-        return compaction.isOverdue()
-                || transfers.waitsForDisk()
-                || driver.status().snapshotIndex() > machine.applied();
+        return compaction.isOverdue() || transfers.isSaving() || driver.status().snapshotIndex() > machine.applied();
+    }
+
+    private boolean hangs() {
+        return snapshotDisk.hangs() || pieceReads.hangs();
     }
 
     private void help() {
@@ -466,7 +477,7 @@ public final class Replica<S, E, M> implements Turns {
 
     private void fallSilent() {
         silent = true;
-        hasHung = snapshotDisk.hangs();
+        hasHung = hangs();
         silentAt = driver.alarms().now();
     }
 

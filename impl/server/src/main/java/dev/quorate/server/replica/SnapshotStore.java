@@ -123,9 +123,14 @@ public final class SnapshotStore {
         }
     }
 
-    /** A number that grows while snapshots are written, read or sent. */
-    long progress() {
-        return folder.streamed().sum() + pieces.sum();
+    /** A number that grows while snapshots are written or loaded. */
+    long streamed() {
+        return folder.streamed().sum();
+    }
+
+    /** A number that grows while snapshots are read for other replicas. */
+    long pieces() {
+        return pieces.sum();
     }
 
     /** Writes at full speed, or at the usual pace again. */

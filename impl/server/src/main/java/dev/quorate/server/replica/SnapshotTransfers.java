@@ -318,9 +318,14 @@ final class SnapshotTransfers implements Service {
         return has;
     }
 
-    /** Whether pieces are being saved or read. */
-    boolean waitsForDisk() {
-        return !saving.isIdle() || !reading.isIdle();
+    /** Whether pieces from another replica are being written. */
+    boolean isSaving() {
+        return !saving.isIdle();
+    }
+
+    /** Whether pieces for another replica are being read. */
+    boolean isReading() {
+        return !reading.isIdle();
     }
 
     /** Whether the disk has refused a snapshot since the last call. */
