@@ -96,7 +96,7 @@ public final class ServerParts {
                     config.id(), () -> membership.roster().present().keySet(), machine, peers);
             addresses = new ClientAddresses(
                     config.id(), () -> membership.roster().present().keySet(), peers);
-            participant = new Participant(membership, mailbox, silent(), this::begin);
+            participant = new Participant(membership, mailbox, silent(), this::begin, host.millis());
         } catch (DiskException | DiskFullException e) {
             storage.close();
             throw new UsageException(e.getMessage(), e);
@@ -104,7 +104,7 @@ public final class ServerParts {
         members = new MemberRequests(membership, participant, membership::connected);
         BackupRequests backups =
                 new BackupRequests(config.cluster(), service(), host.millis().getAsLong());
-        operators = new OperatorRequests(members, backups, this::standing);
+        operators = new OperatorRequests(members, backups, this::standing, participant::isStuck);
     }
 
     Response.ServerStatus standing() {
