@@ -14,11 +14,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LauncherBuildTest {
     private static final String CLONE = """
             set -euo pipefail
+            shopt -s nullglob
             home=$PWD
-            mkdir -p impl/m/src/main conformance/core specs/abstract
+            mkdir -p impl/m/src/main/java conformance/core specs/abstract
             echo '<version>1</version>' > pom.xml
             touch quorate {impl,impl/m,conformance,conformance/core}/pom.xml specs/abstract/TraceLog.tla
-            code=impl/m/src/main/Code target=impl/m/target
+            code=impl/m/src/main/java/Code target=impl/m/target
             echo first > $code && echo older > backup && touch -t 200001010000 backup
             source "$1"
             # The clock of a file system may tick only every few milliseconds.
@@ -26,31 +27,35 @@ class LauncherBuildTest {
             mvn() {
                 tick
                 mkdir -p $target/classes
-                [[ $(find $target/classes -type f -newer $code) ]] || cp $code $target/classes
+                [[ $(find $target/classes -type f -newer $code) ]] || cp $code $target/classes/Code.class
                 tick && eval "$meanwhile" && tick
-                cp $target/classes/Code $target/quorate-m-1.jar
+                cp $target/classes/Code.class $target/quorate-m-1.jar
                 printf %s "$home/$target/quorate-m-1.jar" > $target/classpath
                 echo -n 'built, ' >> log
             }
-            meanwhile=$2 && tick && build impl/m 2> /dev/null
+            meanwhile=$2 && tick && $4 impl/m 2> /dev/null
             meanwhile=: && eval "$3" && tick && build impl/m 2> /dev/null
             cat log $target/quorate-m-1.jar
             """;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            :                  | :                                 | built, first
-            :                  | echo newer > $code                | built, built, newer
-            echo newer > $code | :                                 | built, built, newer
-            :                  | mv backup $code                   | built, built, older
-            :                  | cp -p backup $code                | built, built, older
-            :                  | touch specs/abstract/TraceLog.tla | built, built, first
+            build | :                  | :                                 | built, first
+            build | :                  | echo newer > $code                | built, built, newer
+            build | echo newer > $code | :                                 | built, built, newer
+            build | :                  | mv backup $code                   | built, built, older
+            build | :                  | cp -p backup $code                | built, built, older
+            build | :                  | touch specs/abstract/TraceLog.tla | built, built, first
+            mvn   | :                  | :                                 | built, first
+            mvn   | echo newer > $code | :                                 | built, built, newer
             """)
-    void theJarHasThePresentSource(String duringBuild, String afterBuild, String expected, @TempDir Path home)
+    void theJarHasThePresentSource(
+            String firstBuild, String duringBuild, String afterBuild, String expected, @TempDir Path home)
             throws IOException {
         Path script =
                 Repository.ROOT.resolve("conformance/core/launcher/modules").toAbsolutePath();
-        Process bash = new ProcessBuilder("bash", "-c", CLONE, "bash", script.toString(), duringBuild, afterBuild)
+        Process bash = new ProcessBuilder(
+                        "bash", "-c", CLONE, "bash", script.toString(), duringBuild, afterBuild, firstBuild)
                 .directory(home.toFile())
                 .redirectErrorStream(true)
                 .start();
