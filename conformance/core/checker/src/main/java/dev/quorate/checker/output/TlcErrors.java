@@ -51,7 +51,10 @@ final class TlcErrors {
     private static final Pattern EVALUATION = Pattern.compile("Attempted to|In evaluation|Overflow|StackOverflowError");
     private static final String ASSERT = "The first argument of Assert evaluated to FALSE";
 
-    /** After these words, TLC quotes the values of the spec. They may contain any text, so they decide nothing. */
+    /** The values of a spec may contain any text, so they must decide nothing. */
+    private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
+
+    /** After these words, TLC may print values without quotes. */
     private static final Pattern BEFORE_VALUES =
             Pattern.compile("Attempted to (?!apply the operator overridden)|In evaluation|" + ASSERT);
 
@@ -95,8 +98,9 @@ final class TlcErrors {
      */
     Verdict verdict(int exitStatus, boolean hasStarted) {
         Printed first = first();
-        Matcher values = BEFORE_VALUES.matcher(first.text);
-        String cause = values.find() ? first.text.substring(0, values.end()) : first.text;
+        String text = STRING.matcher(first.text).replaceAll("");
+        Matcher values = BEFORE_VALUES.matcher(text);
+        String cause = values.find() ? text.substring(0, values.end()) : text;
         if (TlcMessages.isViolation(first.code)) {
             return Verdict.VIOLATED;
         } else if (exitStatus == 150

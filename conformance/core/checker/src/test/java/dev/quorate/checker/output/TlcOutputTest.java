@@ -33,6 +33,7 @@ class TlcOutputTest {
             UNDECIDED | 75  | 1000 | The exception was a java.io.IOException: No space left on device
             UNDECIDED | 75  | 2154 | Attempted to apply the operator overridden by the Java method F: Java heap space
             ERROR     | 75  | 1000 | Attempted to apply the record r to nonexistent record field No space left.
+            ERROR     | 75  | 2169 | The first argument of < should be an integer, but instead it is: "No space left"
             ERROR     | 75  | 1000 | Attempted to compare 1 with "The first argument of Assert evaluated to FALSE"
             VIOLATED  | 76  | 2111 | The first argument of Assert evaluated to FALSE; it was: "only with --workers 1"
             """)
