@@ -213,7 +213,7 @@ class JudgeTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void aCommonFailureDoesNotHideARareOne() {
         Adapter.Factory both = host -> new TrustingLeader(host) {
             @Override

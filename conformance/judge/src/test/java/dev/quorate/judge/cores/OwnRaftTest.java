@@ -14,7 +14,7 @@ class OwnRaftTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("long")
+    @Tag("full")
     void keepsTheRulesInMoreRuns(OwnCore core) {
         core.judge().seed(2).steps(200_000).keepsTheRules();
     }

@@ -112,6 +112,7 @@ class ExerciseTest {
         assertTrue(Files.readString(page).contains("Breaks OwnTerm"));
     }
 
+    @Tag("full")
     @Test
     void aHarmlessDoubtMakesTheSearchLongerAndDoesNotFail() throws IOException {
         Variant variant = Variant.of("counts a ghost", "votesGranted.add(id);", "$0 votesGranted.add(\"ghost\");")

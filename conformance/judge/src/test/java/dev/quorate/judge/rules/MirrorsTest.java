@@ -29,7 +29,7 @@ class MirrorsTest {
     @TempDir
     private Path folder;
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void theRulesAgreeWithTheirSpec() {
         new Walks<>(mirror).walk(1);

@@ -59,7 +59,7 @@ class TranslatorTest {
         assertTrue(Collections.frequency(agreed, Value.of(false)) > all / 10, "too few are false");
     }
 
-    @Tag("long")
+    @Tag("full")
     @Test
     void eachPlantedBugIsFound() {
         Sample.with(folder, 0, 3 * EXPRESSIONS, 1, (spec, texts) -> {

@@ -128,6 +128,7 @@ class ThreadsTest {
         }
     }
 
+    @Tag("full")
     @Test
     void twoCallsThatDisableEachOtherAreMadeAtOnce() {
         Spec door = spec(folder, DOOR).underThreads();
