@@ -10,12 +10,16 @@ final class HangDetector {
     /** Of a longer time between two looks, only this much counts. The whole process may have been paused. */
     private static final long LONGEST_STEP = 1_000_000;
 
+    /** After the last byte, a loaded state is checked, at least this fast. That is no hang. */
+    private static final long BYTES_PER_MICRO = 200;
+
     private final LongSupplier progress;
+    private long beforeWaiting;
     private long seen;
     private long lookedAt;
     private long waited;
 
-    /** @param progress a number that changes while the work goes on */
+    /** @param progress a number that grows while the work goes on, such as its bytes */
     HangDetector(LongSupplier progress) {
         this.progress = progress;
     }
@@ -24,11 +28,12 @@ final class HangDetector {
     void look(long micros, boolean isAwaited) {
         long now = progress.getAsLong();
         waited = isAwaited && now == seen ? waited + Math.min(micros - lookedAt, LONGEST_STEP) : 0;
+        beforeWaiting = isAwaited ? beforeWaiting : now;
         seen = now;
         lookedAt = micros;
     }
 
     boolean hangs() {
-        return waited > LIMIT;
+        return waited > LIMIT + (seen - beforeWaiting) / BYTES_PER_MICRO;
     }
 }

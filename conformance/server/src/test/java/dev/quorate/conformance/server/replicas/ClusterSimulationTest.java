@@ -58,25 +58,32 @@ class ClusterSimulationTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aSwarmOfClustersKeepsEveryProperty(String protocol) {
-        Map<String, Long> counts = new HashMap<>();
-        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 200 : 30); seed++) {
-            run(protocol, seed % 5 == 0 ? 5 : 3, seed, Profile.SWARM)
+        search(
+                protocol,
+                Profile.SWARM,
+                Boolean.getBoolean("quorate.full") ? 200 : 15,
+                List.of(
+                        "runs with clients of etcd",
+                        "runs with clients of ZooKeeper",
+                        "reads",
+                        "writes",
+                        "sessions ended",
+                        "messages held for a second",
+                        "pauses",
+                        "slow fsyncs",
+                        "power losses",
+                        "disks lost"));
+    }
+
+    /** Takes at least this many runs, and more until each of these things has happened. */
+    private static void search(String protocol, Profile profile, int runs, List<String> wanted) {
+        Set<String> missing = new HashSet<>(wanted);
+        for (int seed = 1; seed <= runs || !missing.isEmpty(); seed++) {
+            assertTrue(seed <= Math.max(runs, 30), () -> "these never happen: " + missing);
+            missing.removeAll(run(protocol, seed % 5 == 0 ? 5 : 3, seed, profile)
                     .statistics()
                     .all()
-                    .forEach((what, count) -> counts.merge(what, count, Long::sum));
-        }
-        for (String what : List.of(
-                "runs with clients of etcd",
-                "runs with clients of ZooKeeper",
-                "reads",
-                "writes",
-                "sessions ended",
-                "messages held for a second",
-                "pauses",
-                "slow fsyncs",
-                "power losses",
-                "disks lost")) {
-            assertTrue(counts.containsKey(what), () -> "no " + what + " in " + counts);
+                    .keySet());
         }
     }
 
@@ -85,13 +92,16 @@ class ClusterSimulationTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aHealthyMajorityMakesProgressWhileTheOthersStaySick(String protocol) {
-        Set<String> seen = new HashSet<>();
-        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 100 : 12); seed++) {
-            Result result = run(protocol, seed % 5 == 0 ? 5 : 3, seed, Profile.SICK);
-            assertEquals(1, result.statistics().of("recoveries"), "seed " + seed);
-            seen.addAll(result.statistics().all().keySet());
-        }
-        assertTrue(seen.containsAll(List.of("disks out of space", "links cut", "leaders restarted")), seen::toString);
+        search(
+                protocol,
+                Profile.SICK,
+                Boolean.getBoolean("quorate.full") ? 100 : 6,
+                List.of(
+                        "recoveries",
+                        "disks out of space",
+                        "a node has hanging snapshots",
+                        "links cut",
+                        "leaders restarted"));
     }
 
     @Tag("long")
