@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A check of stale classes would be a wrong "ok". Like Maven, the stand-in keeps a class that is newer than its source. */
+/** A check of stale classes would be a wrong "ok". Like Maven, the stand-in keeps a newer class, and an equal jar. */
 class LauncherBuildTest {
     private static final String CLONE = """
             set -euo pipefail
@@ -29,12 +29,13 @@ class LauncherBuildTest {
                 mkdir -p $target/classes
                 [[ $(find $target/classes -type f -newer $code) ]] || cp $code $target/classes/Code.class
                 tick && eval "$meanwhile" && tick
-                cp $target/classes/Code.class $target/quorate-m-1.jar
+                cmp -s $target/classes/Code.class $target/quorate-m-1.jar || cp $target/classes/Code.class $target/quorate-m-1.jar
                 printf %s "$home/$target/quorate-m-1.jar" > $target/classpath
                 echo -n 'built, ' >> log
             }
             meanwhile=$2 && tick && $4 impl/m 2> /dev/null
             meanwhile=: && eval "$3" && tick && build impl/m 2> /dev/null
+            tick && build impl/m 2> /dev/null
             cat log $target/quorate-m-1.jar
             """;
 
@@ -46,8 +47,10 @@ class LauncherBuildTest {
             build | :                  | mv backup $code                   | built, built, older
             build | :                  | cp -p backup $code                | built, built, older
             build | :                  | touch specs/abstract/TraceLog.tla | built, built, first
+            build | :                  | touch $code                       | built, built, first
             mvn   | :                  | :                                 | built, first
             mvn   | echo newer > $code | :                                 | built, built, newer
+            mvn   | echo newer > $code | cp $code $target/classes/*.class  | built, built, newer
             """)
     void theJarHasThePresentSource(
             String firstBuild, String duringBuild, String afterBuild, String expected, @TempDir Path home)
