@@ -126,6 +126,9 @@ class LauncherTest {
             check etcd                              | core-suite
             judge -- python3 raft.py --replicas     | core-suite judge
             verify raft                             | core-suite prover
+            verify --fresh raft                     | core-suite prover
+            show --steps raft/figure-8              | core-suite
+            show                                    | core-suite server
             verify --fresh --output "a b" --size=x  | core-suite prover server
             verify --library= --library ""          | core-suite prover server
             verify @arguments                       | core-suite prover server
