@@ -20,6 +20,8 @@ import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.Reply;
 import dev.quorate.server.replica.Turns;
+import dev.quorate.server.wire.Decoder;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +96,7 @@ class MemberRequestsTest {
     @Test
     void aHandoverGoesOnAfterAServerThatCannotLead() {
         MemberRequests requests = firstOfThree();
+        Stream.of(TWO, THREE).forEach(id -> takesPart(id, requests.membership()));
         Mailbox<Input> mailbox = requests.replica().mailbox();
         List<Input> asked = new ArrayList<>();
         mailbox.onWake(() -> {
@@ -103,6 +107,30 @@ class MemberRequestsTest {
         new Handover(requests.replica(), requests).toOneOf(List.of(TWO, THREE));
 
         assertEquals(2, asked.size());
+    }
+
+    @Test
+    void noHandoverBeginsToAServerThatDoesNotTakePart() {
+        List<Response> responses = new ArrayList<>();
+        firstOfThree().transfer(TWO, responses::add);
+        assertRefused(Cause.NOT_NOW, "server 2 cannot take over now", responses.get(0));
+    }
+
+    /** Lets a peer send the notice that says so. */
+    private static void takesPart(NodeId peer, Membership membership) {
+        ServerConnections link = new NoConnections() {
+            @Override
+            public void send(NodeId to, byte[] payload) {
+                // The first byte names the service.
+                membership.receive(peer, new Decoder(ByteBuffer.wrap(payload).position(1)));
+            }
+        };
+        Roster roster = membership.roster();
+        Membership other =
+                new Membership(peer, roster, Optional.of(roster), link, saved -> {}, new Mailbox<>(1, Input::bytes));
+        other.connected(SELF);
+        other.turn(0);
+        membership.turn(0);
     }
 
     private static void assertRefused(Cause cause, String why, Response response) {
@@ -134,7 +162,7 @@ class MemberRequestsTest {
         }
     }
 
-    private static final class NoConnections implements ServerConnections {
+    private static class NoConnections implements ServerConnections {
         @Override
         public void send(NodeId to, byte[] payload) {}
 
