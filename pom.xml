@@ -488,7 +488,7 @@
             <threads>2</threads>
             <!-- Each endless loop costs this many milliseconds, and a new JVM. -->
             <timeoutConstant>2000</timeoutConstant>
-            <jvmArgs>-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xmx1g,-Djqwik.shrinking.default=OFF,-Dquorate.full=true</jvmArgs>
+            <jvmArgs>-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xmx1g,-Djqwik.shrinking.default=OFF,-Djqwik.database=,-Dquorate.full=true</jvmArgs>
             <timestampedReports>false</timestampedReports>
             <outputFormats>HTML,XML</outputFormats>
           </configuration>
