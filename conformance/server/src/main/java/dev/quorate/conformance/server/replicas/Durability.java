@@ -6,7 +6,10 @@ import dev.quorate.core.NodeId;
 import dev.quorate.harness.simulation.Violation;
 import dev.quorate.server.Tracing;
 import dev.quorate.server.replica.ProtocolAdapter;
+import dev.quorate.server.replica.Service;
 import dev.quorate.server.replica.Tracer;
+import dev.quorate.server.wire.Decoder;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -14,11 +17,22 @@ import java.util.TreeMap;
 
 /**
  * Checks that one server's disk has what the spec's Restart keeps. It fails at the restart that loses a vote, long before
- * a second vote could elect two leaders.
+ * a second vote could elect two leaders. It also fails at a message that leaves before its step is on disk, although no
+ * crash may follow.
  */
 final class Durability implements Tracing {
     /** The last state of the core with each number of records on disk, since the last sync. */
     private final NavigableMap<Long, Object> states = new TreeMap<>();
+
+    /** Whether a message of the core waits for records that are not synced. */
+    private boolean awaitsSync;
+
+    /** Looks at a message that the server gives to the network. */
+    void sends(NodeId node, byte[] payload) {
+        if (awaitsSync && Service.Kind.read(new Decoder(ByteBuffer.wrap(payload))) == Service.Kind.PROTOCOL) {
+            throw new Violation("Durability", "a message leaves before its step is on disk", "at " + node);
+        }
+    }
 
     @Override
     public <S, E, M> Tracer<S, E, M> tracer(NodeId node, ProtocolAdapter<S, E, M> adapter) {
@@ -60,17 +74,20 @@ final class Durability implements Tracing {
             @Override
             public Map<NodeId, Long> stepped(E event, S before, S after, Set<M> sent, long position) {
                 states.put(position, after);
+                awaitsSync |= !sent.isEmpty() && position > synced.getKey();
                 return Map.of();
             }
 
             @Override
             public void kept() {
+                awaitsSync = false;
                 synced = states.lastEntry();
                 states.headMap(synced.getKey()).clear();
             }
 
             @Override
             public void takeBack() {
+                awaitsSync = false;
                 states.clear();
                 states.put(synced.getKey(), synced.getValue());
             }

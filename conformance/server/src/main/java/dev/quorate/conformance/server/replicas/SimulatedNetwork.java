@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -157,13 +158,16 @@ final class SimulatedNetwork {
         private final int self;
         private final SimulatedProcess process;
         private final Transport.Handler handler;
+        private final Consumer<byte[]> tap;
         private final boolean[] isPeer = new boolean[nodes.size()];
         private final List<Runnable> unsent = new ArrayList<>();
 
-        private Endpoint(int self, int listed, SimulatedProcess process, Transport.Handler handler) {
+        private Endpoint(
+                int self, int listed, SimulatedProcess process, Transport.Handler handler, Consumer<byte[]> tap) {
             this.self = self;
             this.process = process;
             this.handler = handler;
+            this.tap = tap;
             Arrays.fill(isPeer, 0, listed, true);
             isPeer[self] = false;
         }
@@ -195,6 +199,7 @@ final class SimulatedNetwork {
 
         @Override
         public boolean send(NodeId peer, byte[] payload) {
+            tap.accept(payload);
             Link link = links[self][nodes.indexOf(peer)];
             long[] knowledge = heard[self].clone();
             knowledge[self] = environment.now();
@@ -223,9 +228,13 @@ final class SimulatedNetwork {
         }
     }
 
-    /** Opens the sockets of a process that has just started. At first, it only knows the first {@code listed} servers. */
-    Endpoint open(int node, int listed, SimulatedProcess process, Transport.Handler handler) {
-        Endpoint endpoint = new Endpoint(node, listed, process, handler);
+    /**
+     * Opens the sockets of a process that has just started. At first, it only knows the first {@code listed} servers.
+     *
+     * @param tap sees each message that the process sends
+     */
+    Endpoint open(int node, int listed, SimulatedProcess process, Transport.Handler handler, Consumer<byte[]> tap) {
+        Endpoint endpoint = new Endpoint(node, listed, process, handler, tap);
         endpoints[node] = endpoint;
         process.soon(endpoint::dial);
         return endpoint;

@@ -120,7 +120,7 @@ final class SimulatedServer {
                             millis,
                             records -> {},
                             () -> new Response.Load(0, 0, 0)));
-            sockets = network.open(number, listed, process, parts.handler());
+            sockets = network.open(number, listed, process, parts.handler(), message -> durability.sends(id, message));
             parts.sendBy(sockets);
             if (foundsByItself && !hasBegun) {
                 parts.found();
