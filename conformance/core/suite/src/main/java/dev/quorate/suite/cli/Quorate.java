@@ -60,8 +60,7 @@ public final class Quorate {
             System.err.println("`quorate %s` is now `quorate %s`".formatted(arguments[0], RENAMED.get(arguments[0])));
             return Status.BAD_INPUT.exitStatus();
         }
-        boolean wantsHelp = arguments.length == 0 || List.of(arguments).equals(List.of("help"));
-        return commandLine(List.of(arguments)).execute(wantsHelp ? new String[] {"--help"} : arguments);
+        return commandLine(List.of(arguments)).execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
     }
 
     /**
