@@ -109,7 +109,7 @@ public final class ServerParts {
 
     Response.ServerStatus standing() {
         return new Response.ServerStatus(
-                participant.status(),
+                participant.isStuck() ? participant.status().stuck() : participant.status(),
                 membership.connected(),
                 version(),
                 membership.trouble(),

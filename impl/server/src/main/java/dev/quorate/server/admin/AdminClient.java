@@ -173,10 +173,13 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
                             Addresses.parse(other.leader().get().address());
                     next.remove(leader);
                     next.addFirst(leader);
+                    // The leader's own answer says more.
+                    why = why.isEmpty() ? "another server leads" : why;
+                } else {
+                    why = response instanceof Response.Refused refused
+                            ? refused.why()
+                            : "it knows no leader; a majority of the servers must run";
                 }
-                why = response instanceof Response.Refused refused
-                        ? refused.why()
-                        : "it knows no leader; a majority of the servers must run";
             } catch (CompletionException e) {
                 why = e.getCause().getMessage();
             }
