@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class Replica<S, E, M> implements Turns {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
-    /** How often a replica with a full disk looks for space, in microseconds. Others can elect a leader in that time. */
+    /** How often a silent replica tries its disk again, in microseconds. Others can elect a leader in that time. */
     private static final long SILENT_MICROS = 2_000_000;
 
     /** Sends messages to other replicas. */
@@ -483,6 +483,7 @@ public final class Replica<S, E, M> implements Turns {
 
     private void lookForSpace(long now) {
         silentAt = now;
+        hasHung = false;
         if (disk.reserveSpace()) {
             silent = false;
             driver.start();

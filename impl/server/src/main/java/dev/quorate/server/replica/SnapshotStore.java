@@ -204,7 +204,7 @@ public final class SnapshotStore {
     public record Piece(long size, ByteBuffer bytes) {}
 
     /** Reads a part of a snapshot's file, which is shorter at its end. Returns empty if the snapshot is not here. */
-    public synchronized Optional<Piece> piece(SnapshotReference snapshot, long offset, int length) {
+    public Optional<Piece> piece(SnapshotReference snapshot, long offset, int length) {
         pieces.increment();
         if (!has(List.of(snapshot.command()))) {
             return Optional.empty();
@@ -216,6 +216,10 @@ public final class SnapshotStore {
             }
             return Optional.of(new Piece(file.size(), bytes.flip()));
         } catch (IOException e) {
+            // It may have been deleted just now. Waiting for a long deletion would look like a disk that hangs.
+            if (!has(List.of(snapshot.command()))) {
+                return Optional.empty();
+            }
             throw new UncheckedIOException(e);
         }
     }
