@@ -14,6 +14,7 @@ import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Profile.Setting;
 import dev.quorate.harness.validation.Validation;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,15 +77,16 @@ class ClusterSimulationTest {
     }
 
     /** Takes at least this many runs, and more until each of these things has happened. */
-    private static void search(String protocol, Profile profile, int runs, List<String> wanted) {
+    private static List<Result> search(String protocol, Profile profile, int runs, List<String> wanted) {
         Set<String> missing = new HashSet<>(wanted);
+        List<Result> results = new ArrayList<>();
         for (int seed = 1; seed <= runs || !missing.isEmpty(); seed++) {
             assertTrue(seed <= Math.max(runs, 30), () -> "these never happen: " + missing);
-            missing.removeAll(run(protocol, seed % 5 == 0 ? 5 : 3, seed, profile)
-                    .statistics()
-                    .all()
-                    .keySet());
+            Result result = run(protocol, seed % 5 == 0 ? 5 : 3, seed, profile);
+            missing.removeAll(result.statistics().all().keySet());
+            results.add(result);
         }
+        return results;
     }
 
     @Tag("long")
@@ -92,16 +94,12 @@ class ClusterSimulationTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aHealthyMajorityMakesProgressWhileTheOthersStaySick(String protocol) {
-        search(
+        List<Result> results = search(
                 protocol,
                 Profile.SICK,
                 Boolean.getBoolean("quorate.full") ? 100 : 6,
-                List.of(
-                        "recoveries",
-                        "disks out of space",
-                        "a node has hanging snapshots",
-                        "links cut",
-                        "leaders restarted"));
+                List.of("disks out of space", "snapshots that hung", "links cut", "leaders restarted"));
+        results.forEach(result -> assertEquals(1, result.statistics().of("recoveries")));
     }
 
     @Tag("long")
