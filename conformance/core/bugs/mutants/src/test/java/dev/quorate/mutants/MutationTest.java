@@ -58,10 +58,9 @@ class MutationTest {
 
     /** Nothing is explained here, so this also checks the mutants of the code. */
     @Tag("full")
-    @Tag("sized")
     @Test
     void survivorsAndOutdatedExplanationsAreReported() {
-        String spec = Boolean.getBoolean("quorate.full") ? "raft" : "basic-paxos";
+        String spec = "raft";
         Explanations explanations =
                 new Explanations(Map.of(spec, Map.of("code", Map.of("Raft.removed: a change", "Equivalent."))));
         Mutation mutation =
