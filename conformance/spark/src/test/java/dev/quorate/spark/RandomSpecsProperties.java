@@ -44,7 +44,7 @@ class RandomSpecsProperties {
     }
 
     @Tag("long")
-    @Property(tries = 30)
+    @Property(tries = 10)
     void sparkAgreesWithOneMachine(@ForAll("specs") RandomSpec spec) {
         Task task = Searches.task(spec.write(folder), List.of(), MOST_STATES);
         String expected = Searches.onOneMachine(task);

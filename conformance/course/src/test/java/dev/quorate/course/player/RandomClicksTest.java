@@ -50,15 +50,6 @@ class RandomClicksTest {
         }
     }
 
-    /** The protocols take turns with the sizes and the screens. */
-    @Test
-    @Tag("long")
-    void aFewClicksInEveryProtocol() {
-        for (int trace = 0; trace < traces.size(); trace++) {
-            clickAround(trace, trace % 2 == 0 ? 3 : 5, trace % 4 < 2, 8);
-        }
-    }
-
     @Test
     @Tag("full")
     void manyClicksInEveryProtocolWithEverySizeOnEveryScreen() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Follows the first steps on the toolkit's page word for word. They begin in an empty folder, with a local Maven
  * repository that has nothing of Quorate but what the page installs.
  */
-@Tag("long")
+@Tag("full")
 class FirstProjectTest {
     /** Libraries that the build has fetched already are not fetched again. */
     private static final String PREPARE = """

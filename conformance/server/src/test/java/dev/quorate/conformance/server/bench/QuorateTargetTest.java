@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag("full")
 class QuorateTargetTest {
     /** As jraft's client does. A write at a follower needs nine messages, not four. */
     @Test

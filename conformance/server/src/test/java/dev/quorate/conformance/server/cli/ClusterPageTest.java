@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 
 /** Watches a live cluster in a browser, while its leader is killed. */
-@Tag("long")
+@Tag("full")
 class ClusterPageTest {
     private static final int SERVERS = 3;
 

@@ -36,7 +36,7 @@ class LargeStateTest {
     @TempDir
     private Path folder;
 
-    @Tag("long")
+    @Tag("full")
     @Test
     @Timeout(600)
     void aClusterNeedsTwiceTheMemoryOfItsState() throws Exception {

@@ -122,6 +122,7 @@ class TortureTest {
         assertTrue(enough.test(result.counts()), story);
     }
 
+    @Tag("full")
     @Test
     void aLogThatIsNotSavedIsFound() throws IOException {
         assertFound("unsaved-log");

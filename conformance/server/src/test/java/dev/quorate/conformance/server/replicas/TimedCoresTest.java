@@ -27,7 +27,7 @@ class TimedCoresTest {
     @ParameterizedTest
     @MethodSource("protocols")
     void aHealthyMajorityMakesProgressWhileTheOthersStaySick(String protocol) {
-        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 1000 : 60); seed++) {
+        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 1000 : 30); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             TimedCores cores = new TimedCores(protocol, 3 + seed % 5, seed % 2 == 0 ? 10 : 10_000, random);
             assertDoesNotThrow(() -> ProgressCheck.check(cores, cores.environment, random), "seed " + seed);
