@@ -94,6 +94,7 @@ public final class ClientRequests<S, E> {
             ignored = driver.status().lastIndex() == last;
             if (!ignored) {
                 servesClient |= !commands.hurries();
+                compaction.admitted(commands.next());
                 commands.logged();
             }
             // A large command must wait for this turn's commands anyway. Small ones can use the slots that it cannot.
@@ -115,7 +116,7 @@ public final class ClientRequests<S, E> {
                 && leads()
                 && driver.status().term() == reign
                 && adapter.log().hasRoom(driver.state(), commands.next())
-                && !compaction.isOverdue();
+                && compaction.admits();
     }
 
     void transfer(Input.Transfer transfer) {

@@ -1,5 +1,6 @@
 package dev.quorate.server.replica;
 
+import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFullException;
@@ -22,6 +23,9 @@ final class Compaction {
      */
     private static final int STATE_TO_LOG = 4;
 
+    /** The second half of that growth must keep pace with the snapshot: one byte for so many. */
+    private static final int SNAPSHOT_TO_LOG = 2 * STATE_TO_LOG;
+
     private final NodeId node;
     private final AppliedState<?, ?> machine;
     private final SnapshotStore snapshots;
@@ -34,6 +38,9 @@ final class Compaction {
 
     /** The weight of the applied entries that this replica's own snapshots have replaced. */
     private long replaced;
+
+    /** The count of streamed bytes that commands have used up; see {@link #admits}. */
+    private long spent;
 
     /** A snapshot on disk that covers the log up to an index. */
     record Written(long index, SnapshotReference reference) {}
@@ -84,13 +91,14 @@ final class Compaction {
      */
     void mark(boolean wanted) {
         long limit = limit();
-        // When the log reaches the limit, clients must wait for the snapshot.
+        // Soon, clients must keep pace with the snapshot.
         snapshots.hurry(!writing.isIdle() && machine.sinceMark() >= limit / 2);
         if (writing.isIdle() && written.isEmpty() && machine.sinceMark() >= (wanted ? limit + limit / 2 : limit)) {
             AppliedState.Mark<?> mark = machine.mark();
             SnapshotReference reference = mark.reference();
             last = Optional.of(reference);
             chooseTimeout();
+            spent = snapshots.streamed();
             writing.start(() -> {
                 mark.save(snapshots);
                 LOG.info("{}: wrote the snapshot {}", node, reference.applied());
@@ -103,9 +111,24 @@ final class Compaction {
         return Math.max(timeout, machine.stateWeight() / STATE_TO_LOG);
     }
 
-    /** Whether the log has grown too much while a snapshot is written. New commands must wait for the snapshot. */
+    /** Whether the log has grown so much while a snapshot is written that new commands depend on its progress. */
     boolean isOverdue() {
-        return !writing.isIdle() && machine.sinceMark() >= limit();
+        return !writing.isIdle() && machine.sinceMark() >= limit() - machine.stateWeight() / SNAPSHOT_TO_LOG;
+    }
+
+    /**
+     * Whether a command may enter the log. Suppose that the log could grow freely up to its limit, and then not at all. A
+     * leader with a slow disk would stop the cluster until its snapshot is complete.
+     */
+    boolean admits() {
+        return !isOverdue() || spent < snapshots.streamed();
+    }
+
+    void admitted(Command command) {
+        if (isOverdue()) {
+            spent += (long) SNAPSHOT_TO_LOG
+                    * (AppliedState.CHARACTERS + command.name().length());
+        }
     }
 
     /** Whether the state of the last snapshot is still being written, and so needs memory. */

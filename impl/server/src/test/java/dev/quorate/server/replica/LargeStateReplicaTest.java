@@ -8,8 +8,10 @@ import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.wire.Encoder;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +98,35 @@ class LargeStateReplicaTest {
             cluster.continueTasks();
             cluster.apply(cluster.put("k", "v"));
             assertFalse(leader.hurries);
+        }
+    }
+
+    /** Once, a leader whose disk wrote 5 MB a second took no command for 14 s, until its snapshot was complete. */
+    @Test
+    void writesKeepPaceWithASlowSnapshot() {
+        int keys = 4_000;
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, OPTIONS, 1)) {
+            for (int i = 0; i < keys; i++) {
+                cluster.apply(cluster.put("k" + i, VALUE));
+            }
+            Replicas.Running leader = cluster.leader();
+            IntSupplier burst = () -> {
+                int writes = 0;
+                while (writes < keys && cluster.ask(leader, cluster.put("k", VALUE), Replicas.SECOND / 10)) {
+                    writes++;
+                }
+                return writes;
+            };
+            List<Runnable> tasks = new ArrayList<>();
+            leader.background = tasks::add;
+            assertTrue(burst.getAsInt() < keys, "the log grows without a limit");
+            List<Integer> bursts = new ArrayList<>();
+            leader.beforePiece = () -> bursts.add(burst.getAsInt());
+
+            List.copyOf(tasks).forEach(Runnable::run);
+
+            assertTrue(bursts.stream().filter(writes -> writes > 0).count() > bursts.size() / 2, bursts::toString);
+            assertTrue(bursts.stream().mapToInt(writes -> writes).sum() <= keys / 8, bursts::toString);
         }
     }
 

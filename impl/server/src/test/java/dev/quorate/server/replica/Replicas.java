@@ -36,6 +36,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -97,6 +98,11 @@ final class Replicas implements AutoCloseable {
         /** Whether it writes snapshots at full speed. */
         boolean hurries;
 
+        Executor background = Replicas.this::begin;
+
+        /** What happens before each piece of a snapshot is written. */
+        Runnable beforePiece = () -> {};
+
         private long due;
 
         /** How far its clock is ahead, in microseconds. */
@@ -141,7 +147,9 @@ final class Replicas implements AutoCloseable {
                     storage,
                     SnapshotStore.open(disks.get(id), Path.of("data"), new Pace() {
                         @Override
-                        public void take(long bytes) {}
+                        public void take(long bytes) {
+                            beforePiece.run();
+                        }
 
                         @Override
                         public void hurry(boolean urgent) {
@@ -151,7 +159,7 @@ final class Replicas implements AutoCloseable {
                     applied,
                     network,
                     tree ? List.of(comparison, service) : List.of(comparison),
-                    Replicas.this::begin,
+                    task -> background.execute(task),
                     Pace.UNLIMITED,
                     new Tracer<>() {},
                     random.split(),
