@@ -85,9 +85,9 @@ final class Durability implements Tracing {
                 states.headMap(synced.getKey()).clear();
             }
 
+            /** The messages of the undone steps still must not leave. */
             @Override
             public void takeBack() {
-                awaitsSync = false;
                 states.clear();
                 states.put(synced.getKey(), synced.getValue());
             }

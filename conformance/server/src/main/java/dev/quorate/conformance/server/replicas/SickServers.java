@@ -133,12 +133,21 @@ record SickServers(
         return server(node)::repair;
     }
 
-    /** Writes a lot, for at most 20 election timeouts. */
+    /**
+     * Writes a lot, for at most 20 election timeouts. Also ends when writes stop, or else the time until the server notices
+     * its fault would not count.
+     */
     private void writeUntil(BooleanSupplier holds) {
-        for (int i = 0; i < 1000 && !holds.getAsBoolean(); i++) {
+        for (int i = 0, idle = 0; i < 1000 && idle < 50 && !holds.getAsBoolean(); i++) {
+            long before = loadDone();
             writers.forEach(SimulatedClient::load);
             cluster.environment.await(holds, electionTimeout() / 50);
+            idle = loadDone() == before ? idle + 1 : 0;
         }
+    }
+
+    private long loadDone() {
+        return writers.stream().mapToLong(SimulatedClient::loadDone).sum();
     }
 
     @Override
