@@ -42,6 +42,7 @@ class WalkProperties {
 
     @Property(tries = 30)
     void raftIsSafe(@ForAll("seeds") long seed) {
+        assertSafe("raft", seed, 1);
         assertSafe("raft-complete", seed, 1);
     }
 
