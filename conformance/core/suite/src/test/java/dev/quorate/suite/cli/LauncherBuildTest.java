@@ -27,8 +27,11 @@ class LauncherBuildTest {
             mvn() {
                 tick
                 mkdir -p $target/classes
-                [[ $(find $target/classes -type f -newer $code) ]] || cp $code $target/classes/Code.class
-                tick && eval "$meanwhile" && tick
+                if [[ ! $(find $target/classes -type f -newer $code) ]]; then
+                    mkdir -p $target/generated-sources && touch $target/generated-sources && cp $code read
+                    tick && eval "$meanwhile" && tick
+                    cp read $target/classes/Code.class
+                fi
                 cmp -s $target/classes/Code.class $target/quorate-m-1.jar || cp $target/classes/Code.class $target/quorate-m-1.jar
                 printf %s "$home/$target/quorate-m-1.jar" > $target/classpath
                 echo -n 'built, ' >> log
