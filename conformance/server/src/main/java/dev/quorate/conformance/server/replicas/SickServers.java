@@ -1,7 +1,9 @@
 package dev.quorate.conformance.server.replicas;
 
+import dev.quorate.harness.simulation.Profile.Setting;
 import dev.quorate.harness.simulation.ProgressCheck;
 import dev.quorate.harness.simulation.Violation;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,13 +91,13 @@ record SickServers(
 
     @Override
     public Map<String, IntFunction<Runnable>> ownFaults() {
-        return Map.of(
-                "has a full disk",
-                this::fillDisk,
-                "has a hanging disk",
-                this::hangDisk,
-                "has hanging snapshots",
-                this::hangSnapshots);
+        Map<String, IntFunction<Runnable>> own =
+                new HashMap<>(Map.of("has a full disk", this::fillDisk, "has a hanging disk", this::hangDisk));
+        // With the limits of a real server, no run is long enough to need a snapshot.
+        if (cluster.environment.settings.get(Setting.COMPACT_EVERY) > 0) {
+            own.put("has hanging snapshots", this::hangSnapshots);
+        }
+        return own;
     }
 
     @Override
