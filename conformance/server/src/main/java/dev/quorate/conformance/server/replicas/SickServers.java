@@ -129,10 +129,12 @@ record SickServers(
         SimulatedServer.Life life = server(node).life().orElseThrow();
         life.hangInBackground();
         writeUntil(life.parts.replica()::isImpaired);
-        if (life.parts.replica().isImpaired()) {
-            cluster.environment.statistics.count("snapshots that hung");
-        }
-        return server(node)::repair;
+        return () -> {
+            if (life.parts.replica().isImpaired()) {
+                cluster.environment.statistics.count("snapshots that hung");
+            }
+            server(node).repair();
+        };
     }
 
     /**
