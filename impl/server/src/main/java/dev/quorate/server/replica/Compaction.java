@@ -23,7 +23,7 @@ final class Compaction {
      */
     private static final int STATE_TO_LOG = 4;
 
-    /** The second half of that growth must keep pace with the snapshot: one byte for so many. */
+    /** The second half of that growth keeps pace with the snapshot: one byte of log for eight of the snapshot. */
     private static final int SNAPSHOT_TO_LOG = 2 * STATE_TO_LOG;
 
     private final NodeId node;
