@@ -109,7 +109,7 @@ record SickServers(
     private Runnable fillDisk(int node) {
         SimulatedServer server = server(node);
         server.limitDisk(0);
-        writeUntil(server::isOutOfSpace);
+        writeUntil(server, server::isOutOfSpace);
         if (server.isOutOfSpace()) {
             cluster.environment.statistics.count("disks out of space");
         }
@@ -128,7 +128,7 @@ record SickServers(
     private Runnable hangSnapshots(int node) {
         SimulatedServer.Life life = server(node).life().orElseThrow();
         life.hangInBackground();
-        writeUntil(life.parts.replica()::isImpaired);
+        writeUntil(server(node), life.parts.replica()::isImpaired);
         return () -> {
             if (life.parts.replica().isImpaired()) {
                 cluster.environment.statistics.count("snapshots that hung");
@@ -138,15 +138,15 @@ record SickServers(
     }
 
     /**
-     * Writes a lot, for at most 20 election timeouts. Also ends when writes stop, or else the time until the server notices
-     * its fault would not count.
+     * Writes a lot, for at most 20 election timeouts. Also ends when writes stop while the sick server leads. Otherwise
+     * the time until it notices its fault would not count.
      */
-    private void writeUntil(BooleanSupplier holds) {
+    private void writeUntil(SimulatedServer sick, BooleanSupplier holds) {
         for (int i = 0, idle = 0; i < 1000 && idle < 50 && !holds.getAsBoolean(); i++) {
             long before = loadDone();
             writers.forEach(SimulatedClient::load);
             cluster.environment.await(holds, electionTimeout() / 50);
-            idle = loadDone() == before ? idle + 1 : 0;
+            idle = sick.leads() && loadDone() == before ? idle + 1 : 0;
         }
     }
 
