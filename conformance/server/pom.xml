@@ -53,9 +53,6 @@
           <additionalClasspathElements>${project.basedir}/../../impl/server/target/test-classes</additionalClasspathElements>
         </configuration>
       </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
     </plugins>
   </build>
 

@@ -132,9 +132,6 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
-      <plugin>
         <!-- What the tests of other modules share with those of this one. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
