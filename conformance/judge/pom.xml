@@ -34,7 +34,6 @@
     </dependency>
   </dependencies>
 
-
   <profiles>
     <profile>
       <id>tests</id>

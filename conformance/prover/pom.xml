@@ -36,7 +36,6 @@
     </dependency>
   </dependencies>
 
-
   <profiles>
     <profile>
       <id>tests</id>

@@ -28,7 +28,6 @@
     </dependency>
   </dependencies>
 
-
   <profiles>
     <profile>
       <id>tests</id>
