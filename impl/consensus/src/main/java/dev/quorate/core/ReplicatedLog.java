@@ -42,6 +42,9 @@ public interface ReplicatedLog<S, E, M> extends LinearizableReads<S, E> {
     /** A node replaces its log up to a committed index by a snapshot. */
     E compact(NodeId node, long index);
 
+    /** A follower gives up its leader, as if its election timer had expired. */
+    E giveUp(NodeId node);
+
     /** A node restarts with what it has on disk. */
     E restart(NodeId node);
 
@@ -60,6 +63,9 @@ public interface ReplicatedLog<S, E, M> extends LinearizableReads<S, E> {
 
     /** Who leads and how far the log is committed, as far as a node knows. */
     Status status(NodeId node, S state);
+
+    /** Whose commit a node waits for: its leader, if it has acknowledged entries that are still open. This may be itself. */
+    Optional<NodeId> awaitedLeader(NodeId node, S state);
 
     /** The command of a committed entry after the snapshot. Empty if the entry only concerns the protocol. */
     Optional<Command> command(S state, long index);

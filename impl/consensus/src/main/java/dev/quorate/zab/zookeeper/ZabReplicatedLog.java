@@ -37,6 +37,11 @@ public record ZabReplicatedLog(LongSupplier boots) implements ReplicatedLog<Serv
     }
 
     @Override
+    public ServerEvent giveUp(NodeId node) {
+        return new ServerEvent.GiveUp(node);
+    }
+
+    @Override
     public ServerEvent restart(NodeId node) {
         return new ServerEvent.Stop(node, boots.getAsLong());
     }
@@ -44,6 +49,15 @@ public record ZabReplicatedLog(LongSupplier boots) implements ReplicatedLog<Serv
     @Override
     public ServerEvent replace(NodeId node, long term) {
         return new ServerEvent.ReplaceServer(node, term, boots.getAsLong());
+    }
+
+    @Override
+    public Optional<NodeId> awaitedLeader(NodeId node, ServerState s) {
+        Node zab = s.zab();
+        boolean waits = zab.phase() == Phase.BROADCAST
+                ? zab.lastCommitted() < zab.history().length()
+                : zab.phase() == Phase.SYNCHRONIZATION && zab.currentEpoch() == zab.acceptedEpoch();
+        return waits ? zab.leader() : Optional.empty();
     }
 
     @Override

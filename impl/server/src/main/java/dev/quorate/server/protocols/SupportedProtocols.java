@@ -69,6 +69,7 @@ public final class SupportedProtocols {
         MultiPaxosComplete paxos = new MultiPaxosComplete(nodes, window, condense);
         return new ProtocolAdapter<>(
                 "multi-paxos",
+                Set.copyOf(nodes),
                 Map.of("Window", window),
                 paxos,
                 new MultiPaxosReplicatedLog(paxos),
@@ -88,6 +89,7 @@ public final class SupportedProtocols {
             Set<NodeId> nodes, int maxBatch, int window, UnaryOperator<List<Command>> condense) {
         return new ProtocolAdapter<>(
                 "raft",
+                Set.copyOf(nodes),
                 Map.of("MaxBatch", maxBatch, "Window", window),
                 new RaftComplete(nodes, maxBatch, window, condense),
                 new RaftReplicatedLog(),
@@ -102,6 +104,7 @@ public final class SupportedProtocols {
             Set<NodeId> nodes, int maxBatch, LongSupplier chance, UnaryOperator<List<Command>> condense) {
         return new ProtocolAdapter<>(
                 "zab",
+                Set.copyOf(nodes),
                 Map.of("MaxBatch", maxBatch, "Window", ZAB_WINDOW),
                 new ZooKeeper(nodes, maxBatch, ZAB_WINDOW, condense),
                 new ZabReplicatedLog(chance),

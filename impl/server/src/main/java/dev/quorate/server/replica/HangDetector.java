@@ -8,7 +8,7 @@ final class HangDetector {
     private static final long LIMIT = 4_000_000;
 
     /** Of a longer time between two looks, only this much counts. The whole process may have been paused. */
-    private static final long LONGEST_STEP = 1_000_000;
+    static final long LONGEST_STEP = 1_000_000;
 
     /** After the last byte, a loaded state is checked, at least this fast. That is no hang. */
     private static final long BYTES_PER_MICRO = 200;

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,6 +136,7 @@ public final class Replica<S, E, M> implements Turns {
     private final Compaction compaction;
     private final SnapshotTransfers transfers;
     private final CatchUps catchUps;
+    private final StalledLeaderCheck stalls;
     private final HeldMessages<S, E, M> held;
     private final StateLoader loader;
     private final SnapshotCleanup cleanup;
@@ -218,14 +220,18 @@ public final class Replica<S, E, M> implements Turns {
                 new Compaction(self, machine, snapshots, options, random, new BackgroundTask<>(background, this::wake));
         transfers = new SnapshotTransfers(self, snapshots, network, options.pieceBytes(), pace, background, this::wake);
         catchUps = new CatchUps(machine);
+        stalls = new StalledLeaderCheck(
+                NodeNames.server(self),
+                () -> voters().stream().map(NodeNames::server).collect(Collectors.toSet()),
+                network);
         held = new HeldMessages<>(self, adapter, snapshots, transfers, driver.alarms());
         loader = new StateLoader(
                 self, machine, snapshots, options.headStart(), new BackgroundTask<>(background, this::wake));
         cleanup = new SnapshotCleanup(self, snapshots, new BackgroundTask<>(background, this::wake));
         snapshotDisk = new HangDetector(snapshots::streamed);
         pieceReads = new HangDetector(snapshots::pieces);
-        this.services =
-                Stream.concat(Stream.of(transfers, catchUps), services.stream()).toList();
+        this.services = Stream.concat(Stream.of(transfers, catchUps, stalls), services.stream())
+                .toList();
         requests = new ClientRequests<>(self, adapter, driver, machine, compaction, options);
         S state = driver.state();
         checkpointed = driver.status().snapshotIndex();
@@ -314,6 +320,7 @@ public final class Replica<S, E, M> implements Turns {
             services.forEach(service -> service.inputs(now).forEach(this::take));
             requests.submit(answers);
             help();
+            watchLeader(now);
             if (!silent) {
                 driver.ring();
             }
@@ -383,7 +390,9 @@ public final class Replica<S, E, M> implements Turns {
             return;
         }
         E event = adapter.log().receive(self, message);
-        if (!adapter.timing().takes(event, driver.alarms().now()) || held.holdBehind(message, input)) {
+        if (stalls.ignores(input.from())
+                || !adapter.timing().takes(event, driver.alarms().now())
+                || held.holdBehind(message, input)) {
             return;
         }
         Step<S, M> step = adapter.protocol().step(driver.state(), event);
@@ -399,6 +408,26 @@ public final class Replica<S, E, M> implements Turns {
         Decoder in = new Decoder(input.payload());
         Service.Kind.read(in);
         service.receive(input.from(), in);
+    }
+
+    private Set<NodeId> voters() {
+        return configuration.map(Configuration::voters).orElse(adapter.founders());
+    }
+
+    private void watchLeader(long now) {
+        Optional<NodeId> leader = adapter.log()
+                .awaitedLeader(self, driver.state())
+                .filter(node -> !node.equals(self))
+                .map(NodeNames::server);
+        boolean canHelp = !impaired && held.snapshot().isEmpty() && !isBehind() && voters().contains(self);
+        if (stalls.givesUp(now, machine.applied(), leader, canHelp)) {
+            LOG.warn(
+                    "{}: gave up the leader {}: it committed nothing after index {}, and a majority can do without it",
+                    self,
+                    leader.orElseThrow(),
+                    machine.applied());
+            driver.step(adapter.log().giveUp(self));
+        }
     }
 
     // Snapshots.

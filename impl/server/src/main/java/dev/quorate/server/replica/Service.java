@@ -18,7 +18,8 @@ public interface Service {
         MEMBERS,
         DIGESTS,
         CLIENTS,
-        ADDRESSES;
+        ADDRESSES,
+        STALLS;
 
         private static final List<Kind> ALL = List.of(values());
 

@@ -64,7 +64,7 @@ class HandshakeTest {
         assertRefused(
                 new Frame(FrameType.HELLO, later),
                 Refusal.Reason.VERSION,
-                "expected frames of version 8, found version 9");
+                "expected frames of version 9, found version 10");
     }
 
     @Test
