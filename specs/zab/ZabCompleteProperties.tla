@@ -158,6 +158,13 @@ EpochsMonotonic ==
                           /\ nodes'[n].currentEpoch >= nodes[n].currentEpoch
                        \/ IsReplaced(n)]_vars
 
+\* An established leader does not stay behind the epoch of a caller.  So the next epoch that it takes part in is
+\* one that the caller can follow, and the caller joins after at most one election.
+CallersCanJoin ==
+    [][\A m \in Arriving :
+          m.type = "CEpoch" /\ nodes[m.to].leader = m.to /\ nodes[m.to].phase = "Broadcast" /\ HandleCEpoch(m)
+              => nodes'[m.to].acceptedEpoch >= m.acceptedEpoch]_vars
+
 \* Only a restart makes a server forget what it has delivered.
 LastCommittedMonotonic ==
     [][\A n \in Node : nodes'[n].lastCommitted >= nodes[n].lastCommitted \/ Restart(n) \/ IsReplaced(n)]_vars

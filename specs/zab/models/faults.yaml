@@ -387,6 +387,15 @@ zab-complete/ahead:
   violates: AllFollow
   distinct: 2250
 
+zab-complete/ahead-ignored:
+  about: "The fault of `ahead`, found at its cause: the leader stays in its epoch after the call."
+  like: liveness-ahead
+  with: IsAhead <- Careless  PROPERTY CallersCanJoin
+  size: medium
+  violates: CallersCanJoin
+  distinct: 1055
+  depth: 11
+
 zab-complete/answered-early:
   about: >-
     Planted fault: a server answers a write as soon as the write is on its own disk. Two leaders acknowledge different

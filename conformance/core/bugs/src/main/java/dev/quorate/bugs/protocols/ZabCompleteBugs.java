@@ -437,6 +437,16 @@ public final class ZabCompleteBugs {
     }
 
     @Bug(
+            value = "A leader gives up for a caller that is ahead, but keeps its epoch. Each election gains only one.",
+            method = "handleCEpoch",
+            inSpec = {"[Looking(s) EXCEPT !.acceptedEpoch = m.acceptedEpoch]", "Looking(s)"})
+    public static Step<Node, Message> epochByEpoch(
+            Original<Step<Node, Message>> handle, NodeId n, Node s, Message.CEpoch m) {
+        Step<Node, Message> step = handle.call(n, s, m);
+        return step.state().leader().isEmpty() ? Step.to(step.state().withAcceptedEpoch(s.acceptedEpoch())) : step;
+    }
+
+    @Bug(
             value = "A follower delivers the initial history when it acknowledges it, before a quorum has it.",
             method = "adopt",
             inSpec = {"!.currentEpoch = epoch,", "!.currentEpoch = epoch, !.lastCommitted = Length(s.initialHistory),"})

@@ -30,6 +30,7 @@ final class ZabCauses {
                         m -> m.after().acked().values().stream()
                                 .allMatch(round -> round <= m.after().round())),
                 Property.invariant("ReadsAskAQuorum", m -> readsAskAQuorum(m, voters)),
+                Property.step("CallersCanJoin", ZabCauses::callersCanJoin),
                 Property.invariant("TypeOK", m -> nodeOk(m.node(), m.after())),
                 Property.invariant(
                         "AcknowledgedIsHeld", m -> m.nodes().stream().allMatch(s -> acknowledgedIsHeld(s, m))));
@@ -44,6 +45,13 @@ final class ZabCauses {
                 && !s.learners().containsKey(n)
                 && s.learners().keySet().containsAll(s.acked().keySet())
                 && s.confirmed() <= s.round();
+    }
+
+    private static boolean callersCanJoin(Node before, Event event, Node after) {
+        return !(event instanceof Event.Receive receive && receive.message() instanceof Message.CEpoch call)
+                || !before.leader().equals(Optional.of(call.to()))
+                || before.phase() != Phase.BROADCAST
+                || after.acceptedEpoch() >= call.acceptedEpoch();
     }
 
     private static boolean inPlace(Node s, Message m) {
