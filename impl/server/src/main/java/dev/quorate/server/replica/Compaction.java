@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Decides when to take a snapshot, and writes it in the background. The log can be compacted as soon as the snapshot is
  * durable.
  */
-final class Compaction {
+public final class Compaction {
     private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
 
     /**
@@ -121,7 +121,11 @@ final class Compaction {
      * leader with a slow disk would stop the cluster until its snapshot is complete.
      */
     boolean admits() {
-        return !isOverdue() || spent < snapshots.streamed();
+        return !isOverdue() || keepsPace();
+    }
+
+    private boolean keepsPace() {
+        return spent < snapshots.streamed();
     }
 
     void admitted(Command command) {

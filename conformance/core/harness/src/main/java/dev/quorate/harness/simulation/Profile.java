@@ -63,7 +63,8 @@ public final class Profile {
                 0,
                 1,
                 "with --replicas: 1 if a minority gets sick after the other faults, and stays so while clients write"),
-        RESIZE(0, 1, "with --replicas: 1 if some servers of Raft found the cluster, which then grows and shrinks");
+        RESIZE(0, 1, "with --replicas: 1 if some servers of Raft found the cluster, which then grows and shrinks"),
+        SLOW_DISKS(0, 1, "with --replicas and sick=1: 1 if the state is large, and the minority is slow or far behind");
 
         final double min;
         final double max;
@@ -161,7 +162,11 @@ public final class Profile {
     public static final Profile SICK =
             CALM.named("sick").with(Setting.SICK, 1).with(Setting.CLIENTS, 1).open(Setting.COMPACT_EVERY);
 
-    private static final Profile[] ALL = {CALM, LOSSY, PARTITIONS, CRASHES, CHAOS, SICK, SWARM};
+    /** The sick minority needs a long time for each snapshot. */
+    public static final Profile SLOW =
+            SICK.named("slow").with(Setting.SLOW_DISKS, 1).with(Setting.COMPACT_EVERY, 2000);
+
+    private static final Profile[] ALL = {CALM, LOSSY, PARTITIONS, CRASHES, CHAOS, SICK, SLOW, SWARM};
 
     /**
      * The profile with this name.

@@ -1,6 +1,7 @@
 package dev.quorate.harness.simulation;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,8 @@ import java.util.stream.IntStream;
  * Checks that a cluster makes progress while a fault lasts.
  *
  * <p>A majority is healthy, and connected over links that take up to a tenth of the longest election timeout. Each other
- * node may be down, deaf, mute, reachable by only some, paused, or unable to write. Clients keep writing. Then:
+ * node may be down, deaf, mute, reachable by only some, paused, unable to write, or slow with snapshots. Clients keep
+ * writing. Then:
  *
  * <ul>
  *   <li>{@code Progress}: within {@link #TIMEOUTS} election timeouts, writes succeed at every healthy node, and they
@@ -88,6 +90,14 @@ public final class ProgressCheck {
         /** The faults that only this kind of node can have, by descriptions such as "has a full disk". */
         Map<String, IntFunction<Runnable>> ownFaults();
 
+        /**
+         * Lets a node take more than {@link #TIMEOUTS} election timeouts for each snapshot. A follower first falls so far
+         * behind that it needs one. Only for runs with {@link Profile.Setting#SLOW_DISKS}.
+         */
+        default Runnable slowDown(int node) {
+            throw new IllegalStateException("these nodes have no disks");
+        }
+
         String name(int node);
 
         /** Adds a line to the story of the run, and counts it under a name. */
@@ -135,10 +145,7 @@ public final class ProgressCheck {
 
         Optional<BooleanSupplier> hasEnded = cluster.killClient();
         List<Integer> sick = minority(all);
-        // The links of several nodes can break in many ways, and few of them do harm. So they get more runs.
-        boolean onlyLinks = sick.size() > 1 && random.nextInt(3) == 0;
-        List<Runnable> cures =
-                sick.stream().map(node -> sicken(node, onlyLinks)).toList();
+        List<Runnable> cures = environment.settings.get(Profile.Setting.SLOW_DISKS) > 0 ? slowDown(sick) : sicken(sick);
         demandWrites(without(sick), TIMEOUTS);
         if (hasEnded.isPresent() && !hasEnded.get().getAsBoolean()) {
             throw cluster.stuck("SessionsEnd", "a dead client still has its lease or session");
@@ -229,6 +236,23 @@ public final class ProgressCheck {
 
     private List<Integer> without(List<Integer> nodes) {
         return all.stream().filter(node -> !nodes.contains(node)).toList();
+    }
+
+    /** Slow nodes may also have broken links. Any other fault would hide that they are slow. */
+    private List<Runnable> slowDown(List<Integer> nodes) {
+        List<Runnable> cures = new ArrayList<>();
+        // The leader comes last, so that its fault begins when the time begins to count.
+        nodes.stream()
+                .sorted(Comparator.comparing(node -> node == cluster.leader().orElse(-1)))
+                .forEach(node -> cures.add(cluster.slowDown(node)));
+        nodes.stream().filter(node -> random.nextBoolean()).forEach(node -> cures.add(sicken(node, true)));
+        return cures;
+    }
+
+    private List<Runnable> sicken(List<Integer> nodes) {
+        // The links of several nodes can break in many ways, and few of them do harm. So they get more runs.
+        boolean onlyLinks = nodes.size() > 1 && random.nextInt(3) == 0;
+        return nodes.stream().map(node -> sicken(node, onlyLinks)).toList();
     }
 
     private Runnable sicken(int node, boolean onlyLinks) {

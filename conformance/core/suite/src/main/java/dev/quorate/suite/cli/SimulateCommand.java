@@ -72,7 +72,8 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
             description = {
                 "Fault profile: calm, lossy, partitions, crashes or chaos. Default: chaos.",
                 "With --replicas, the default is swarm: each run draws its own settings.",
-                "With --replicas and sick, a minority stays sick while clients write."
+                "With --replicas and sick, a minority stays sick while clients write.",
+                "With --replicas and slow, that minority is slow with large snapshots."
             })
     private String profile;
 

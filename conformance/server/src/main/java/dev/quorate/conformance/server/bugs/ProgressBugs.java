@@ -9,7 +9,9 @@ import dev.quorate.paxos.multi.complete.Event;
 import dev.quorate.paxos.multi.complete.MultiPaxosComplete;
 import dev.quorate.paxos.multi.complete.MultiPaxosTiming;
 import dev.quorate.paxos.multi.complete.Node;
+import dev.quorate.server.replica.Compaction;
 import dev.quorate.server.replica.Replica;
+import dev.quorate.server.replica.StalledLeaderCheck;
 import dev.quorate.zab.Zxid;
 import dev.quorate.zab.complete.Message;
 import dev.quorate.zab.complete.Transaction;
@@ -99,6 +101,24 @@ public final class ProgressBugs {
             method = "needsSnapshotDisk",
             simulate = "raft sick")
     public static boolean hangingSnapshot() {
+        return false;
+    }
+
+    @Bug(
+            value = "A leader with a long log takes no commands until its slow snapshot is complete.",
+            in = Compaction.class,
+            method = "keepsPace",
+            simulate = "raft slow")
+    public static boolean slowSnapshot() {
+        return false;
+    }
+
+    @Bug(
+            value = "A half-connected leader stays although its only quorum needs a server that fetches a snapshot.",
+            in = StalledLeaderCheck.class,
+            method = "hasMajorityWithout",
+            simulate = "raft 5 slow")
+    public static boolean stalledLeaderStays(NodeId leader) {
         return false;
     }
 }

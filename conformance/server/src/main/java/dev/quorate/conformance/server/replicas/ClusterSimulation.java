@@ -99,8 +99,10 @@ public final class ClusterSimulation {
     private ClusterSimulation(Options options) {
         random = new SplittableRandom(options.seed());
         environment = new Environment(Swarm.draw(options.profile(), random.split()), new Statistics());
-        end = options.seconds() * random.nextLong(SECOND / 4, SECOND);
-        planned = Faults.plan(environment, end, random.split());
+        long length = options.seconds() * random.nextLong(SECOND / 4, SECOND);
+        planned = Faults.plan(environment, length, random.split());
+        // If sickness is the only fault, a long time before it would only slow the search down.
+        end = planned.isEmpty() && environment.settings.get(Setting.SICK) > 0 ? length / 10 : length;
         cluster = new SimulatedCluster(options.protocol(), environment, random.split());
         faults = new Faults(cluster, clients);
     }
@@ -159,6 +161,8 @@ public final class ClusterSimulation {
             failure = Optional.of(e.failure());
         } catch (RuntimeException e) {
             failure = Optional.of(Failure.of(Code.thrown(e, this)));
+        } finally {
+            cluster.servers.forEach(server -> server.life().ifPresent(SimulatedServer.Life::end));
         }
         String clientsOf = cluster.servesZooKeeper ? "ZooKeeper" : "etcd";
         environment.statistics.count("runs with clients of " + clientsOf);
@@ -209,6 +213,7 @@ public final class ClusterSimulation {
         demandAWrite();
         SickServers servers =
                 new SickServers(cluster, faults, writers, () -> addClient(Workload.ALL, cluster::anyServer));
+        servers.storeLargeState();
         progress = ProgressCheck.check(servers, environment, random.split());
     }
 

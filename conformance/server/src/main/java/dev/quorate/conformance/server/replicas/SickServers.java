@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +24,36 @@ record SickServers(
         implements ProgressCheck.Subject {
     /** Longer than any run, in microseconds. */
     private static final long FOR_EVER = Long.MAX_VALUE / 2;
+
+    // The sizes in runs with slow disks. They are a hundredth of real ones, so that a run takes about a second.
+    private static final int STATE_BYTES = 2 << 20;
+    private static final int VALUE_BYTES = 32 << 10;
+    private static final int WRITE_BYTES = 1000;
+    private static final int SLOW_BYTES_PER_SECOND = STATE_BYTES / 16;
+
+    private boolean hasSlowDisks() {
+        return cluster.environment.settings.get(Setting.SLOW_DISKS) > 0;
+    }
+
+    /** Gives slow disks something to write. */
+    void storeLargeState() {
+        if (hasSlowDisks()) {
+            writeValuesUntil(
+                    key -> "large" + key,
+                    leader -> leader.parts.machine().summary().bytes() >= STATE_BYTES);
+        }
+    }
+
+    private void writeValuesUntil(IntFunction<String> keys, Predicate<SimulatedServer.Life> isEnough) {
+        BooleanSupplier holds = () ->
+                cluster.leader().flatMap(SimulatedServer::life).filter(isEnough).isPresent();
+        for (int i = 0; !cluster.environment.await(holds, electionTimeout() / 500); i++) {
+            if (i == 60 * 500) {
+                throw stuck("Progress", "a healthy majority does not store a few megabytes in 60 election timeouts");
+            }
+            writers.get(i % size()).load(keys.apply(i), VALUE_BYTES);
+        }
+    }
 
     private SimulatedServer server(int node) {
         return cluster.servers.get(node);
@@ -55,7 +86,11 @@ record SickServers(
 
     @Override
     public void write(int node) {
-        writers.get(node).load();
+        if (hasSlowDisks()) {
+            writers.get(node).load("load", WRITE_BYTES);
+        } else {
+            writers.get(node).load();
+        }
     }
 
     @Override
@@ -65,7 +100,7 @@ record SickServers(
 
     @Override
     public int bytesPerWrite() {
-        return 100;
+        return 100 + (hasSlowDisks() ? WRITE_BYTES : 0);
     }
 
     @Override
@@ -105,6 +140,21 @@ record SickServers(
         return server(node).life().orElseThrow().process.stop();
     }
 
+    @Override
+    public Runnable slowDown(int node) {
+        SimulatedServer server = server(node);
+        if (!server.leads()) {
+            tell("a node is far behind", name(node) + " is down until it needs a snapshot");
+            long last = server.life().orElseThrow().status().lastIndex();
+            Runnable restart = switchOff(node);
+            writeValuesUntil(key -> "load", leader -> leader.status().snapshotIndex() > last);
+            restart.run();
+        }
+        tell("a node has a slow disk", name(node) + " has a slow disk");
+        server.life().orElseThrow().background.limitTo(SLOW_BYTES_PER_SECOND);
+        return server::repair;
+    }
+
     /** The log has reserved some space. The fault begins when that is used up; short records may then still fit. */
     private Runnable fillDisk(int node) {
         SimulatedServer server = server(node);
@@ -127,7 +177,7 @@ record SickServers(
     /** The fault begins when the log has grown so long that the server needs the snapshot. */
     private Runnable hangSnapshots(int node) {
         SimulatedServer.Life life = server(node).life().orElseThrow();
-        life.hangInBackground();
+        life.background.hang();
         writeUntil(server(node), life.parts.replica()::isImpaired);
         return () -> {
             if (life.parts.replica().isImpaired()) {

@@ -30,6 +30,9 @@ final class SimulatedClient {
     /** How many writes of {@link #load} may be unanswered. */
     private static final int MAX_LOAD = 64;
 
+    /** The same for long values. With more, each would wait in a slow leader's queue until its client gives up. */
+    private static final int MAX_LARGE_LOAD = 2;
+
     private final int number;
     private final Function<SplittableRandom, SimulatedServer> servers;
     private final ClientSession session;
@@ -119,8 +122,17 @@ final class SimulatedClient {
 
     /** Sends one more write beside its other requests. The first one creates a key that nobody reads. */
     void load() {
-        if (isReady && loadSent - loadAnswered < MAX_LOAD) {
-            Operation write = loadSent++ == 0 ? new CompareAndSet("load", Optional.empty(), "0") : new Put("load", "0");
+        load(loadSent == 0 ? new CompareAndSet("load", Optional.empty(), "0") : new Put("load", "0"), MAX_LOAD);
+    }
+
+    /** Tries to create a key with a long value. If the key exists, the log grows, and the state does not. */
+    void load(String key, int bytes) {
+        load(new CompareAndSet(key, Optional.empty(), "x".repeat(bytes)), MAX_LARGE_LOAD);
+    }
+
+    private void load(Operation write, int maxUnanswered) {
+        if (isReady && loadSent - loadAnswered < maxUnanswered) {
+            loadSent++;
             session.request(write, reply -> {
                 loadAnswered++;
                 if (reply instanceof ClientSession.Done) {

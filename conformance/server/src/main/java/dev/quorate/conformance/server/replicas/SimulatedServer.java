@@ -14,7 +14,6 @@ import dev.quorate.server.admin.Response;
 import dev.quorate.server.admin.Wire;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.peers.Transport;
-import dev.quorate.server.replica.Pace;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.service.FrontEndHost;
@@ -90,6 +89,7 @@ final class SimulatedServer {
     final class Life {
         final SimulatedProcess process = new SimulatedProcess(environment, random, SimulatedServer.this::down);
         final SimulatedThread frontEnd = new SimulatedThread(process);
+        final BackgroundWork background = new BackgroundWork(process, random);
         final Methods etcd = new Methods();
         final Optional<ClientPort> zookeeper;
         final ServerParts parts;
@@ -103,9 +103,6 @@ final class SimulatedServer {
 
         private boolean isStalled;
 
-        /** The background tasks that wait for a disk that hangs; empty if it does not. */
-        private Optional<List<Runnable>> hanging = Optional.empty();
-
         private Life() {
             SplittableRandom own = random.split();
             LongSupplier millis = () -> EPOCH_MILLIS + process.now() / 1000;
@@ -114,8 +111,8 @@ final class SimulatedServer {
                     new Host(
                             disk,
                             new dev.quorate.server.storage.Options(1 << 16, 1 << 14, 1 << 24, own::nextLong),
-                            this::inBackground,
-                            () -> Pace.UNLIMITED,
+                            background,
+                            () -> background,
                             own,
                             millis,
                             records -> {},
@@ -150,15 +147,10 @@ final class SimulatedServer {
             stall = micros;
         }
 
-        /** Lets every task in the background hang, such as a snapshot. The log is still written. */
-        void hangInBackground() {
-            hanging = Optional.of(new ArrayList<>());
-        }
-
-        private void endHang() {
-            List<Runnable> tasks = hanging.orElse(List.of());
-            hanging = Optional.empty();
-            tasks.forEach(this::inBackground);
+        /** Stops all threads for ever. */
+        void end() {
+            process.end();
+            background.abandon();
         }
 
         private void endStall() {
@@ -170,10 +162,6 @@ final class SimulatedServer {
 
         void wake() {
             turnIn(random.nextLong(1, 200));
-        }
-
-        private void inBackground(Runnable task) {
-            hanging.ifPresentOrElse(tasks -> tasks.add(task), () -> process.in(random.nextLong(1, 50_000), task));
         }
 
         private void turnIn(long micros) {
@@ -341,7 +329,7 @@ final class SimulatedServer {
         disk.cancelFaults();
         life.ifPresent(up -> {
             up.stall(0);
-            up.endHang();
+            up.background.repair();
             up.process.run(up::endStall);
         });
     }
@@ -350,7 +338,7 @@ final class SimulatedServer {
     private void down() {
         environment.statistics.count("crashes");
         life.ifPresent(up -> {
-            up.process.end();
+            up.end();
             up.sockets.close();
         });
         life = Optional.empty();

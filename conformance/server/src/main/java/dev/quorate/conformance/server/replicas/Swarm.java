@@ -63,6 +63,7 @@ final class Swarm {
             case HEAD_START -> oneOf(0, 0, 0x1p31 - 4, 0x1p32 - 4);
             // Such runs take much longer.
             case SICK, RESIZE -> random.nextInt(8) == 0 ? 1 : 0;
+            case SLOW_DISKS -> 0;
             // Only the simulation of the cores has these.
             case DUPLICATION, SKEW, SESSIONS, SNAPSHOTS -> Profile.CALM.get(setting);
         };

@@ -76,6 +76,15 @@ class ClusterSimulationTest {
                         "disks lost"));
     }
 
+    /** Slow tasks have threads of their own. */
+    @Tag("long")
+    @Test
+    void aSeedRepeatsARunWithSlowDisks() {
+        assertEquals(
+                run("raft", 3, 1, Profile.SLOW).statistics().all(),
+                run("raft", 3, 1, Profile.SLOW).statistics().all());
+    }
+
     /** Takes at least this many runs, and more until each of these things has happened. */
     private static List<Result> search(String protocol, Profile profile, int runs, List<String> wanted) {
         Set<String> missing = new HashSet<>(wanted);
@@ -100,6 +109,14 @@ class ClusterSimulationTest {
                 Boolean.getBoolean("quorate.full") ? 100 : 6,
                 List.of("disks out of space", "snapshots that hung", "links cut", "leaders restarted"));
         results.forEach(result -> assertEquals(1, result.statistics().of("recoveries")));
+    }
+
+    @Tag("long")
+    @Tag("sized")
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "multi-paxos", "zab"})
+    void aHealthyMajorityMakesProgressBesideSlowSnapshots(String protocol) {
+        search(protocol, Profile.SLOW, Boolean.getBoolean("quorate.full") ? 20 : 1, List.of("a node is far behind"));
     }
 
     @Tag("long")
