@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 
 /**
@@ -30,13 +31,13 @@ final class FaultyFile {
     }
 
     private final List<Change> unforced = new ArrayList<>();
-    private byte[] seen;
-    private byte[] onDisk;
+    private Contents seen;
+    private Contents onDisk;
 
     /** Creates a file whose contents are forced. */
     FaultyFile(byte[] bytes) {
-        seen = bytes.clone();
-        onDisk = bytes.clone();
+        seen = new Contents(bytes);
+        onDisk = new Contents(bytes);
     }
 
     int size() {
@@ -44,13 +45,13 @@ final class FaultyFile {
     }
 
     byte[] bytes() {
-        return seen.clone();
+        return seen.copy();
     }
 
     int read(ByteBuffer into, int position) {
         int length = Math.max(0, Math.min(into.remaining(), seen.length - position));
         if (length > 0) {
-            into.put(seen, position, length);
+            into.put(seen.bytes, position, length);
         }
         return length;
     }
@@ -67,33 +68,31 @@ final class FaultyFile {
 
     private void change(Change change) {
         unforced.add(change);
-        seen = changed(seen, change);
+        seen.apply(change);
     }
 
     void force() {
-        for (Change change : unforced) {
-            onDisk = changed(onDisk, change);
-        }
+        unforced.forEach(onDisk::apply);
         unforced.clear();
     }
 
     /** Writes only some of the changes to disk, and forgets the others. A process still sees all of them. */
     void failToForce(SplittableRandom random) {
-        onDisk = survivors(random);
+        onDisk = new Contents(survivors(random));
         unforced.clear();
     }
 
     void losePower(SplittableRandom random) {
-        onDisk = survivors(random);
+        onDisk = new Contents(survivors(random));
         unforced.clear();
-        seen = onDisk.clone();
+        seen = new Contents(onDisk.copy());
     }
 
     /** Flips bits, both for processes and on disk. */
     void corrupt(int at, int mask) {
-        seen[at] ^= (byte) mask;
+        seen.bytes[Objects.checkIndex(at, seen.length)] ^= (byte) mask;
         if (at < onDisk.length) {
-            onDisk[at] ^= (byte) mask;
+            onDisk.bytes[at] ^= (byte) mask;
         }
     }
 
@@ -111,7 +110,7 @@ final class FaultyFile {
             longest = Math.max(longest, size);
             sizes.add(size);
         }
-        byte[] result = Arrays.copyOf(onDisk, longest);
+        byte[] result = Arrays.copyOf(onDisk.bytes, longest);
         for (int sector = 0; sector * SECTOR_BYTES < longest; sector++) {
             keep(result, sector, kind, random);
         }
@@ -136,11 +135,31 @@ final class FaultyFile {
         }
     }
 
-    private static byte[] changed(byte[] bytes, Change change) {
-        int size = change.sizeAfter(bytes.length);
-        byte[] result = size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
-        change.bytes()
-                .get(0, result, Math.min(change.at(), size), change.bytes().limit());
-        return result;
+    /** Bytes with room to grow. Otherwise each write of a snapshot would copy the whole file. */
+    private static final class Contents {
+        /** Has only zeros after the file's end. */
+        byte[] bytes;
+
+        int length;
+
+        Contents(byte[] initial) {
+            bytes = initial.clone();
+            length = initial.length;
+        }
+
+        byte[] copy() {
+            return Arrays.copyOf(bytes, length);
+        }
+
+        void apply(Change change) {
+            int after = change.sizeAfter(length);
+            if (after > bytes.length) {
+                bytes = Arrays.copyOf(bytes, Math.max(after, 2 * bytes.length));
+            }
+            Arrays.fill(bytes, Math.min(after, length), length, (byte) 0);
+            change.bytes()
+                    .get(0, bytes, Math.min(change.at(), after), change.bytes().limit());
+            length = after;
+        }
     }
 }
