@@ -42,11 +42,13 @@ public interface ReplicatedLog<S, E, M> extends LinearizableReads<S, E> {
     /** A node replaces its log up to a committed index by a snapshot. */
     E compact(NodeId node, long index);
 
-    /** A follower gives up its leader, as if its election timer had expired. */
-    E giveUp(NodeId node);
-
     /** A node restarts with what it has on disk. */
     E restart(NodeId node);
+
+    /** A leader steps down, although it has a quorum. */
+    default E resign(NodeId node) {
+        return restart(node);
+    }
 
     /**
      * A node begins with an empty disk, in place of one that has lost its data. Only for a protocol with fixed
@@ -64,8 +66,16 @@ public interface ReplicatedLog<S, E, M> extends LinearizableReads<S, E> {
     /** Who leads and how far the log is committed, as far as a node knows. */
     Status status(NodeId node, S state);
 
-    /** Whose commit a node waits for: its leader, if it has acknowledged entries that are still open. This may be itself. */
-    Optional<NodeId> awaitedLeader(NodeId node, S state);
+    /** Whether a node has won its election, and has entries that no quorum has acknowledged yet. */
+    default boolean awaitsQuorum(NodeId node, S state) {
+        Status status = status(node, state);
+        return status.leader().equals(Optional.of(node)) && status.commitIndex() < status.lastIndex();
+    }
+
+    /** Whether a follower is receiving entries that its {@link #status} does not show yet. */
+    default boolean isSynchronizing(S state) {
+        return false;
+    }
 
     /** The command of a committed entry after the snapshot. Empty if the entry only concerns the protocol. */
     Optional<Command> command(S state, long index);

@@ -30,18 +30,8 @@ public record RaftReplicatedLog() implements ReplicatedLog<Node, Event, Message>
     }
 
     @Override
-    public Event giveUp(NodeId node) {
-        return new Event.Timeout(node);
-    }
-
-    @Override
     public Event restart(NodeId node) {
         return new Event.Restart(node);
-    }
-
-    @Override
-    public Optional<NodeId> awaitedLeader(NodeId node, Node s) {
-        return s.commitIndex() < s.log().lastIndex() ? s.leader() : Optional.empty();
     }
 
     @Override

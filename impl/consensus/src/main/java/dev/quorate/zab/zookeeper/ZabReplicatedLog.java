@@ -37,27 +37,19 @@ public record ZabReplicatedLog(LongSupplier boots) implements ReplicatedLog<Serv
     }
 
     @Override
-    public ServerEvent giveUp(NodeId node) {
-        return new ServerEvent.GiveUp(node);
-    }
-
-    @Override
     public ServerEvent restart(NodeId node) {
         return new ServerEvent.Stop(node, boots.getAsLong());
+    }
+
+    /** Unlike a restart, this tells the followers. During synchronization, they would wait for seconds. */
+    @Override
+    public ServerEvent resign(NodeId node) {
+        return new ServerEvent.GiveUp(node);
     }
 
     @Override
     public ServerEvent replace(NodeId node, long term) {
         return new ServerEvent.ReplaceServer(node, term, boots.getAsLong());
-    }
-
-    @Override
-    public Optional<NodeId> awaitedLeader(NodeId node, ServerState s) {
-        Node zab = s.zab();
-        boolean waits = zab.phase() == Phase.BROADCAST
-                ? zab.lastCommitted() < zab.history().length()
-                : zab.phase() == Phase.SYNCHRONIZATION && zab.currentEpoch() == zab.acceptedEpoch();
-        return waits ? zab.leader() : Optional.empty();
     }
 
     @Override
@@ -70,6 +62,18 @@ public record ZabReplicatedLog(LongSupplier boots) implements ReplicatedLog<Serv
                 zab.lastCommitted(),
                 zab.history().length(),
                 zab.replaced());
+    }
+
+    @Override
+    public boolean awaitsQuorum(NodeId node, ServerState s) {
+        return s.leads(node)
+                && (s.zab().phase() != Phase.BROADCAST
+                        || s.zab().lastCommitted() < s.zab().history().length());
+    }
+
+    @Override
+    public boolean isSynchronizing(ServerState s) {
+        return s.zab().initialHistory().length() > 0;
     }
 
     @Override

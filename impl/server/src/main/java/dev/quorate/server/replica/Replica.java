@@ -311,6 +311,7 @@ public final class Replica<S, E, M> implements Turns {
             takeBack("no space for a snapshot");
         }
         try {
+            resignIfStalled(now);
             compact();
             held.release(driver.state(), inbox);
             while (!inbox.isEmpty() && disk.pendingBytes() < options.turnBytes()) {
@@ -320,7 +321,6 @@ public final class Replica<S, E, M> implements Turns {
             services.forEach(service -> service.inputs(now).forEach(this::take));
             requests.submit(answers);
             help();
-            watchLeader(now);
             if (!silent) {
                 driver.ring();
             }
@@ -390,7 +390,7 @@ public final class Replica<S, E, M> implements Turns {
             return;
         }
         E event = adapter.log().receive(self, message);
-        if (stalls.ignores(input.from())
+        if (stalls.abstains()
                 || !adapter.timing().takes(event, driver.alarms().now())
                 || held.holdBehind(message, input)) {
             return;
@@ -414,19 +414,19 @@ public final class Replica<S, E, M> implements Turns {
         return configuration.map(Configuration::voters).orElse(adapter.founders());
     }
 
-    private void watchLeader(long now) {
-        Optional<NodeId> leader = adapter.log()
-                .awaitedLeader(self, driver.state())
-                .filter(node -> !node.equals(self))
-                .map(NodeNames::server);
-        boolean canHelp = !impaired && held.snapshot().isEmpty() && !isBehind() && voters().contains(self);
-        if (stalls.givesUp(now, machine.applied(), leader, canHelp)) {
+    private void resignIfStalled(long now) {
+        S state = driver.state();
+        boolean catchesUp = held.snapshot().isPresent() || adapter.log().isSynchronizing(state) || isBehind();
+        boolean canHelp = !catchesUp && !impaired && voters().contains(self);
+        stalls.look(now, status.commitIndex(), adapter.log().awaitsQuorum(self, state), canHelp);
+        if (stalls.mustResign()) {
             LOG.warn(
-                    "{}: gave up the leader {}: it committed nothing after index {}, and a majority can do without it",
+                    "{}: resigned as leader: committed nothing after index {}, and a majority of the others is ready;"
+                            + " check the links of this server",
                     self,
-                    leader.orElseThrow(),
-                    machine.applied());
-            driver.step(adapter.log().giveUp(self));
+                    status.commitIndex());
+            stalls.resigned();
+            driver.step(adapter.log().resign(self));
         }
     }
 

@@ -5,51 +5,65 @@ import dev.quorate.core.Quorum;
 import dev.quorate.core.Sets;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Encoder;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Decides when a follower gives up a leader that sends heartbeats, but commits nothing.
+ * Lets a leader resign that hears from a quorum but commits nothing, if a majority could do without it.
  *
  * <p>Suppose that n1 leads five servers, and reaches only n2 and n3. n3 needs a minute to fetch a snapshot. Both answer n1,
- * so it stays in office, and no write succeeds. n2, n4 and n5 could go on at once. But n1 cannot know that: to it, n4 and
- * n5 look dead. So n2 asks them. See {@code quorate bugs server/stalled-leader-stays}.
+ * so it stays in office, and no write succeeds. n2, n4 and n5 could go on at once. But to n1, n4 and n5 look dead. If they
+ * were, an election would only restart the transfer. So n1 lets n2 ask them. See {@code quorate bugs
+ * server/stalled-leader-stays}.
  *
- * <p>As in PBFT, a follower runs a timer while it waits for a commit, and doubles it if a change of leader has not helped
- * (Castro and Liskov, OSDI 1999, sections 4.4 and 4.5.2). As in a pre-vote, it first makes sure of a majority. To the
- * spec, all this is a timeout and some lost messages, so safety does not depend on it. Times are in microseconds.
+ * <p>This is the indirect probe of SWIM (Das, Gupta and Motivala, DSN 2002). To the spec, a leader that resigns restarts or
+ * times out, and then loses some messages. So safety does not depend on this class. Times are in microseconds.
  */
 public final class StalledLeaderCheck implements Service {
-    /** Longer than a leader needs to notice that it has lost its quorum. */
+    /** Longer than a leader needs to notice that it has lost its quorum. It doubles if resigning has not helped. */
     private static final long PATIENCE = 2_500_000;
 
-    private static final long ASK_EVERY = 500_000;
+    private static final long PROBE_EVERY = 500_000;
 
-    /** For this long, the others can elect a leader without the old one. */
-    private static final long IGNORE_FOR = 4_000_000;
+    /** In this time, the others can elect a leader. The old one has the best log, and might win again. */
+    private static final long ABSTAIN_FOR = 5_000_000;
+
+    /** The messages of a probe, in their order. */
+    private enum Message {
+        /** From the leader to the voters. */
+        STALLED,
+        /** From each voter that is ready for another leader to the others. */
+        ARE_YOU_READY,
+        READY,
+        /** To the leader, from a voter that has found a majority. */
+        RESIGN
+    }
 
     private final NodeId self;
     private final Supplier<Set<NodeId>> voters;
     private final Replica.Network network;
     private final Encoder encoder = new Encoder();
-
-    /** The servers that have said, since the last question, that they are ready for another leader. */
-    private final Set<NodeId> ready = new TreeSet<>();
-
     private long now;
-    private long applied;
-    private long appliedAt;
-    private boolean isReady;
 
-    private Optional<NodeId> awaited = Optional.empty();
+    /** The highest commit index so far. The core may forget it when it resigns. */
+    private long committed;
+
+    private long committedAt;
+
+    // As a leader.
     private long patience = PATIENCE;
     private long waited;
-    private long askedAt;
+    private long probedAt;
+    private boolean isAskedToResign;
+    private long abstainsUntil;
 
-    private Optional<NodeId> ignored = Optional.empty();
-    private long ignoredUntil;
+    // As a follower.
+    private boolean isReady;
+    private Optional<NodeId> stalled = Optional.empty();
+    private final Set<NodeId> ready = new TreeSet<>();
 
     /** @param voters the servers that vote */
     StalledLeaderCheck(NodeId self, Supplier<Set<NodeId>> voters, Replica.Network network) {
@@ -59,53 +73,43 @@ public final class StalledLeaderCheck implements Service {
     }
 
     /**
-     * Takes the state of the replica in this turn, and returns whether it must give up its leader now.
+     * Takes the state of the replica in this turn, and begins a probe if one is due.
      *
-     * @param index the last entry that the replica has applied
-     * @param leader the server whose commit it waits for
-     * @param canHelp whether it could accept the entries of another leader at once
+     * @param awaitsQuorum whether it leads, and has something to commit
+     * @param canHelp whether it votes, and is neither sick nor catching up
      */
-    boolean givesUp(long micros, long index, Optional<NodeId> leader, boolean canHelp) {
-        boolean stillWaits = canHelp && index == applied && leader.isPresent() && leader.equals(awaited);
-        waited = stillWaits ? waited + Math.min(micros - now, HangDetector.LONGEST_STEP) : 0;
-        awaited = leader;
+    void look(long micros, long commitIndex, boolean awaitsQuorum, boolean canHelp) {
+        waited = awaitsQuorum ? waited + Math.min(micros - now, HangDetector.LONGEST_STEP) : 0;
         now = micros;
-        if (index != applied) {
-            applied = index;
-            appliedAt = now;
+        if (commitIndex > committed) {
+            committed = commitIndex;
+            committedAt = now;
             patience = PATIENCE;
+            waited = 0;
         }
-        isReady = canHelp && now - appliedAt >= PATIENCE - ASK_EVERY;
+        // A server that still learns of commits is catching up, too.
+        isReady = canHelp && now - committedAt >= PATIENCE - PROBE_EVERY;
         if (waited < patience) {
-            ready.clear();
-            return false;
-        } else if (!hasMajorityWithout(leader.orElseThrow())) {
-            return false;
+            isAskedToResign = false;
+        } else if (now - probedAt >= PROBE_EVERY) {
+            probedAt = now;
+            send(voters.get(), Message.STALLED);
         }
+    }
+
+    boolean mustResign() {
+        return isAskedToResign;
+    }
+
+    void resigned() {
         patience *= 2;
-        ignored = leader;
-        ignoredUntil = now + IGNORE_FOR;
-        return true;
+        waited = 0;
+        abstainsUntil = now + ABSTAIN_FOR;
     }
 
-    /** If too few have answered, asks again from time to time. */
-    private boolean hasMajorityWithout(NodeId leader) {
-        Set<NodeId> all = voters.get();
-        Set<NodeId> followers = Sets.minus(all, leader);
-        if (Quorum.isMajority(Sets.intersection(Sets.plus(ready, self), followers), all)) {
-            return true;
-        }
-        if (now - askedAt >= ASK_EVERY) {
-            askedAt = now;
-            ready.clear();
-            new TreeSet<>(Sets.minus(followers, self)).forEach(to -> send(to, true));
-        }
-        return false;
-    }
-
-    /** Whether the protocol must not hear this server. Its next heartbeat would end the election. */
-    boolean ignores(NodeId server) {
-        return now < ignoredUntil && ignored.equals(Optional.of(server));
+    /** Whether the replica has just resigned, and must drop the messages of the protocol. */
+    boolean abstains() {
+        return now < abstainsUntil;
     }
 
     @Override
@@ -114,17 +118,40 @@ public final class StalledLeaderCheck implements Service {
     }
 
     @Override
-    public void receive(NodeId from, Decoder message) {
-        boolean isQuestion = message.bool();
-        message.end();
-        if (!isQuestion) {
-            ready.add(from);
-        } else if (isReady) {
-            send(from, false);
+    public void receive(NodeId from, Decoder in) {
+        Message message = in.oneOf(List.of(Message.values()));
+        in.end();
+        if (message == Message.RESIGN) {
+            isAskedToResign = true;
+        } else if (isReady && !abstains()) {
+            switch (message) {
+                case STALLED -> askOthers(from);
+                case ARE_YOU_READY -> send(Set.of(from), Message.READY);
+                default -> stalled.ifPresent(leader -> count(from, leader));
+            }
         }
     }
 
-    private void send(NodeId to, boolean isQuestion) {
-        network.send(to, Kind.STALLS.begin(encoder).bool(isQuestion).toBytes());
+    private void askOthers(NodeId leader) {
+        stalled = Optional.of(leader);
+        ready.clear();
+        ready.add(self);
+        send(Sets.minus(voters.get(), leader), Message.ARE_YOU_READY);
+    }
+
+    private void count(NodeId server, NodeId leader) {
+        ready.add(server);
+        Set<NodeId> all = voters.get();
+        if (Quorum.isMajority(Sets.intersection(ready, Sets.minus(all, leader)), all)) {
+            send(Set.of(leader), Message.RESIGN);
+        }
+    }
+
+    private void send(Set<NodeId> servers, Message message) {
+        byte[] payload = Kind.STALLS
+                .begin(encoder)
+                .number(List.of(Message.values()).indexOf(message))
+                .toBytes();
+        new TreeSet<>(Sets.minus(servers, self)).forEach(to -> network.send(to, payload));
     }
 }

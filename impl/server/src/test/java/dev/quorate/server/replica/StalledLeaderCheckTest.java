@@ -12,11 +12,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Five servers, of which the first leads. The second waits for a commit, and the third is dead. */
+/** Five servers, of which the first leads. It reaches only the second, and the third is dead. */
 class StalledLeaderCheckTest {
     private static final NodeId LEADER = new NodeId("1");
     private static final NodeId FOLLOWER = new NodeId("2");
@@ -26,26 +25,33 @@ class StalledLeaderCheckTest {
     private final Set<NodeId> voters = new HashSet<>(Set.of(LEADER, FOLLOWER, new NodeId("3"), FOURTH, FIFTH));
     private final Map<NodeId, StalledLeaderCheck> servers = new HashMap<>();
     private boolean fifthCanHelp = true;
-    private boolean fifthApplies;
+    private boolean fifthCommits;
+    private boolean leaderCommits;
     private long millis;
 
     StalledLeaderCheckTest() {
-        for (NodeId id : List.of(FOLLOWER, FOURTH, FIFTH)) {
+        for (NodeId id : List.of(LEADER, FOLLOWER, FOURTH, FIFTH)) {
             servers.put(id, new StalledLeaderCheck(id, () -> voters, (to, payload) -> {
                 Decoder message = new Decoder(ByteBuffer.wrap(payload));
                 Service.Kind.read(message);
-                Optional.ofNullable(servers.get(to)).ifPresent(server -> server.receive(id, message));
+                Set<NodeId> link = Set.of(id, to);
+                if (servers.containsKey(to) && (!link.contains(LEADER) || link.contains(FOLLOWER))) {
+                    servers.get(to).receive(id, message);
+                }
             }));
         }
     }
 
-    /** The times at which the follower gives up, in milliseconds. */
+    /** The times at which the leader resigns, in milliseconds. It is elected again at once. */
     private List<Long> runUntil(long end) {
         List<Long> times = new ArrayList<>();
         for (; millis < end; millis += 100) {
-            servers.get(FOURTH).givesUp(millis * 1000, 0, Optional.empty(), true);
-            servers.get(FIFTH).givesUp(millis * 1000, fifthApplies ? millis : 0, Optional.empty(), fifthCanHelp);
-            if (servers.get(FOLLOWER).givesUp(millis * 1000, 0, Optional.of(LEADER), true)) {
+            servers.get(FOLLOWER).look(millis * 1000, 0, false, true);
+            servers.get(FOURTH).look(millis * 1000, 0, false, true);
+            servers.get(FIFTH).look(millis * 1000, fifthCommits ? millis : 0, false, fifthCanHelp);
+            servers.get(LEADER).look(millis * 1000, leaderCommits ? millis : 0, true, true);
+            if (servers.get(LEADER).mustResign()) {
+                servers.get(LEADER).resigned();
                 times.add(millis);
             }
         }
@@ -54,16 +60,15 @@ class StalledLeaderCheckTest {
 
     @Test
     void eachAttemptThatDoesNotHelpDoublesThePatience() {
-        assertEquals(List.of(2_600L, 5_100L, 10_100L), runUntil(20_000));
+        assertEquals(List.of(2_500L, 7_500L, 17_500L), runUntil(20_000));
     }
 
     @Test
-    void onlyTheLeaderIsIgnoredAndOnlyForAWhile() {
+    void theLeaderAbstainsForAWhile() {
         runUntil(3_000);
-        assertTrue(servers.get(FOLLOWER).ignores(LEADER));
-        assertFalse(servers.get(FOLLOWER).ignores(FOURTH));
-        runUntil(20_000);
-        assertFalse(servers.get(FOLLOWER).ignores(LEADER));
+        assertTrue(servers.get(LEADER).abstains());
+        runUntil(15_000);
+        assertFalse(servers.get(LEADER).abstains());
     }
 
     @Test
@@ -73,8 +78,14 @@ class StalledLeaderCheckTest {
     }
 
     @Test
-    void theLeaderStaysIfOthersSeeItsCommits() {
-        fifthApplies = true;
+    void theLeaderStaysIfItsCommitsAreOnlyLate() {
+        leaderCommits = true;
+        assertEquals(List.of(), runUntil(20_000));
+    }
+
+    @Test
+    void aServerThatCatchesUpCompletesNoMajority() {
+        fifthCommits = true;
         assertEquals(List.of(), runUntil(20_000));
     }
 

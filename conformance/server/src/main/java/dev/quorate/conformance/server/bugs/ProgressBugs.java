@@ -116,9 +116,9 @@ public final class ProgressBugs {
     @Bug(
             value = "A half-connected leader stays although its only quorum needs a server that fetches a snapshot.",
             in = StalledLeaderCheck.class,
-            method = "hasMajorityWithout",
+            method = "mustResign",
             simulate = "raft 5 slow")
-    public static boolean stalledLeaderStays(NodeId leader) {
+    public static boolean stalledLeaderStays() {
         return false;
     }
 }

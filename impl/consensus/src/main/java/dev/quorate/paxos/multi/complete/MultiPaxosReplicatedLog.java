@@ -30,11 +30,6 @@ public record MultiPaxosReplicatedLog(MultiPaxosComplete paxos) implements Repli
     }
 
     @Override
-    public Event giveUp(NodeId node) {
-        return new Event.Suspect(node);
-    }
-
-    @Override
     public Event restart(NodeId node) {
         return new Event.Restart(node);
     }
@@ -42,12 +37,6 @@ public record MultiPaxosReplicatedLog(MultiPaxosComplete paxos) implements Repli
     @Override
     public Event replace(NodeId node, long term) {
         return new Event.Replace(node, term + 1);
-    }
-
-    @Override
-    public Optional<NodeId> awaitedLeader(NodeId node, Node s) {
-        // The leader may know nothing of the proposals of earlier ballots.
-        return s.proposalAt(s.commitIndex() + 1).ballot() == s.ballot() ? leader(node, s) : Optional.empty();
     }
 
     @Override
