@@ -115,6 +115,12 @@ public final class ProgressCheck {
     private boolean isWriting = true;
     private boolean hasBrokenLinks;
 
+    /**
+     * Whether slow nodes have not disturbed the cluster yet. One may complete a quorum until its window is full. So their
+     * fault counts from the last write before the first gap or election.
+     */
+    private boolean isLatent;
+
     /** The longest time that the cluster has needed to recover. */
     private long slowest;
 
@@ -145,7 +151,8 @@ public final class ProgressCheck {
 
         Optional<BooleanSupplier> hasEnded = cluster.killClient();
         List<Integer> sick = minority(all);
-        List<Runnable> cures = environment.settings.get(Profile.Setting.SLOW_DISKS) > 0 ? slowDown(sick) : sicken(sick);
+        List<Runnable> cures =
+                environment.settings.get(Profile.Setting.SLOW_DISKS) > 0 ? slowDownAll(sick) : sickenAll(sick);
         demandWrites(without(sick), TIMEOUTS);
         if (hasEnded.isPresent() && !hasEnded.get().getAsBoolean()) {
             throw cluster.stuck("SessionsEnd", "a dead client still has its lease or session");
@@ -156,6 +163,7 @@ public final class ProgressCheck {
         cluster.tell("recoveries", "all are healthy again");
         cures.forEach(Runnable::run);
         hasBrokenLinks = false;
+        isLatent = false;
         // In half of the runs, the cluster needs the recovered nodes at once.
         List<Integer> down = random.nextBoolean() ? minority(without(sick)) : List.of();
         down.forEach(node -> cluster.tell("crashes at a recovery", cluster.name(node) + " is down"));
@@ -239,17 +247,18 @@ public final class ProgressCheck {
     }
 
     /** Slow nodes may also have broken links. Any other fault would hide that they are slow. */
-    private List<Runnable> slowDown(List<Integer> nodes) {
+    private List<Runnable> slowDownAll(List<Integer> nodes) {
         List<Runnable> cures = new ArrayList<>();
-        // The leader comes last, so that its fault begins when the time begins to count.
+        // The leader comes last, or its fault would begin long before the check does.
         nodes.stream()
                 .sorted(Comparator.comparing(node -> node == cluster.leader().orElse(-1)))
                 .forEach(node -> cures.add(cluster.slowDown(node)));
         nodes.stream().filter(node -> random.nextBoolean()).forEach(node -> cures.add(sicken(node, true)));
+        isLatent = true;
         return cures;
     }
 
-    private List<Runnable> sicken(List<Integer> nodes) {
+    private List<Runnable> sickenAll(List<Integer> nodes) {
         // The links of several nodes can break in many ways, and few of them do harm. So they get more runs.
         boolean onlyLinks = nodes.size() > 1 && random.nextInt(3) == 0;
         return nodes.stream().map(node -> sicken(node, onlyLinks)).toList();
@@ -299,6 +308,8 @@ public final class ProgressCheck {
         while (!works || environment.now() - since < timeouts * timeout) {
             boolean succeeds = awaitWrites(healthy);
             boolean stays = term(healthy) == term;
+            isLatent &= succeeds && stays;
+            start = isLatent ? environment.now() : start;
             since = works && succeeds && stays ? since : environment.now();
             if (since - start > TIMEOUTS * timeout) {
                 String when = "after %d election timeouts, ".formatted(TIMEOUTS);

@@ -7,6 +7,7 @@ import dev.quorate.checker.verdict.Status;
 import dev.quorate.conformance.server.replicas.ClusterSimulation;
 import dev.quorate.conformance.server.replicas.ClusterSimulation.Result;
 import dev.quorate.conformance.server.tracing.TracedProtocol;
+import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Simulator.Options;
 import dev.quorate.histories.HistoryWriter;
 import dev.quorate.server.protocols.SupportedProtocols;
@@ -49,6 +50,9 @@ final class ReplicaSimulations {
             throw new BadInputException("--log: only one run can be logged; choose it with --run N");
         } else if (logs.isPresent() && !Files.isDirectory(logs.get())) {
             throw new BadInputException("--log " + logs.get() + ": expected a folder, for one file per replica");
+        } else if (options.profile().get(Profile.Setting.SLOW_DISKS) > 0
+                && !options.profile().name().equals(Profile.SLOW.name())) {
+            throw new BadInputException("--set slow-disks: use --profile slow, which has the settings that it needs");
         }
         this.protocol = protocol;
         this.options = options;

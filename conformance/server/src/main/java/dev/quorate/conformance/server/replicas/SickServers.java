@@ -51,7 +51,7 @@ record SickServers(
             if (i == 60 * 500) {
                 throw stuck("Progress", "a healthy majority does not store a few megabytes in 60 election timeouts");
             }
-            writers.get(i % size()).load(keys.apply(i), VALUE_BYTES);
+            writers.get(i % size()).loadLong(keys.apply(i), VALUE_BYTES);
         }
     }
 
@@ -87,7 +87,7 @@ record SickServers(
     @Override
     public void write(int node) {
         if (hasSlowDisks()) {
-            writers.get(node).load("load", WRITE_BYTES);
+            writers.get(node).loadLong("load", WRITE_BYTES);
         } else {
             writers.get(node).load();
         }

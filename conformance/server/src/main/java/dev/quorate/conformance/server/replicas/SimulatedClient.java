@@ -122,15 +122,15 @@ final class SimulatedClient {
 
     /** Sends one more write beside its other requests. The first one creates a key that nobody reads. */
     void load() {
-        load(loadSent == 0 ? new CompareAndSet("load", Optional.empty(), "0") : new Put("load", "0"), MAX_LOAD);
+        sendLoad(loadSent == 0 ? new CompareAndSet("load", Optional.empty(), "0") : new Put("load", "0"), MAX_LOAD);
     }
 
     /** Tries to create a key with a long value. If the key exists, the log grows, and the state does not. */
-    void load(String key, int bytes) {
-        load(new CompareAndSet(key, Optional.empty(), "x".repeat(bytes)), MAX_LARGE_LOAD);
+    void loadLong(String key, int bytes) {
+        sendLoad(new CompareAndSet(key, Optional.empty(), "x".repeat(bytes)), MAX_LARGE_LOAD);
     }
 
-    private void load(Operation write, int maxUnanswered) {
+    private void sendLoad(Operation write, int maxUnanswered) {
         if (isReady && loadSent - loadAnswered < maxUnanswered) {
             loadSent++;
             session.request(write, reply -> {
