@@ -128,6 +128,7 @@ record SickServers(
     public Map<String, IntFunction<Runnable>> ownFaults() {
         Map<String, IntFunction<Runnable>> own =
                 new HashMap<>(Map.of("has a full disk", this::fillDisk, "has a hanging disk", this::hangDisk));
+        own.put("cannot write at all", this::refuseWrites);
         // With the limits of a real server, no run is long enough to need a snapshot.
         if (cluster.environment.settings.get(Setting.COMPACT_EVERY) > 0) {
             own.put("has hanging snapshots", this::hangSnapshots);
@@ -163,10 +164,18 @@ record SickServers(
         if (server.isOutOfSpace()) {
             cluster.environment.statistics.count("disks out of space");
         }
-        return () -> {
-            server.repair();
-            server.start();
-        };
+        return () -> freeDisk(server);
+    }
+
+    /** As on a full file system that copies on write: neither reserved nor freed space helps. */
+    private Runnable refuseWrites(int node) {
+        server(node).refuseWrites();
+        return () -> freeDisk(server(node));
+    }
+
+    private static void freeDisk(SimulatedServer server) {
+        server.repair();
+        server.start();
     }
 
     private Runnable hangDisk(int node) {

@@ -323,6 +323,11 @@ final class SimulatedServer {
         disk.limitTo(more == Long.MAX_VALUE ? more : disk.usedBytes() + more);
     }
 
+    /** Lets every write fail for lack of space. */
+    void refuseWrites() {
+        disk.limitTo(0);
+    }
+
     /** Ends the faults that are still waiting to strike. */
     void repair() {
         limitDisk(Long.MAX_VALUE);
