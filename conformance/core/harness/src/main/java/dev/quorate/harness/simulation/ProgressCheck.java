@@ -115,12 +115,6 @@ public final class ProgressCheck {
     private boolean isWriting = true;
     private boolean hasBrokenLinks;
 
-    /**
-     * Whether slow nodes have not disturbed the cluster yet. One may complete a quorum until its window is full. So their
-     * fault counts from the last write before the first gap or election.
-     */
-    private boolean isLatent;
-
     /** The longest time that the cluster has needed to recover. */
     private long slowest;
 
@@ -163,7 +157,6 @@ public final class ProgressCheck {
         cluster.tell("recoveries", "all are healthy again");
         cures.forEach(Runnable::run);
         hasBrokenLinks = false;
-        isLatent = false;
         // In half of the runs, the cluster needs the recovered nodes at once.
         List<Integer> down = random.nextBoolean() ? minority(without(sick)) : List.of();
         down.forEach(node -> cluster.tell("crashes at a recovery", cluster.name(node) + " is down"));
@@ -254,7 +247,6 @@ public final class ProgressCheck {
                 .sorted(Comparator.comparing(node -> node == cluster.leader().orElse(-1)))
                 .forEach(node -> cures.add(cluster.slowDown(node)));
         nodes.stream().filter(node -> random.nextBoolean()).forEach(node -> cures.add(sicken(node, true)));
-        isLatent = true;
         return cures;
     }
 
@@ -308,8 +300,6 @@ public final class ProgressCheck {
         while (!works || environment.now() - since < timeouts * timeout) {
             boolean succeeds = awaitWrites(healthy);
             boolean stays = term(healthy) == term;
-            isLatent &= succeeds && stays;
-            start = isLatent ? environment.now() : start;
             since = works && succeeds && stays ? since : environment.now();
             if (since - start > TIMEOUTS * timeout) {
                 String when = "after %d election timeouts, ".formatted(TIMEOUTS);
