@@ -33,6 +33,7 @@ final class SnapshotTransfers implements Service {
     private static final int REQUEST = 0;
     private static final int PIECE = 1;
     private static final int GONE = 2;
+    private static final int STILL_FETCHING = 3;
 
     /** How many pieces may be requested and not written yet, at first and on a slow link. */
     private static final int WINDOW = 8;
@@ -58,7 +59,7 @@ final class SnapshotTransfers implements Service {
     /** After a failure of the disk, no transfer starts for this many microseconds. */
     private static final long PAUSE = 1_000_000;
 
-    /** For this many microseconds after its last request, a replica counts as one that fetches a snapshot. */
+    /** For this many microseconds after its last message, a replica counts as one that fetches a snapshot. */
     private static final long FETCHING = 1_500_000;
 
     private final NodeId self;
@@ -110,6 +111,7 @@ final class SnapshotTransfers implements Service {
         private long requested;
         private long lastNews = now;
         private long lastRequest = now;
+        private long lastReminder = now;
 
         /** Where a piece was found to be missing. */
         private long gap = -1;
@@ -160,6 +162,17 @@ final class SnapshotTransfers implements Service {
                 network.send(from, encoder.toBytes());
                 requested += pieceBytes;
                 lastRequest = now;
+            }
+        }
+
+        /**
+         * Suppose that a slow disk needs two seconds for one window. The sender would take the silence for the end of the
+         * transfer, and again send entries that are of no use yet.
+         */
+        void remind() {
+            if (now - Math.max(lastRequest, lastReminder) >= RETRY && now - lastNews < GIVE_UP) {
+                network.send(from, begin(STILL_FETCHING, snapshot).toBytes());
+                lastReminder = now;
             }
         }
 
@@ -244,6 +257,8 @@ final class SnapshotTransfers implements Service {
             ByteBuffer bytes = in.buffer();
             in.end();
             awaited.ifPresent(one -> one.take(offset, size, bytes));
+        } else if (message == STILL_FETCHING) {
+            asked.put(from, new Asked(snapshot, now));
         } else if (message == GONE && awaited.isPresent()) {
             LOG.info("{}: {} does not have the snapshot {} any more", self, from, snapshot.applied());
             end();
@@ -258,6 +273,7 @@ final class SnapshotTransfers implements Service {
         dropAbandoned();
         fetch.ifPresent(Fetch::save);
         fetch.ifPresent(Fetch::request);
+        fetch.ifPresent(Fetch::remind);
         if (sent || fetch.isPresent()) {
             network.flush();
         }

@@ -36,7 +36,7 @@ class SnapshotTransfersTest {
     private final SnapshotTransfers sender = transfers(ONE, theirs, (to, payload) -> pieces.add(payload));
 
     /** Server 2 never answers. */
-    private final SnapshotTransfers receiver = transfers(THREE, ours, (to, payload) -> {
+    private SnapshotTransfers receiver = transfers(THREE, ours, (to, payload) -> {
         if (to.equals(ONE)) {
             requests.add(payload);
         }
@@ -135,6 +135,21 @@ class SnapshotTransfersTest {
             widest = Math.max(widest, requested - arrived);
         }
         assertTrue(widest > window / 4 && widest <= window, "pieces in flight: " + widest);
+    }
+
+    @Test
+    void aReplicaWithASlowDiskStillCountsAsFetchingButNotForEver() {
+        receiver = new SnapshotTransfers(
+                THREE, ours, (to, payload) -> requests.add(payload), PIECE, Pace.UNLIMITED, task -> {}, () -> {});
+        receiver.fetch(first, ONE);
+        while (now < 4 * SECOND) {
+            step();
+            assertTrue(sender.fetching().contains(THREE), "after " + now + " microseconds");
+        }
+        while (now < 8 * SECOND) {
+            step();
+        }
+        assertTrue(sender.fetching().isEmpty());
     }
 
     @Test
