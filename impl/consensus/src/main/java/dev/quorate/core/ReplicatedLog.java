@@ -72,9 +72,9 @@ public interface ReplicatedLog<S, E, M> extends LinearizableReads<S, E> {
         return status.leader().equals(Optional.of(node)) && status.commitIndex() < status.lastIndex();
     }
 
-    /** Whether a follower is receiving entries that its {@link #status} does not show yet. */
-    default boolean isSynchronizing(S state) {
-        return false;
+    /** An index that moves while a follower catches up or learns of commits, but not when it accepts a new proposal. */
+    default long catchUpIndex(NodeId node, S state) {
+        return status(node, state).commitIndex();
     }
 
     /** The command of a committed entry after the snapshot. Empty if the entry only concerns the protocol. */

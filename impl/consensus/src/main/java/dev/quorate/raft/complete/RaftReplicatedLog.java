@@ -41,6 +41,13 @@ public record RaftReplicatedLog() implements ReplicatedLog<Node, Event, Message>
         return new Status(s.currentTerm(), leader, log.snapshot().lastIndex(), s.commitIndex(), log.lastIndex(), false);
     }
 
+    /** A leader that has restarted does not know which entries of earlier terms are committed. */
+    @Override
+    public long catchUpIndex(NodeId node, Node s) {
+        long last = s.log().lastIndex();
+        return s.log().termAt(last) < s.currentTerm() ? last : s.commitIndex();
+    }
+
     @Override
     public Optional<Command> command(Node s, long index) {
         return s.log().entryAt(index) instanceof Entry.Client client ? Optional.of(client.command()) : Optional.empty();

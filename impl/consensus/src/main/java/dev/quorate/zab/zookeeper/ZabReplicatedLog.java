@@ -72,8 +72,8 @@ public record ZabReplicatedLog(LongSupplier boots) implements ReplicatedLog<Serv
     }
 
     @Override
-    public boolean isSynchronizing(ServerState s) {
-        return s.zab().initialHistory().length() > 0;
+    public long catchUpIndex(NodeId node, ServerState s) {
+        return Math.max(s.zab().lastCommitted(), s.zab().initialHistory().length());
     }
 
     @Override

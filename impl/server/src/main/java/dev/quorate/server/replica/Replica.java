@@ -2,6 +2,7 @@ package dev.quorate.server.replica;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
+import dev.quorate.core.ReplicatedLog;
 import dev.quorate.core.Step;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFullException;
@@ -416,9 +417,10 @@ public final class Replica<S, E, M> implements Turns {
 
     private void resignIfStalled(long now) {
         S state = driver.state();
-        boolean catchesUp = held.snapshot().isPresent() || adapter.log().isSynchronizing(state) || isBehind();
-        boolean canHelp = !catchesUp && !impaired && voters().contains(self);
-        stalls.look(now, status.commitIndex(), adapter.log().awaitsQuorum(self, state), canHelp);
+        ReplicatedLog<S, E, M> log = adapter.log();
+        boolean canHelp = !transfers.isFetchingAny() && !isBehind() && !impaired && voters().contains(self);
+        stalls.lookAsLeader(now, status.commitIndex(), log.awaitsQuorum(self, state), log.rounds(state));
+        stalls.lookAsFollower(now, log.catchUpIndex(self, state), canHelp);
         if (stalls.mustResign()) {
             LOG.warn(
                     "{}: resigned as leader: committed nothing after index {}, and a majority of the others is ready;"
@@ -426,7 +428,7 @@ public final class Replica<S, E, M> implements Turns {
                     self,
                     status.commitIndex());
             stalls.resigned();
-            driver.step(adapter.log().resign(self));
+            driver.step(log.resign(self));
         }
     }
 

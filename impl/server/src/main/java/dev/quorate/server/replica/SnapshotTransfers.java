@@ -277,7 +277,7 @@ final class SnapshotTransfers implements Service {
         if (sent || fetch.isPresent()) {
             network.flush();
         }
-        return fetch.isPresent() && !fetch.get().stalled ? now + RETRY : Long.MAX_VALUE;
+        return isFetchingAny() ? now + RETRY : Long.MAX_VALUE;
     }
 
     // The snapshot that this replica needs.
@@ -317,7 +317,11 @@ final class SnapshotTransfers implements Service {
 
     /** Whether a snapshot is being fetched. If not, it is in the store, or the transfer has failed. */
     boolean isFetching(SnapshotReference snapshot) {
-        return fetch.isPresent() && fetch.get().snapshot.equals(snapshot) && !fetch.get().stalled;
+        return isFetchingAny() && fetch.get().snapshot.equals(snapshot);
+    }
+
+    boolean isFetchingAny() {
+        return fetch.isPresent() && !fetch.get().stalled;
     }
 
     /** The length of the snapshot that is being fetched, as far as known. */

@@ -1,5 +1,6 @@
 package dev.quorate.server.replica;
 
+import dev.quorate.core.LinearizableReads.Rounds;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Quorum;
 import dev.quorate.core.Sets;
@@ -48,12 +49,11 @@ public final class StalledLeaderCheck implements Service {
     private final Encoder encoder = new Encoder();
     private long now;
 
+    // As a leader.
     /** The highest commit index so far. The core may forget it when it resigns. */
     private long committed;
 
-    private long committedAt;
-
-    // As a leader.
+    private long confirmed;
     private long patience = PATIENCE;
     private long waited;
     private long probedAt;
@@ -61,6 +61,8 @@ public final class StalledLeaderCheck implements Service {
     private long abstainsUntil;
 
     // As a follower.
+    private long reached;
+    private long reachedAt;
     private boolean isReady;
     private Optional<NodeId> stalled = Optional.empty();
     private final Set<NodeId> ready = new TreeSet<>();
@@ -73,28 +75,40 @@ public final class StalledLeaderCheck implements Service {
     }
 
     /**
-     * Takes the state of the replica in this turn, and begins a probe if one is due.
+     * Called in each turn. Begins a probe if one is due.
      *
-     * @param awaitsQuorum whether it leads, and has something to commit
-     * @param canHelp whether it votes, and is neither sick nor catching up
+     * @param awaitsQuorum whether the replica leads, and has something to commit
+     * @param reads its rounds. If these stall, servers send their clients away, so there may be nothing to commit
      */
-    void look(long micros, long commitIndex, boolean awaitsQuorum, boolean canHelp) {
-        waited = awaitsQuorum ? waited + Math.min(micros - now, HangDetector.LONGEST_STEP) : 0;
+    void lookAsLeader(long micros, long commitIndex, boolean awaitsQuorum, Rounds reads) {
+        boolean waits = awaitsQuorum || (reads.confirmed() == confirmed && confirmed < reads.begun());
+        waited = waits ? waited + Math.min(micros - now, HangDetector.LONGEST_STEP) : 0;
         now = micros;
+        confirmed = reads.confirmed();
         if (commitIndex > committed) {
             committed = commitIndex;
-            committedAt = now;
             patience = PATIENCE;
             waited = 0;
         }
-        // A server that still learns of commits is catching up, too.
-        isReady = canHelp && now - committedAt >= PATIENCE - PROBE_EVERY;
         if (waited < patience) {
             isAskedToResign = false;
         } else if (now - probedAt >= PROBE_EVERY) {
             probedAt = now;
             send(voters.get(), Message.STALLED);
         }
+    }
+
+    /**
+     * Called in each turn. A server that is still catching up would hold up the next leader, too.
+     *
+     * @param canHelp whether the replica votes, is not sick, and waits for no snapshot
+     */
+    void lookAsFollower(long micros, long catchUpIndex, boolean canHelp) {
+        if (catchUpIndex != reached) {
+            reached = catchUpIndex;
+            reachedAt = micros;
+        }
+        isReady = canHelp && micros - reachedAt >= PATIENCE - PROBE_EVERY;
     }
 
     boolean mustResign() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.core.LinearizableReads.Rounds;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.wire.Decoder;
 import java.nio.ByteBuffer;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Five servers, of which the first leads. It reaches only the second, and the third is dead. */
@@ -27,7 +29,11 @@ class StalledLeaderCheckTest {
     private boolean fifthCanHelp = true;
     private boolean fifthCommits;
     private boolean leaderCommits;
+    private boolean clientsWrite = true;
     private long millis;
+
+    /** A round is always open, and each is confirmed. */
+    private Supplier<Rounds> reads = () -> new Rounds(1, millis + 1, millis);
 
     StalledLeaderCheckTest() {
         for (NodeId id : List.of(LEADER, FOLLOWER, FOURTH, FIFTH)) {
@@ -46,10 +52,10 @@ class StalledLeaderCheckTest {
     private List<Long> runUntil(long end) {
         List<Long> times = new ArrayList<>();
         for (; millis < end; millis += 100) {
-            servers.get(FOLLOWER).look(millis * 1000, 0, false, true);
-            servers.get(FOURTH).look(millis * 1000, 0, false, true);
-            servers.get(FIFTH).look(millis * 1000, fifthCommits ? millis : 0, false, fifthCanHelp);
-            servers.get(LEADER).look(millis * 1000, leaderCommits ? millis : 0, true, true);
+            servers.get(FOLLOWER).lookAsFollower(millis * 1000, 0, true);
+            servers.get(FOURTH).lookAsFollower(millis * 1000, 0, true);
+            servers.get(FIFTH).lookAsFollower(millis * 1000, fifthCommits ? millis : 0, fifthCanHelp);
+            servers.get(LEADER).lookAsLeader(millis * 1000, leaderCommits ? millis : 0, clientsWrite, reads.get());
             if (servers.get(LEADER).mustResign()) {
                 servers.get(LEADER).resigned();
                 times.add(millis);
@@ -87,6 +93,14 @@ class StalledLeaderCheckTest {
     void aServerThatCatchesUpCompletesNoMajority() {
         fifthCommits = true;
         assertEquals(List.of(), runUntil(20_000));
+    }
+
+    @Test
+    void withoutWritesOnlyReadsThatStallCount() {
+        clientsWrite = false;
+        assertEquals(List.of(), runUntil(20_000));
+        reads = () -> new Rounds(1, millis + 1, 20_000);
+        assertEquals(List.of(22_600L), runUntil(25_000));
     }
 
     @Test
