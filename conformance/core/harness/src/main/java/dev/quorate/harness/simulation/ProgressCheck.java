@@ -239,14 +239,16 @@ public final class ProgressCheck {
         return all.stream().filter(node -> !nodes.contains(node)).toList();
     }
 
-    /** Slow nodes may also have broken links. Any other fault would hide that they are slow. */
+    /** Slow nodes may also have broken links to the others. Any other fault would hide that they are slow. */
     private List<Runnable> slowDownAll(List<Integer> nodes) {
         List<Runnable> cures = new ArrayList<>();
         // The leader comes last, or its fault would begin long before the check does.
         nodes.stream()
                 .sorted(Comparator.comparing(node -> node == cluster.leader().orElse(-1)))
                 .forEach(node -> cures.add(cluster.slowDown(node)));
-        nodes.stream().filter(node -> random.nextBoolean()).forEach(node -> cures.add(sicken(node, true)));
+        nodes.stream()
+                .filter(node -> random.nextBoolean())
+                .forEach(node -> cures.add(breakLinks(node, without(nodes))));
         return cures;
     }
 
@@ -258,22 +260,25 @@ public final class ProgressCheck {
 
     private Runnable sicken(int node, boolean onlyLinks) {
         Map<String, IntFunction<Runnable>> faults = new TreeMap<>(cluster.ownFaults());
+        List<Integer> others = without(List.of(node));
         faults.put("is down", cluster::switchOff);
         faults.put("is paused", cluster::pause);
-        faults.put("is deaf", sick -> cut(sick, () -> true, () -> false));
-        faults.put("is mute", sick -> cut(sick, () -> false, () -> true));
-        faults.put(BROKEN_LINKS, sick -> {
-            hasBrokenLinks = true;
-            return cut(sick, random::nextBoolean, random::nextBoolean);
-        });
+        faults.put("is deaf", sick -> cut(sick, others, () -> true, () -> false));
+        faults.put("is mute", sick -> cut(sick, others, () -> false, () -> true));
+        faults.put(BROKEN_LINKS, sick -> breakLinks(sick, others));
         String fault = onlyLinks ? BROKEN_LINKS : List.copyOf(faults.keySet()).get(random.nextInt(faults.size()));
         cluster.tell("a node " + fault, cluster.name(node) + " " + fault);
         return faults.get(fault).apply(node);
     }
 
-    private Runnable cut(int node, BooleanSupplier inward, BooleanSupplier outward) {
+    private Runnable breakLinks(int node, List<Integer> others) {
+        hasBrokenLinks = true;
+        return cut(node, others, random::nextBoolean, random::nextBoolean);
+    }
+
+    private Runnable cut(int node, List<Integer> others, BooleanSupplier inward, BooleanSupplier outward) {
         List<Runnable> repairs = new ArrayList<>();
-        for (int other : without(List.of(node))) {
+        for (int other : others) {
             if (inward.getAsBoolean()) {
                 repairs.add(cut(other, node));
             }

@@ -6,10 +6,7 @@ import dev.quorate.core.NodeId;
 import dev.quorate.harness.simulation.Violation;
 import dev.quorate.server.Tracing;
 import dev.quorate.server.replica.ProtocolAdapter;
-import dev.quorate.server.replica.Service;
 import dev.quorate.server.replica.Tracer;
-import dev.quorate.server.wire.Decoder;
-import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -27,9 +24,9 @@ final class Durability implements Tracing {
     /** Whether a message of the core waits for records that are not synced. */
     private boolean awaitsSync;
 
-    /** Looks at a message that the server gives to the network. */
-    void sends(NodeId node, byte[] payload) {
-        if (awaitsSync && Service.Kind.read(new Decoder(ByteBuffer.wrap(payload))) == Service.Kind.PROTOCOL) {
+    /** The server gives a message of the core to the network. */
+    void sends(NodeId node) {
+        if (awaitsSync) {
             throw new Violation("Durability", "a message leaves before its step is on disk", "at " + node);
         }
     }

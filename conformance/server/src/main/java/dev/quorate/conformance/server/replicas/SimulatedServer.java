@@ -16,12 +16,15 @@ import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.ReplicaStatus;
+import dev.quorate.server.replica.Service;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFullException;
+import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.zookeeper.ClientPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,7 +120,7 @@ final class SimulatedServer {
                             millis,
                             records -> {},
                             () -> new Response.Load(0, 0, 0)));
-            sockets = network.open(number, listed, process, parts.handler(), message -> durability.sends(id, message));
+            sockets = network.open(number, listed, process, parts.handler(), this::sends);
             parts.sendBy(sockets);
             if (foundsByItself && !hasBegun) {
                 parts.found();
@@ -129,6 +132,15 @@ final class SimulatedServer {
             }
             parts.replica().mailbox().onWake(this::wake);
             frontEnd.execute(this::wake);
+        }
+
+        private void sends(byte[] message) {
+            Service.Kind kind = Service.Kind.read(new Decoder(ByteBuffer.wrap(message)));
+            if (kind == Service.Kind.PROTOCOL) {
+                durability.sends(id);
+            } else if (kind == Service.Kind.STALLS) {
+                environment.statistics.count("messages about a stall");
+            }
         }
 
         ReplicaStatus status() {
