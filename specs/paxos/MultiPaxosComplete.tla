@@ -512,7 +512,7 @@ HandlePrepare(m) ==
 \* A candidate counts a promise of its own ballot. Safe because it leads only with the promises of a
 \* quorum, and takes the command of the highest reported ballot in each slot. If a command was or
 \* can be chosen in a lower ballot, one of this quorum has accepted it, and all later proposals have
-\* the same command. See ChosenStays.
+\* the same command. See ChosenStays and CommandsKeepTheirSlots.
 HandlePromise(m) ==
     LET n == m.to
         s == nodes[n]
@@ -817,6 +817,28 @@ CommitsAreAccepted ==
         LET p == ProposalAt(nodes[n], slot)
             MayHave(s) == ProposalAt(s, slot) = p \/ slot <= s.snapshot.lastIndex \/ s.ballot > p.ballot \/ s.recovering
         IN  p.ballot = nodes[n].ballot => IsQuorum({q \in Node : MayHave(nodes[q])})
+
+\* The command in a slot, among proposals that begin at slot first. A hole counts as a no-op.
+CommandAt(proposals, first, slot) ==
+    LET p == IF slot < first THEN Hole ELSE ElementAt(proposals, slot - first + 1)
+    IN  IF p = Hole THEN NoOp ELSE p.command
+
+\* The command that a candidate would propose in an open slot, or that a leader has proposed.
+Planned(s, slot) ==
+    IF s.role = "Candidate"
+    THEN CommandAt(s.adopted, s.commitIndex + 1, slot)
+    ELSE CommandAt(s.log, s.snapshot.lastIndex + 1, slot)
+
+\* A candidate takes over a command only in the slot for which a promise reports it.
+CommandsKeepTheirSlots ==
+    [][\A n \in Node :
+          LET s == nodes[n]
+              t == nodes'[n]
+          IN  s.role = "Candidate" /\ t.role \in {"Candidate", "Leader"} /\ t.ballot = s.ballot =>
+                 \A slot \in s.commitIndex + 1..Max(LastSlot(t), t.commitIndex + Len(t.adopted)) :
+                    \/ Planned(t, slot) = Planned(s, slot)
+                    \/ \E m \in network : /\ m.type = "Promise" /\ m.to = n /\ m.ballot = s.ballot
+                                          /\ Planned(t, slot) = CommandAt(m.accepted, m.firstOpenSlot, slot)]_vars
 
 \* Is a command in a log or a snapshot, known to a candidate, or on its way?
 IsKnown(c) ==

@@ -426,6 +426,15 @@ multi-paxos-complete/any-promise:
   distinct: 12
   depth: 5
 
+multi-paxos-complete/any-promise-shifts:
+  about: >-
+    Planted fault: the same as in any-promise, seen at its cause. The candidate takes over a command in the wrong slot.
+  like: late-promise
+  with: Answers <- AnyPromise  PROPERTY CommandsKeepTheirSlots
+  violates: CommandsKeepTheirSlots
+  distinct: 12
+  depth: 5
+
 multi-paxos-complete/any-proposal:
   about: >-
     Planted fault: a follower takes a proposal of an old ballot for the chosen one. A later leader has had another

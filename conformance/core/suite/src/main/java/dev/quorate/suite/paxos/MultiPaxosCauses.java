@@ -28,6 +28,7 @@ final class MultiPaxosCauses {
                 Property.inEveryStep("PromisesAreTrue", MultiPaxosCauses::promisesAreTrue),
                 Property.invariant("ReadsAskAQuorum", MultiPaxosCauses::readsAskAQuorum),
                 Property.step("RecoveryIsComplete", MultiPaxosCauses::recoveryIsComplete),
+                Property.step("CommandsKeepTheirSlots", MultiPaxosCauses::commandsKeepTheirSlots),
                 Property.invariant("TypeOK", m -> nodeOk(m.after(), windowOf)),
                 Property.invariant(
                         "CommitsAreAccepted", m -> m.nodes().stream().allMatch(s -> commitsAreAccepted(s, m))));
@@ -93,6 +94,32 @@ final class MultiPaxosCauses {
                             || (i < promise.accepted().size()
                                     && p.equals(promise.accepted().get(i)));
                 });
+    }
+
+    private static boolean commandsKeepTheirSlots(Node before, Event event, Node after) {
+        if (before.role() != Role.CANDIDATE
+                || !(event instanceof Event.Receive receive && receive.message() instanceof Message.Promise promise)) {
+            return true;
+        }
+        long last =
+                Math.max(after.lastSlot(), after.commitIndex() + after.adopted().size());
+        return LongStream.rangeClosed(before.commitIndex() + 1, last)
+                .allMatch(slot -> planned(after, slot).equals(planned(before, slot))
+                        || planned(after, slot).equals(commandAt(promise.accepted(), promise.firstOpenSlot(), slot)));
+    }
+
+    /** The command that a candidate would propose in an open slot, or that a leader has proposed. */
+    private static Command planned(Node s, long slot) {
+        return s.role() == Role.CANDIDATE
+                ? commandAt(s.adopted(), s.commitIndex() + 1, slot)
+                : commandAt(s.log(), s.snapshot().lastIndex() + 1, slot);
+    }
+
+    /** The command in a slot, among proposals that begin at slot {@code first}. A hole counts as a no-op. */
+    private static Command commandAt(List<Proposal> proposals, long first, long slot) {
+        return slot < first || slot >= first + proposals.size()
+                ? MultiPaxosComplete.NO_OP
+                : proposals.get((int) (slot - first)).command().orElse(MultiPaxosComplete.NO_OP);
     }
 
     private static boolean commitsAreAccepted(Node leader, ClusterStep<Node, Event, ?> m) {
