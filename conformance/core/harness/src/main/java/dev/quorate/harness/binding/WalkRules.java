@@ -45,8 +45,9 @@ public record WalkRules<S, E, M>(
      *
      * @param weight how often it usually happens while 100 messages arrive
      * @param isOptional whether a cluster can commit without it, so that some walks may leave it out
+     * @param isCrash whether the node forgets what it was doing
      */
-    public record Action<S, E, M>(double weight, boolean isOptional, Events<S, E, M> events) {}
+    public record Action<S, E, M>(double weight, boolean isOptional, boolean isCrash, Events<S, E, M> events) {}
 
     /** Rules without actions, which check {@linkplain Constants#ALL_PROPERTIES all properties}. */
     public WalkRules() {
@@ -67,12 +68,20 @@ public record WalkRules<S, E, M>(
 
     /** Adds an action that every walk has. */
     public WalkRules<S, E, M> always(double weight, Events<S, E, M> events) {
-        return with(new Action<>(weight, false, events));
+        return with(new Action<>(weight, false, false, events));
     }
 
     /** Adds a feature or a fault, which some walks leave out. */
     public WalkRules<S, E, M> sometimes(double weight, Events<S, E, M> events) {
-        return with(new Action<>(weight, true, events));
+        return with(new Action<>(weight, true, false, events));
+    }
+
+    /**
+     * Adds a fault in which a node forgets what it was doing. Some walks leave it out. If the network has no connections,
+     * some aim it at a node that has just sent a broadcast.
+     */
+    public WalkRules<S, E, M> crashing(double weight, Events<S, E, M> events) {
+        return with(new Action<>(weight, true, true, events));
     }
 
     private WalkRules<S, E, M> with(Action<S, E, M> action) {

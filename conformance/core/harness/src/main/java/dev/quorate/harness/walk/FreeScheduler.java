@@ -29,6 +29,9 @@ import java.util.stream.IntStream;
  * <p>With equal chances, a cluster would do little but restart and time out. So each walk draws a weight for each action,
  * and leaves some actions out (Groce et al., "Swarm Testing", 2012). It also holds back the messages on some links for
  * a while. They wait and are not lost, so a message can outlive several leaders.
+ *
+ * <p>Some walks crash a node right after a broadcast. The node soon repeats the broadcast, and only then do the old
+ * messages arrive. So it gets answers to requests that it has forgotten, while it waits for answers to similar ones.
  */
 final class FreeScheduler<S, E, M> {
     /** Most faults need few nodes, and show sooner with few. */
@@ -42,6 +45,9 @@ final class FreeScheduler<S, E, M> {
 
     /** A kind of step is rare if it occurs less than once in this many steps. */
     private static final int RARE = 100;
+
+    /** A node retries a broadcast at most this many times before a crash interrupts it. */
+    private static final int MOST_RETRIES = 3;
 
     /** Which message usually arrives next. */
     private enum Order {
@@ -65,6 +71,15 @@ final class FreeScheduler<S, E, M> {
 
     /** Single messages that are held back, compared by identity. */
     private final Set<M> late = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** The crashes with which this walk interrupts nodes. Most walks have none. */
+    private final List<WalkRules.Action<S, E, M>> crashes;
+
+    /** The messages of the interrupted step, compared by identity. They are held back until the node repeats it. */
+    private final Set<M> forgotten = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** A broadcast after which its node has crashed, and which it has not repeated yet. */
+    private Optional<AtNode<E, M>> interrupted = Optional.empty();
 
     private BiPredicate<NodeId, NodeId> isHeld = (from, to) -> false;
 
@@ -111,6 +126,12 @@ final class FreeScheduler<S, E, M> {
             add(3, true, () -> withMessage(letter -> walk.take(new Choice.Drop<>(letter))));
             add(3, true, () -> withMessage(this::duplicate));
         }
+        crashes = rules.actions().stream()
+                .filter(action -> action.isCrash() && random.nextInt(4) == 0)
+                .toList();
+        if (!crashes.isEmpty()) {
+            add(10, false, () -> interrupted.ifPresent(this::start));
+        }
     }
 
     private void add(double usualWeight, boolean isOptional, Runnable option) {
@@ -124,7 +145,7 @@ final class FreeScheduler<S, E, M> {
         int idle = 0;
         while (walk.choices().size() < steps && walk.violated().isEmpty() && idle < MOST_IDLE_DRAWS) {
             int before = walk.choices().size();
-            List<AddressedMessage<NodeId, M>> pool = walk.cluster().transit().pool();
+            List<AddressedMessage<NodeId, M>> pool = pool();
             if (pool.size() > CAPACITY * nodes.size()) {
                 // Spares the old messages, which are the rare ones.
                 walk.take(new Choice.Drop<>(any(pool.subList(pool.size() / 2, pool.size()))));
@@ -154,11 +175,61 @@ final class FreeScheduler<S, E, M> {
         while (!left.isEmpty()) {
             NodeId node = left.remove(random.nextInt(left.size()));
             List<E> events = action.at(node, walk.cluster());
-            if (!events.isEmpty() && walk.take(new AtNode<>(node, any(events)))) {
+            if (!events.isEmpty() && start(new AtNode<>(node, any(events)))) {
                 return Optional.of(node);
             }
         }
         return Optional.empty();
+    }
+
+    /** Takes a step that a node starts by itself. Returns false if the node refuses it. */
+    private boolean start(AtNode<E, M> step) {
+        int older = pool().size();
+        if (!walk.take(step)) {
+            return false;
+        }
+        boolean isBroadcast = pool().size() > older + 1;
+        if (interrupted.equals(Optional.of(step))) {
+            deliverForgotten();
+        } else if (isBroadcast && interrupted.isEmpty() && !crashes.isEmpty() && random.nextBoolean()) {
+            interrupt(step, older);
+        }
+        return true;
+    }
+
+    /** The node retries its step a few times, and crashes. Holds back all messages after the {@code older} ones. */
+    private void interrupt(AtNode<E, M> step, int older) {
+        for (int retries = random.nextInt(MOST_RETRIES + 1); retries > 0; retries--) {
+            takeUnlessViolated(step);
+        }
+        List<E> events = any(crashes).events().at(step.node(), walk.cluster());
+        if (events.isEmpty()) {
+            return;
+        }
+        pool().stream().skip(older).forEach(letter -> forgotten.add(letter.message()));
+        interrupted = Optional.of(step);
+        takeUnlessViolated(new AtNode<>(step.node(), any(events)));
+    }
+
+    /** Delivers the messages that a node sent before its crash, ahead of those that it has just sent. */
+    private void deliverForgotten() {
+        for (AddressedMessage<NodeId, M> letter : pool()) {
+            if (forgotten.contains(letter.message())) {
+                takeUnlessViolated(walk.cluster().arrival(letter.to(), letter.message()));
+            }
+        }
+        forgotten.clear();
+        interrupted = Optional.empty();
+    }
+
+    private void takeUnlessViolated(AtNode<E, M> step) {
+        if (walk.violated().isEmpty()) {
+            walk.take(step);
+        }
+    }
+
+    private List<AddressedMessage<NodeId, M>> pool() {
+        return walk.cluster().transit().pool();
     }
 
     private void request() {
@@ -172,7 +243,9 @@ final class FreeScheduler<S, E, M> {
     /** Does something with a message that may arrive now, if there is one. */
     private void withMessage(Consumer<AddressedMessage<NodeId, M>> use) {
         List<AddressedMessage<NodeId, M>> free = new ArrayList<>(walk.arriving());
-        free.removeIf(letter -> isHeld.test(letter.from(), letter.to()) || late.contains(letter.message()));
+        free.removeIf(letter -> isHeld.test(letter.from(), letter.to())
+                || late.contains(letter.message())
+                || forgotten.contains(letter.message()));
         if (!free.isEmpty()) {
             use.accept(
                     switch (random.nextInt(5) == 0 ? Order.ANY : order) {

@@ -34,8 +34,8 @@ final class MultiPaxosCompleteWalks {
                                 node, cluster.state(node), cluster.world().nodes()))
                 .sometimes(3, alone(Event.ReadIndex::new))
                 .sometimes(1, withNumber(s -> s.snapshot().lastIndex(), Node::commitIndex, Event.Compact::new))
-                .sometimes(0.3, alone(Event.Restart::new))
-                .sometimes(0.15, (node, cluster) -> canSpare(node, cluster) ? replacements(node, cluster) : List.of())
+                .crashing(0.3, alone(Event.Restart::new))
+                .crashing(0.15, (node, cluster) -> canSpare(node, cluster) ? replacements(node, cluster) : List.of())
                 // A cluster that has lost too many disks must stay safe, but it never commits again.
                 .sometimes(0.005, MultiPaxosCompleteWalks::replacements);
     }
