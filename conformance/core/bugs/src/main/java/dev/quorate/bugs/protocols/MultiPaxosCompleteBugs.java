@@ -326,7 +326,7 @@ public final class MultiPaxosCompleteBugs {
         return Step.to(s);
     }
 
-    // Wrong designs: the spec makes the same mistake, and no model was made for it.
+    // Wrong designs: the spec makes the same mistake, and a free walk must find it.
 
     @Bug(
             value = "A candidate counts promises of its earlier ballots.",
@@ -340,6 +340,15 @@ public final class MultiPaxosCompleteBugs {
             Original<Step<Node, Message>> handle, NodeId n, Node s, Promise m) {
         long ballot = Math.max(m.ballot(), s.ballot());
         return handle.call(n, s, new Promise(m.from(), m.to(), ballot, m.firstOpenSlot(), m.accepted()));
+    }
+
+    @Bug(
+            value = "A candidate counts a promise for other slots, which it asked for before it lost its disk.",
+            method = "answers",
+            model = "multi-paxos-complete/any-promise",
+            inSpec = {"m.firstOpenSlot = s.commitIndex + 1", "TRUE"})
+    public static boolean anyPromise(Node s, Promise m) {
+        return true;
     }
 
     @Bug(
