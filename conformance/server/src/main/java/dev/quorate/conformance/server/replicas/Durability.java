@@ -24,6 +24,9 @@ final class Durability implements Tracing {
     /** Whether a message of the core waits for records that are not synced. */
     private boolean awaitsSync;
 
+    /** How many turns the server has undone, because its disk was full or hung. */
+    long undone;
+
     /** The server gives a message of the core to the network. */
     void sends(NodeId node) {
         if (awaitsSync) {
@@ -85,6 +88,7 @@ final class Durability implements Tracing {
             /** The messages of the undone steps still must not leave. */
             @Override
             public void takeBack() {
+                undone++;
                 states.clear();
                 states.put(synced.getKey(), synced.getValue());
             }

@@ -106,6 +106,9 @@ final class SimulatedServer {
 
         private boolean isStalled;
 
+        /** After its disk has failed a turn, the others must get the time for an election without this server. */
+        private long staysOutUntil;
+
         private Life() {
             SplittableRandom own = random.split();
             LongSupplier millis = () -> EPOCH_MILLIS + process.now() / 1000;
@@ -138,6 +141,10 @@ final class SimulatedServer {
             Service.Kind kind = Service.Kind.read(new Decoder(ByteBuffer.wrap(message)));
             if (kind == Service.Kind.PROTOCOL) {
                 durability.sends(id);
+                if (process.now() < staysOutUntil) {
+                    throw new Violation(
+                            "SickStaysOut", "a server that cannot write takes part again at once", "at " + id);
+                }
             } else if (kind == Service.Kind.STALLS) {
                 environment.statistics.count("messages about a stall");
             }
@@ -191,6 +198,7 @@ final class SimulatedServer {
 
         private void turn() {
             long now = process.now();
+            long undone = durability.undone;
             long next;
             try {
                 next = parts.replica().turn(now);
@@ -198,6 +206,9 @@ final class SimulatedServer {
                 refused(e);
                 down();
                 return;
+            }
+            if (durability.undone > undone) {
+                staysOutUntil = now + ClusterSimulation.ELECTION_TIMEOUT;
             }
             agreement.reached(id, parts.machine());
             hasBegun |= status().leader().isPresent();
