@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Lets a leader resign that hears from a quorum but commits nothing, if a majority could do without it.
+ * Lets a leader resign that hears from a quorum while its writes or reads stall, if a majority could do without it.
  *
  * <p>Suppose that n1 leads five servers, and reaches only n2 and n3. n3 needs a minute to fetch a snapshot. Both answer n1,
  * so it stays in office, and no write succeeds. n2, n4 and n5 could go on at once. But to n1, n4 and n5 look dead. If they

@@ -92,7 +92,8 @@ class ClusterSimulationTest {
         for (int seed = 1; seed <= runs || !missing.isEmpty(); seed++) {
             assertTrue(seed <= Math.max(runs, 30), () -> "these never happen: " + missing);
             // A leader can depend on a slow follower only if two servers may be sick.
-            Result result = run(protocol, seed % 5 == 0 || profile.equals(Profile.SLOW) ? 5 : 3, seed, profile);
+            boolean hasFive = profile.equals(Profile.SLOW) ? seed % 5 != 0 : seed % 5 == 0;
+            Result result = run(protocol, hasFive ? 5 : 3, seed, profile);
             missing.removeAll(result.statistics().all().keySet());
             results.add(result);
         }
@@ -117,7 +118,7 @@ class ClusterSimulationTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aHealthyMajorityMakesProgressBesideSlowSnapshots(String protocol) {
-        search(protocol, Profile.SLOW, Boolean.getBoolean("quorate.full") ? 20 : 1, List.of("messages about a stall"));
+        search(protocol, Profile.SLOW, Boolean.getBoolean("quorate.full") ? 30 : 1, List.of("messages about a stall"));
     }
 
     @Tag("long")
