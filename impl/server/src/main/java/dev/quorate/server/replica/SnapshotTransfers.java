@@ -56,6 +56,9 @@ final class SnapshotTransfers implements Service {
      */
     private static final long SWITCH_AFTER = 5_000_000;
 
+    /** It ends sooner if its sender is silent for this many microseconds. The new leader may need this replica now. */
+    private static final long SENDER_GONE = 2_000_000;
+
     /** After a failure of the disk, no transfer starts for this many microseconds. */
     private static final long PAUSE = 1_000_000;
 
@@ -258,6 +261,7 @@ final class SnapshotTransfers implements Service {
             in.end();
             awaited.ifPresent(one -> one.take(offset, size, bytes));
         } else if (message == STILL_FETCHING) {
+            in.end();
             asked.put(from, new Asked(snapshot, now));
         } else if (message == GONE && awaited.isPresent()) {
             LOG.info("{}: {} does not have the snapshot {} any more", self, from, snapshot.applied());
@@ -302,7 +306,10 @@ final class SnapshotTransfers implements Service {
     /** Whether the transfer of another snapshot continues, because the new one may not be needed for long. */
     private boolean keepsOther() {
         otherSince = Math.min(otherSince, now);
-        return fetch.isPresent() && fetch.get().received > 0 && !fetch.get().stalled && now - otherSince < SWITCH_AFTER;
+        return isFetchingAny()
+                && fetch.get().received > 0
+                && now - otherSince < SWITCH_AFTER
+                && (isSaving() || now - fetch.get().lastNews < SENDER_GONE);
     }
 
     /**

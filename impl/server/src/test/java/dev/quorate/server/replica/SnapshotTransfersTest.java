@@ -153,6 +153,19 @@ class SnapshotTransfersTest {
     }
 
     @Test
+    void aDeadSenderDoesNotHoldUpTheNextLeader() {
+        while (arrived < PIECES / 2) {
+            receiver.fetch(first, ONE);
+            step();
+        }
+        for (long end = now + 3 * SECOND; now < end; now += STEP) {
+            receiver.turn(now);
+            receiver.fetch(second, TWO);
+        }
+        assertTrue(receiver.isFetching(second));
+    }
+
+    @Test
     void aNewLeaderThatStaysSendsItsOwnSnapshot() {
         while (arrived < PIECES / 2) {
             receiver.fetch(first, ONE);
