@@ -159,7 +159,7 @@ EpochsMonotonic ==
                        \/ IsReplaced(n)]_vars
 
 \* An established leader does not stay behind the epoch of a caller.  So the next epoch that it takes part in is
-\* one that the caller can follow, and the caller joins after at most one election.
+\* one that the caller can follow.
 CallersCanJoin ==
     [][\A m \in Arriving :
           m.type = "CEpoch" /\ nodes[m.to].leader = m.to /\ nodes[m.to].phase = "Broadcast" /\ HandleCEpoch(m)

@@ -418,12 +418,16 @@ public final class Replica<S, E, M> implements Turns {
     private void resignIfStalled(long now) {
         S state = driver.state();
         ReplicatedLog<S, E, M> log = adapter.log();
-        boolean canHelp = !transfers.isFetchingAny() && !isBehind() && !impaired && voters().contains(self);
+        boolean canHelp = !transfers.isFetchingAny()
+                && held.snapshot().isEmpty()
+                && !isBehind()
+                && !impaired
+                && voters().contains(self);
         stalls.lookAsLeader(now, status.commitIndex(), log.awaitsQuorum(self, state), log.rounds(state));
         stalls.lookAsFollower(now, log.catchUpIndex(self, state), canHelp);
         if (stalls.mustResign()) {
             LOG.warn(
-                    "{}: resigned as leader: committed nothing after index {}, and a majority of the others is ready;"
+                    "{}: resigned as leader: writes or reads stalled at index {}, and a majority of the others is ready;"
                             + " check the links of this server",
                     self,
                     status.commitIndex());

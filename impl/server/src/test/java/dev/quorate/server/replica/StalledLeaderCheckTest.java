@@ -100,7 +100,7 @@ class StalledLeaderCheckTest {
         clientsWrite = false;
         assertEquals(List.of(), runUntil(20_000));
         reads = () -> new Rounds(1, millis + 1, 20_000);
-        assertEquals(List.of(22_600L), runUntil(25_000));
+        assertEquals(List.of(22_500L), runUntil(25_000));
     }
 
     @Test

@@ -64,10 +64,7 @@ public final class Profile {
                 1,
                 "with --replicas: 1 if a minority gets sick after the other faults, and stays so while clients write"),
         RESIZE(0, 1, "with --replicas: 1 if some servers of Raft found the cluster, which then grows and shrinks"),
-        SLOW_DISKS(
-                0,
-                1,
-                "with --replicas and profile slow: 1 if the state is large, and the minority is slow or far behind");
+        SLOW_DISKS(0, 1, "with --replicas and sick=1: 1 if the state is large, and the minority is slow or far behind");
 
         final double min;
         final double max;

@@ -51,8 +51,8 @@ final class ReplicaSimulations {
         } else if (logs.isPresent() && !Files.isDirectory(logs.get())) {
             throw new BadInputException("--log " + logs.get() + ": expected a folder, for one file per replica");
         } else if (options.profile().get(Profile.Setting.SLOW_DISKS) > 0
-                && !options.profile().name().equals(Profile.SLOW.name())) {
-            throw new BadInputException("--set slow-disks: use --profile slow, which has the settings that it needs");
+                && options.profile().get(Profile.Setting.SICK) != 1) {
+            throw new BadInputException("slow-disks=1 needs sick=1; --profile slow has both");
         }
         this.protocol = protocol;
         this.options = options;

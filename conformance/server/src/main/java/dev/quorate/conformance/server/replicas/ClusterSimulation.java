@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Simulates a cluster of whole servers with their clients, in one thread and in virtual time. Only sockets, clocks and disks
@@ -46,7 +47,7 @@ public final class ClusterSimulation {
     /**
      * The settings of a run.
      *
-     * @param seconds the maximum virtual time with faults; a run takes between a quarter and all of it
+     * @param seconds the maximum virtual time with faults; a run that has any takes between a quarter and all of it
      */
     public record Options(TracedProtocol protocol, long seed, int seconds, Profile profile) {
         /** A run of the usual length. */
@@ -102,7 +103,10 @@ public final class ClusterSimulation {
         long length = options.seconds() * random.nextLong(SECOND / 4, SECOND);
         planned = Faults.plan(environment, length, random.split());
         // If sickness is the only fault, a long time before it would only slow the search down.
-        end = planned.isEmpty() && environment.settings.get(Setting.SICK) > 0 ? length / 10 : length;
+        boolean isCalm = planned.isEmpty()
+                && Stream.of(Setting.LOSS, Setting.STRAGGLERS, Setting.SLOW_NODES, Setting.RESIZE)
+                        .allMatch(fault -> environment.settings.get(fault) == 0);
+        end = isCalm && environment.settings.get(Setting.SICK) > 0 ? length / 10 : length;
         cluster = new SimulatedCluster(options.protocol(), environment, random.split());
         faults = new Faults(cluster, clients);
     }
