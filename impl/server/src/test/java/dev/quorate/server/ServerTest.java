@@ -105,6 +105,8 @@ class ServerTest {
     void aServerStopsAtOnceThoughAClientWatches() throws IOException {
         try (TestCluster cluster = TestCluster.of(1, folder);
                 EtcdClient client = cluster.client()) {
+            // A watch is refused until the front end knows of the leader.
+            EtcdClient.await(client.put("k", "v"));
             WatchCreateRequest all = WatchCreateRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8("k"))
                     .build();
@@ -113,7 +115,7 @@ class ServerTest {
                     EtcdMethod.WATCH,
                     WatchRequest.newBuilder().setCreateRequest(all).build(),
                     answer -> created.complete(null));
-            created.join();
+            CompletableFuture.anyOf(created, watch).join();
             assertTimeout(Duration.ofSeconds(15), cluster.server(ONE)::close);
             assertThrows(CompletionException.class, watch::join);
         }

@@ -44,12 +44,16 @@ final class Raw implements AutoCloseable {
     Frame read() throws IOException {
         Frame frame;
         do {
-            byte[] payload = new byte[in.readInt() - 1];
-            FrameType type = FrameType.of(in.readByte()).orElseThrow();
-            in.readFully(payload);
-            frame = new Frame(type, payload);
+            frame = readAny();
         } while (frame.type() == FrameType.PING);
         return frame;
+    }
+
+    Frame readAny() throws IOException {
+        byte[] payload = new byte[in.readInt() - 1];
+        FrameType type = FrameType.of(in.readByte()).orElseThrow();
+        in.readFully(payload);
+        return new Frame(type, payload);
     }
 
     Welcome welcome() throws IOException {

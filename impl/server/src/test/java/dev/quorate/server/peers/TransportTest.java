@@ -229,7 +229,10 @@ class TransportTest {
                 Raw first = new Raw(n2.address());
                 Raw second = new Raw(n2.address())) {
             first.send(Nodes.hello("1", "2", 7).frame()).welcome();
-            Await.sleep(250);
+            // The server counts silence in its own heartbeats. Four are half of what it allows.
+            for (int i = 0; i < 4; i++) {
+                assertEquals(FrameType.PING, first.readAny().type());
+            }
             second.send(Nodes.hello("1", "2", 8).frame()).welcome();
             first.awaitEnd();
         }
