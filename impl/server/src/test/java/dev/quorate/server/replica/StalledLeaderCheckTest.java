@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Five servers, of which the first leads. It reaches only the second, and the third is dead. */
+/** The first of five servers leads. It reaches only the second, and the third is dead. */
 class StalledLeaderCheckTest {
     private static final NodeId LEADER = new NodeId("1");
     private static final NodeId FOLLOWER = new NodeId("2");
