@@ -10,11 +10,7 @@ final class HangDetector {
     /** Of a longer time between two looks, only this much counts. The whole process may have been paused. */
     static final long LONGEST_STEP = 1_000_000;
 
-    /** After the last byte, a loaded state is checked, at least this fast. That is no hang. */
-    private static final long BYTES_PER_MICRO = 200;
-
     private final LongSupplier progress;
-    private long beforeWaiting;
     private long seen;
     private long lookedAt;
     private long waited;
@@ -28,12 +24,11 @@ final class HangDetector {
     void look(long micros, boolean isAwaited) {
         long now = progress.getAsLong();
         waited = isAwaited && now == seen ? waited + Math.min(micros - lookedAt, LONGEST_STEP) : 0;
-        beforeWaiting = isAwaited ? beforeWaiting : now;
         seen = now;
         lookedAt = micros;
     }
 
     boolean hangs() {
-        return waited > LIMIT + (seen - beforeWaiting) / BYTES_PER_MICRO;
+        return waited > LIMIT;
     }
 }

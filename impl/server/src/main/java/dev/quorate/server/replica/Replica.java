@@ -134,6 +134,7 @@ public final class Replica<S, E, M> implements Turns {
     private final ProtocolAdapter<S, E, M> adapter;
     private final Persistence<S, E, M> disk;
     private final AppliedState<?, ?> machine;
+    private final SnapshotStore snapshots;
     private final Compaction compaction;
     private final SnapshotTransfers transfers;
     private final CatchUps catchUps;
@@ -213,6 +214,7 @@ public final class Replica<S, E, M> implements Turns {
         this.self = self;
         this.adapter = adapter;
         this.machine = machine;
+        this.snapshots = snapshots;
         this.options = options;
         this.mailbox = mailbox;
         disk = new Persistence<>(self, adapter, storage, pace, new BackgroundTask<>(background, this::wake));
@@ -439,7 +441,8 @@ public final class Replica<S, E, M> implements Turns {
     // Snapshots.
 
     private boolean needsSnapshotDisk() {
-        return compaction.isOverdue() || transfers.isSaving() || driver.status().snapshotIndex() > machine.applied();
+        boolean mustLoad = driver.status().snapshotIndex() > machine.applied() && !snapshots.isBuildingState();
+        return compaction.isOverdue() || transfers.isSaving() || mustLoad;
     }
 
     private boolean hangs() {

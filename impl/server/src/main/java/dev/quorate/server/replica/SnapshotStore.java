@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Matcher;
@@ -41,6 +42,8 @@ public final class SnapshotStore {
     /** The commands that refer to the snapshots in the store. */
     private final Set<Command> present =
             new ConcurrentSkipListSet<>((a, b) -> a.name().compareTo(b.name()));
+
+    private final Set<FileStream> loading = ConcurrentHashMap.newKeySet();
 
     private SnapshotStore(Folder folder, Pace pace) {
         this.folder = folder;
@@ -155,7 +158,7 @@ public final class SnapshotStore {
                     folder.path().getParent(), "its records refer to the snapshot " + file + ", which does not exist");
         }
         try (FileStream in = folder.stream(name(snapshot))) {
-            SnapshotFile<S> read = SnapshotFile.read(machine, in, file);
+            SnapshotFile<S> read = load(machine, in, file);
             if (read.header().reference().equals(snapshot)) {
                 return read;
             }
@@ -166,6 +169,20 @@ public final class SnapshotStore {
         } catch (IOException e) {
             throw new DiskException(file + " cannot be read (" + e + "); check the disk", e);
         }
+    }
+
+    private <S> SnapshotFile<S> load(Machine<S, ?> machine, FileStream in, Path file) throws IOException {
+        loading.add(in);
+        try {
+            return SnapshotFile.read(machine, in, file);
+        } finally {
+            loading.remove(in);
+        }
+    }
+
+    /** Whether {@link #read} has all bytes, and builds the state. That can take long, but does not wait for the disk. */
+    boolean isBuildingState() {
+        return loading.stream().anyMatch(FileStream::isAtEnd);
     }
 
     /** The snapshot that covers the most. */

@@ -15,6 +15,7 @@ public final class FileStream implements ByteChannel {
     private final Folder folder;
     private long position;
     private long forced;
+    private volatile boolean isAtEnd;
 
     FileStream(DiskFile file, Folder folder) {
         this.file = file;
@@ -27,7 +28,13 @@ public final class FileStream implements ByteChannel {
         int read = file.read(into, position);
         position += read;
         folder.streamed().add(read);
-        return wants && read == 0 ? -1 : read;
+        isAtEnd = wants && read == 0;
+        return isAtEnd ? -1 : read;
+    }
+
+    /** Whether the last read has found the end of the file. Any thread may ask. */
+    public boolean isAtEnd() {
+        return isAtEnd;
     }
 
     @Override

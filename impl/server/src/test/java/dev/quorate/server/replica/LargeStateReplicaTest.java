@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
+import dev.quorate.core.Sets;
 import dev.quorate.server.wire.Encoder;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -98,6 +101,32 @@ class LargeStateReplicaTest {
             cluster.continueTasks();
             cluster.apply(cluster.put("k", "v"));
             assertFalse(leader.hurries);
+        }
+    }
+
+    /** Once, a follower on a busy machine fell silent, and blamed its disk. */
+    @ParameterizedTest
+    @EnumSource
+    void buildingALoadedStateMayTakeLong(TestAdapters engines) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS, 1)) {
+            NodeId late = Collections.min(Sets.minus(Set.copyOf(TestAdapters.NODES), cluster.id(cluster.leader())));
+            cluster.stop(late);
+            while (cluster.leader().replica.status().snapshotIndex() < 1000) {
+                cluster.apply(cluster.put("k", "v"));
+            }
+            cluster.start(late);
+            Replicas.Running follower = cluster.at(late);
+            List<Runnable> tasks = new ArrayList<>();
+            follower.background = tasks::add;
+            follower.afterLastByte = () -> {
+                cluster.pass(60 * Replicas.SECOND);
+                assertEquals(List.of(), follower.replica.status().alarms());
+            };
+            while (follower.restored == 0) {
+                assertTrue(cluster.until(() -> !tasks.isEmpty(), 20 * Replicas.SECOND), "no snapshot is loaded");
+                tasks.remove(0).run();
+                cluster.pass(Replicas.SECOND / 10);
+            }
         }
     }
 

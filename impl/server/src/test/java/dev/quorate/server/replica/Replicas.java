@@ -16,11 +16,15 @@ import dev.quorate.server.service.Executed;
 import dev.quorate.server.service.ForwardingService;
 import dev.quorate.server.storage.FolderIdentity;
 import dev.quorate.server.storage.Options;
+import dev.quorate.server.storage.RecordReader;
+import dev.quorate.server.storage.RecordWriter;
 import dev.quorate.server.storage.Storage;
 import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.zookeeper.TreeMachine;
+import dev.quorate.summary.StateSummary;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.Transaction;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -81,10 +85,40 @@ final class Replicas implements AutoCloseable {
 
     private record Packet(int number, long arrival, NodeId from, NodeId to, ByteBuffer payload) {}
 
+    private record ObservedMachine<S, A>(Machine<S, A> machine, Runnable afterRead) implements Machine<S, A> {
+        @Override
+        public S initial() {
+            return machine.initial();
+        }
+
+        @Override
+        public Applied<S, A> apply(S state, Command command) {
+            return machine.apply(state, command);
+        }
+
+        @Override
+        public StateSummary summary(S state) {
+            return machine.summary(state);
+        }
+
+        @Override
+        public void write(S state, RecordWriter out) throws IOException {
+            machine.write(state, out);
+        }
+
+        @Override
+        public S read(long applied, RecordReader in) throws IOException {
+            S state = machine.read(applied, in);
+            afterRead.run();
+            return state;
+        }
+    }
+
     /** A running replica, and the commands it has applied, by their index. */
     final class Running implements AppliedState.Listener<State, Executed<Submission, Answer>> {
         private final NodeId id;
-        final AppliedState<State, Executed<Submission, Answer>> machine = new AppliedState<>(new EtcdMachine(), this);
+        final AppliedState<State, Executed<Submission, Answer>> machine =
+                new AppliedState<>(new ObservedMachine<>(new EtcdMachine(), () -> this.afterLastByte.run()), this);
         final ForwardingService<Transaction, Outcome, dev.quorate.zookeeper.State> service;
         private final Storage storage;
         final Replica<?, ?, ?> replica;
@@ -102,6 +136,9 @@ final class Replicas implements AutoCloseable {
 
         /** What happens before each piece of a snapshot is written. */
         Runnable beforePiece = () -> {};
+
+        /** What happens when a snapshot was read, before its state is complete. */
+        Runnable afterLastByte = () -> {};
 
         private long due;
 
