@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  *
  * <p>A majority is healthy, and connected over links that take up to a tenth of the longest election timeout. Each other
  * node may be down, deaf, mute, reachable by only some, paused, unable to write, or slow with snapshots. Clients keep
- * writing. Then:
+ * writing. Before that, the majority may have had short faults of its own, beside the sick nodes. Then:
  *
  * <ul>
  *   <li>{@code Progress}: within {@link #TIMEOUTS} election timeouts, writes succeed at every healthy node, and they
@@ -47,6 +47,12 @@ public final class ProgressCheck {
 
     /** How many writes the clients send in an election timeout, but at least two at each node. Each run draws one. */
     private static final int[] LOADS = {5, 50, 300};
+
+    /** How often the majority has a short fault while the others are sick, at most. */
+    private static final int MAX_DISTURBANCES = 3;
+
+    /** The longest of these faults, in election timeouts. It is enough for the others to elect a leader. */
+    private static final int LONGEST_DISTURBANCE = 4;
 
     private static final String BROKEN_LINKS = "has broken links";
 
@@ -94,7 +100,7 @@ public final class ProgressCheck {
          * Lets a node take more than {@link #TIMEOUTS} election timeouts for each snapshot. A follower first falls so far
          * behind that it needs one. Only for runs with {@link Profile.Setting#SLOW_DISKS}.
          */
-        default Runnable slowDown(int node) {
+        default Runnable slowDown(int node, SplittableRandom random) {
             throw new IllegalStateException("these nodes have no disks");
         }
 
@@ -147,6 +153,10 @@ public final class ProgressCheck {
         List<Integer> sick = minority(all);
         List<Runnable> cures =
                 environment.settings.get(Profile.Setting.SLOW_DISKS) > 0 ? slowDownAll(sick) : sickenAll(sick);
+        for (int left = random.nextInt(MAX_DISTURBANCES + 1); left > 0; left--) {
+            demandWrites(without(sick), 1);
+            disturb(without(sick));
+        }
         demandWrites(without(sick), TIMEOUTS);
         if (hasEnded.isPresent() && !hasEnded.get().getAsBoolean()) {
             throw cluster.stuck("SessionsEnd", "a dead client still has its lease or session");
@@ -245,7 +255,7 @@ public final class ProgressCheck {
         // The leader comes last, or its fault would begin long before the check does.
         nodes.stream()
                 .sorted(Comparator.comparing(node -> node == cluster.leader().orElse(-1)))
-                .forEach(node -> cures.add(cluster.slowDown(node)));
+                .forEach(node -> cures.add(cluster.slowDown(node, random)));
         nodes.stream()
                 .filter(node -> random.nextBoolean())
                 .forEach(node -> cures.add(breakLinks(node, without(nodes))));
@@ -255,11 +265,22 @@ public final class ProgressCheck {
     private List<Runnable> sickenAll(List<Integer> nodes) {
         // The links of several nodes can break in many ways, and few of them do harm. So they get more runs.
         boolean onlyLinks = nodes.size() > 1 && random.nextInt(3) == 0;
-        return nodes.stream().map(node -> sicken(node, onlyLinks)).toList();
+        return nodes.stream().map(node -> sicken(node, cluster.ownFaults(), onlyLinks)).toList();
     }
 
-    private Runnable sicken(int node, boolean onlyLinks) {
-        Map<String, IntFunction<Runnable>> faults = new TreeMap<>(cluster.ownFaults());
+    /** Suppose that the majority never had a fault. A sick follower would never have to vote, let alone lead. */
+    private void disturb(List<Integer> healthy) {
+        boolean hadBrokenLinks = hasBrokenLinks;
+        List<Integer> nodes = minority(healthy);
+        List<Runnable> cures = nodes.stream().map(node -> sicken(node, Map.of(), false)).toList();
+        environment.await(() -> false, random.nextLong(LONGEST_DISTURBANCE * timeout));
+        cluster.tell("short faults of the majority", "the majority is healthy again");
+        cures.forEach(Runnable::run);
+        hasBrokenLinks = hadBrokenLinks;
+    }
+
+    private Runnable sicken(int node, Map<String, IntFunction<Runnable>> own, boolean onlyLinks) {
+        Map<String, IntFunction<Runnable>> faults = new TreeMap<>(own);
         List<Integer> others = without(List.of(node));
         faults.put("is down", cluster::switchOff);
         faults.put("is paused", cluster::pause);

@@ -55,7 +55,15 @@ final class BackgroundWork implements Executor, Pace {
     public void execute(Runnable task) {
         hanging.ifPresentOrElse(
                 tasks -> tasks.add(task),
-                () -> process.in(random.nextLong(1, 50_000), bytesPerSecond == 0 ? task : new Coroutine(task)::begin));
+                () -> process.in(random.nextLong(1, 50_000), () -> begin(task)));
+    }
+
+    private void begin(Runnable task) {
+        if (bytesPerSecond == 0) {
+            task.run();
+        } else {
+            new Coroutine(task).begin();
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.quorate.conformance.server.replicas;
 
+import java.util.function.IntConsumer;
 import dev.quorate.server.storage.Disk;
 import dev.quorate.server.storage.DiskFile;
 import dev.quorate.server.storage.NoSpaceException;
@@ -33,6 +34,7 @@ public final class FaultyDisk implements Disk {
     private final Map<Long, DiskFault> planned = new TreeMap<>();
     private long capacity = Long.MAX_VALUE;
     private boolean hasRunOut;
+    private volatile IntConsumer beforeRead = bytes -> {};
     private long steps;
     private int life;
     private boolean down;
@@ -73,6 +75,11 @@ public final class FaultyDisk implements Disk {
     /** The files, as a process sees them. */
     public synchronized Set<Path> files() {
         return Set.copyOf(files.keySet());
+    }
+
+    /** Tells a listener of the length of each read. It may wait, while other threads use the disk. */
+    public void onRead(IntConsumer listener) {
+        beforeRead = listener;
     }
 
     /** Limits the total size of all files. */
@@ -291,7 +298,10 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    synchronized int read(FaultyFile file, ByteBuffer into, int at) {
-        return file.read(into, at);
+    int read(FaultyFile file, ByteBuffer into, int at) {
+        beforeRead.accept(into.remaining());
+        synchronized (this) {
+            return file.read(into, at);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.conformance.server.replicas;
 
+import java.util.SplittableRandom;
 import dev.quorate.harness.simulation.Profile.Setting;
 import dev.quorate.harness.simulation.ProgressCheck;
 import dev.quorate.harness.simulation.Violation;
@@ -142,7 +143,7 @@ record SickServers(
     }
 
     @Override
-    public Runnable slowDown(int node) {
+    public Runnable slowDown(int node, SplittableRandom random) {
         SimulatedServer server = server(node);
         if (!server.leads()) {
             tell("a node is far behind", name(node) + " is down until it needs a snapshot");
@@ -150,10 +151,20 @@ record SickServers(
             Runnable restart = switchOff(node);
             writeValuesUntil(key -> "load", leader -> leader.status().snapshotIndex() > last);
             restart.run();
+            if (random.nextInt(3) == 0) {
+                slowDownLoading(server);
+            }
         }
         tell("a node has a slow disk", name(node) + " has a slow disk");
         server.life().orElseThrow().background.limitTo(SLOW_BYTES_PER_SECOND);
         return server::repair;
+    }
+
+    /** Lets the snapshot arrive at full speed. The server then has the best log, but no state. */
+    private void slowDownLoading(SimulatedServer server) {
+        cluster.environment.await(server.life().orElseThrow().parts.machine()::isLoading, 3 * electionTimeout());
+        tell("a node reads slowly", server.id.name() + " reads its snapshots slowly");
+        server.paceReads();
     }
 
     /** The log has reserved some space. The fault begins when that is used up; short records may then still fit. */

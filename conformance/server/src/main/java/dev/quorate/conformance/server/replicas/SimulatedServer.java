@@ -346,6 +346,11 @@ final class SimulatedServer {
         disk.limitTo(more == Long.MAX_VALUE ? more : disk.usedBytes() + more);
     }
 
+    /** Lets the background tasks of this process read as slowly as they write. */
+    void paceReads() {
+        disk.onRead(life.orElseThrow().background::take);
+    }
+
     /** Lets every write fail for lack of space. */
     void refuseWrites() {
         disk.limitTo(0);
