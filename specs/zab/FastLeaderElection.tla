@@ -45,6 +45,9 @@
 (*    which Zab tells it after the election.                               *)
 (*  - A server never leads because others follow it already.  In [ZK], it  *)
 (*    does if they elected it in its round.  Here, it has to Decide.       *)
+(*  - A server that hears no such quorum may Join a leader on that         *)
+(*    leader's own word, as a follower does in Raft.  In [ZK], one broken  *)
+(*    link can keep it out for as long as this leader stays.               *)
 (*  - There are no observers, no weights, and no changes of the members.   *)
 (*                                                                         *)
 (* The network is the set of messages that may still arrive.  A message    *)
@@ -123,10 +126,13 @@ Latest(records, new) == {r \in records : r.server # new.server} \cup {new}
 \* elected it does not matter.  Replaceable.
 WithLeaderOf(m, records) == {r \in records : r.vote.leader = m.vote.leader}
 
-\* What the leader that a message names has said itself: nothing, or in which round and with which
-\* vote it leads.  Without this check, a server that has noticed that its leader is gone would join it
-\* again, because others have not noticed yet ([ZK], checkLeader).  Replaceable.
-LeaderSays(s, m) == {r \in s.outOfElection : r.server = m.vote.leader /\ r.vote.leader = r.server}
+\* What a server has said of itself as a leader: nothing, or in which round and with which vote it leads.
+OwnWord(s, leader) == {r \in s.outOfElection : r.server = leader /\ r.vote.leader = leader}
+
+\* What the leader that a message names has said itself.  Without this check, a server that has noticed
+\* that its leader is gone would join it again, because others have not noticed yet ([ZK], checkLeader).
+\* Replaceable.
+LeaderSays(s, m) == OwnWord(s, m.vote.leader)
 
 \* The message from a server to all others.
 Announcement(n, s) == Notification(n, Node \ {n}, s.state, s.round, s.vote)
@@ -198,6 +204,11 @@ Decide(n) ==
         /\ IsQuorum(s.supporters \cup {n})
         /\ Step(n, Elected(n, s, s.round, s.vote), {})
 
+\* Server n has heard from a leader, and has waited in vain to hear from a quorum of its followers.
+\* Safe because a quorum has elected the leader in that round. See QuorumSupport and JoinsALeader.
+Join(n, leader) ==
+    \E r \in OwnWord(nodes[n], leader) : Step(n, Elected(n, nodes[n], r.round, r.vote), {})
+
 \* Server n restarts, and has forgotten everything. Safe because others only rely on the fact that
 \* it once had this vote. See QuorumSupport.
 Restart(n) ==
@@ -266,6 +277,7 @@ Lose(m) ==
 Next ==
     \/ \E n \in Node, epoch \in Nat, zxid \in Zxid : LookForLeader(n, epoch, zxid)
     \/ \E n \in Node : SendNotification(n) \/ Decide(n) \/ Restart(n)
+    \/ \E n, leader \in Node : Join(n, leader)
     \/ \E m \in network : Lose(m) \/ \E n \in m.to : Receive(n, m)
 
 Spec == Init /\ [][Next]_vars

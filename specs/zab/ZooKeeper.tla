@@ -68,6 +68,7 @@ BeginRead(n) == ReadIndex(n) /\ UNCHANGED electionVars
 \* The steps of the election.
 SendNotifications(n) == Election!SendNotification(n) /\ UNCHANGED vars
 Decide(n) == Election!Decide(n) /\ Decided(n)
+Join(n, leader) == Election!Join(n, leader) /\ Decided(n)
 ReceiveNotification(n, m) == Election!Receive(n, m) /\ Decided(n)
 LoseNotification(m) == Election!Lose(m) /\ UNCHANGED vars
 
@@ -75,7 +76,7 @@ AllNext ==
     \/ \E n \in Node : Start(n) \/ Stop(n) \/ GiveUp(n) \/ SendNotifications(n) \/ Decide(n)
     \/ \E n \in Node, epoch \in {nodes[p].acceptedEpoch : p \in Node} : KnowsEpochs(n, epoch) /\ ReplaceServer(n, epoch)
     \/ \E n \in Node, c \in Command : SubmitCommand(n, c)
-    \/ \E n, p \in Node : BreakConnection(n, p)
+    \/ \E n, p \in Node : Join(n, p) \/ BreakConnection(n, p)
     \/ \E n \in Node : BeginRead(n) \/ \E index \in 1..Length(nodes[n].history) : CompactHistory(n, index)
     \/ \E m \in Arriving : ReceiveMessage(m)
     \/ \E m \in notifications : LoseNotification(m) \/ \E n \in m.to : ReceiveNotification(n, m)

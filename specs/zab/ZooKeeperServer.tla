@@ -210,6 +210,7 @@ Action(n, task) ==
       [] task.type = "CompactHistory"    -> CompactHistory(n, task.index)
       [] task.type = "SendNotifications" -> SendNotifications(n)
       [] task.type = "Decide"            -> Decide(n)
+      [] task.type = "Join"              -> Join(n, task.leader)
 
 \* Timers and clients do not know which actions are enabled.  A disabled one changes nothing.
 Work ==
@@ -259,6 +260,7 @@ Post ==
 \* The events at server n, except for messages.
 OwnEvents(n, boots, epochs, indexes, groups) ==
     [type : {"Start", "GiveUp", "BeginRead", "SendNotifications", "Decide", "KeepAlive", "CheckQuorum"}, node : {n}]
+        \cup [type : {"Join"}, node : {n}, leader : Node \ {n}]
         \cup [type : {"Stop"}, node : {n}, boot : boots]
         \cup [type : {"ReplaceServer"}, node : {n}, boot : boots, epoch : epochs]
         \cup [type : {"SubmitCommand"}, node : {n}, command : Command]

@@ -61,6 +61,7 @@ MCNext ==
           \/ \E disk \in Disks : Look(n, disk)
           \/ SendNotification(n) /\ event' = [type |-> "SendNotification", node |-> n]
           \/ Decide(n) /\ event' = [type |-> "Decide", node |-> n]
+          \/ \E p \in Node : Join(n, p) /\ event' = [type |-> "Join", node |-> n, leader |-> p]
     \/ \E n \in Restarting : Restart(n) /\ event' = [type |-> "Restart", node |-> n]
     \/ \E m \in network :
           \/ \E n \in m.to : Receive(n, m) /\ event' = [type |-> "Receive", node |-> n, message |-> m]
@@ -116,8 +117,8 @@ AllLead(n, s, round, vote) ==
 \* Witnesses: each denies a situation that must be reachable.  A model that checks one must violate
 \* it.
 
-\* No server restarts, gives up its leader, or loses a message.
-NoFault == event'.type \notin {"Lose", "Restart"} /\ \A n \in Node : nodes'[n].round <= 1
+\* No server restarts, gives up its leader, loses a message, or waits in vain for one.
+NoFault == event'.type \notin {"Lose", "Restart", "Join"} /\ \A n \in Node : nodes'[n].round <= 1
 
 Leads(n) == nodes[n].state = "Leading"
 
@@ -135,10 +136,10 @@ NeverWonAgain ==
     \A n \in Node :
         nodes[n].state = "Following" /\ Leads(nodes[n].vote.leader) => nodes[nodes[n].vote.leader].round = nodes[n].round
 
-\* A late server joins a leader whose history is earlier than its own.
+\* A late server hears from a quorum, and joins a leader whose history is earlier than its own.
 NeverJoined ==
     \A n \in Node :
-        nodes[n].state = "Following" /\ nodes[nodes[n].vote.leader].state = "Leading"
+        nodes[n].state = "Following" /\ nodes[nodes[n].vote.leader].state = "Leading" /\ event.type # "Join"
         => ~LaterHistory(nodes[n], nodes[n].vote)
 
 =============================================================================

@@ -13,6 +13,7 @@
 (*    stopped.                                                             *)
 (*  - LateSpec: the first server has restarted.  The others follow the     *)
 (*    last one, which they elected in an earlier round than its own.       *)
+(*  - UnheardSpec: the same, but the first server cannot reach the second. *)
 (*                                                                         *)
 (* There is no CONSTRAINT, because TLC's liveness checking is unsound with *)
 (* one.  The actions have bounds instead.                                  *)
@@ -158,6 +159,24 @@ Late ==
     \/ nodes[Last] # InitialNode /\ Stable
 
 LateSpec == MCInit /\ arrived = {} /\ alive = Node /\ [][Late]_livenessVars /\ WF_unhidden(Late)
+
+-----------------------------------------------------------------------------
+\* As in LateSpec, but the second server gets no votes.  It still keeps its leader in office.
+\* The other specs of this module make progress without Join, as ZooKeeper does.
+
+\* For IsFollowed.
+IsFollowedUnheard(n) == Leads(n) /\ 2 * Cardinality({n} \cup FollowersOf(n)) > Cardinality(Node)
+
+StableJoin ==
+    \E n, p \in alive : event' = [type |-> "Join", node |-> n, leader |-> p] /\ Join(n, p) /\ UNCHANGED alive
+
+\* Planted fault, for StableJoin.
+NeverJoin == FALSE
+
+Unheard == Late \/ StableJoin
+
+UnheardSpec ==
+    MCInit /\ arrived = {} /\ alive = Node \ {Servers[2]} /\ [][Unheard]_livenessVars /\ WF_unhidden(Unheard)
 
 -----------------------------------------------------------------------------
 \* Eventually, one server leads forever, and all other servers that have not stopped follow it.

@@ -47,6 +47,7 @@ MCNext ==
           \/ GiveUp(n) /\ event' = [type |-> "GiveUp", node |-> n]
           \/ SendNotifications(n) /\ event' = [type |-> "SendNotifications", node |-> n]
           \/ Decide(n) /\ event' = [type |-> "Decide", node |-> n]
+          \/ \E p \in Node : Join(n, p) /\ event' = [type |-> "Join", node |-> n, leader |-> p]
     \/ \E n \in Node, c \in Command :
           SubmitCommand(n, c) /\ event' = [type |-> "SubmitCommand", node |-> n, command |-> c]
     \/ \E n, p \in Node :

@@ -75,6 +75,9 @@ Script(name) ==
       [] name = "caller ahead" ->
             Begins \o Does("ReplaceServer", A) \o Does("Start", A) \o Chooses(A, C, 1, C) \o Chooses(C, B, 1, C)
                 \o Accepted(B, C) \o Adopts(B, C) \o Called(C, A, 1)
+      [] name = "late join" ->
+            Begins \o Chooses(C, B, 1, C) \o Starts(A) \o Hears(C, A, "Looking", 1, A) \o Hears(A, C, "Leading", 1, C)
+                \o <<[type |-> "Join", node |-> A, leader |-> C]>> \o Called(C, A, 1)
       [] name = "refused call" ->
             Mistaken \o Chooses(B, C, 1, C) \o Called(B, A, 1) \o Notices(A, B, "HangUp")
                 \o Does("ReportConnectivity", A) \o Notices(C, A, "Connectivity")
@@ -90,6 +93,7 @@ Situation(name) ==
       [] name = "two calls"  -> DOMAIN nodes[C].learners = {A, B} /\ links[C].open[A].heard /\ ~links[C].open[B].heard
       [] name = "late call"  -> links[C].open[B].connection.call = 2
       [] name = "caller ahead" -> nodes[C].currentEpoch = 1 /\ nodes[C].leader = None
+      [] name = "late join"  -> DOMAIN nodes[C].learners = {A, B}
       [] name \in {"refused call", "dropped call"} -> nodes[B].leader = C /\ elections[A].round = 2
 
 -----------------------------------------------------------------------------

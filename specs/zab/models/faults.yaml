@@ -57,7 +57,7 @@ fast-leader-election/ill-typed:
   with: NewEpoch = {}  MaxRounds = 4  Latest <- AddTo  INVARIANT TypeOK
   size: medium
   violates: TypeOK
-  distinct: 2551
+  distinct: 2668
   depth: 19
 
 fast-leader-election/joined:
@@ -70,6 +70,14 @@ fast-leader-election/joined:
   distinct: 1179
   depth: 12
   trace: a-late-server-joins
+
+fast-leader-election/never-joins:
+  about: >-
+    Planted fault: a server only joins a leader if it hears a quorum of its followers. One broken link keeps it out.
+  like: unheard
+  with: StableJoin <- NeverJoin
+  violates: LeaderFollowed
+  distinct: 5
 
 fast-leader-election/never-settles:
   about: >-
@@ -161,7 +169,7 @@ fast-leader-election/won-again:
   with: NewEpoch = {}  Longer = {}  Ahead = {n1, n3}  MaxRounds = 5  INVARIANT NeverWonAgain
   size: medium
   violates: NeverWonAgain
-  distinct: 4110
+  distinct: 4163
   depth: 16
   trace: a-leader-wins-again
 
@@ -1243,7 +1251,7 @@ zookeeper/lost-leader:
   with: Played = {"refused call"}  Ended <- Stays  INVARIANT LinksFit
   violates: LinksFit
   size: medium
-  distinct: 324
+  distinct: 372
 
 zookeeper/old-connection:
   about: >-
@@ -1253,7 +1261,7 @@ zookeeper/old-connection:
   with: Played = {"two epochs"}  IsOpen <- AnyConnection  INVARIANT AcknowledgedIsHeld
   violates: AcknowledgedIsHeld
   size: medium
-  distinct: 956
+  distinct: 1080
 
 zookeeper/repeated:
   about: >-
@@ -1262,7 +1270,7 @@ zookeeper/repeated:
   with: Played = {"two epochs"}  IsNext <- AnyNumber  INVARIANT HandledInPlace
   violates: HandledInPlace
   size: medium
-  distinct: 287
+  distinct: 331
 
 zookeeper/skip-discovery:
   about: >-

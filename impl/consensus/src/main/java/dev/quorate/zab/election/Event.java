@@ -22,6 +22,9 @@ public sealed interface Event {
     /** The server has waited long enough for a better vote. */
     record Decide(NodeId node) implements Event {}
 
+    /** The server has heard from a leader, and has waited long enough to hear from its followers. */
+    record Join(NodeId node, NodeId leader) implements Event {}
+
     /** The server restarts and has forgotten the election. */
     record Restart(NodeId node) implements Event {}
 

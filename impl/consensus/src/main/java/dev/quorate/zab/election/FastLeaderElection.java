@@ -50,6 +50,8 @@ public final class FastLeaderElection implements Protocol<Node, Event, Message> 
             return sendNotification(n, s);
         } else if (event instanceof Event.Decide) {
             return decide(n, s);
+        } else if (event instanceof Event.Join join) {
+            return join(n, s, join.leader());
         } else if (event instanceof Event.Restart) {
             return restart();
         } else {
@@ -107,13 +109,17 @@ public final class FastLeaderElection implements Protocol<Node, Event, Message> 
                 .collect(Collectors.toSet());
     }
 
-    /** In which round and with which vote the leader that a message names leads, if it has said so ([ZK], checkLeader). */
-    private static Optional<Stand> leaderSays(Node s, Notification m) {
-        NodeId leader = m.vote().leader();
+    /** In which round and with which vote a server leads, if it has said so. */
+    private static Optional<Stand> ownWord(Node s, NodeId leader) {
         return s.outOfElection().stream()
                 .filter(stand ->
                         stand.server().equals(leader) && stand.vote().leader().equals(leader))
                 .findFirst();
+    }
+
+    /** What the leader that a message names has said itself ([ZK], checkLeader). */
+    private static Optional<Stand> leaderSays(Node s, Notification m) {
+        return ownWord(s, m.vote().leader());
     }
 
     /** The notification that a server sends to all others. */
@@ -158,6 +164,19 @@ public final class FastLeaderElection implements Protocol<Node, Event, Message> 
             return Step.to(s);
         }
         return Step.to(elected(n, s, s.round(), s.vote().orElseThrow()));
+    }
+
+    /**
+     * Server n follows a leader on that leader's own word.
+     *
+     * <p>Suppose that it always had to hear from a quorum. n2 and n3 elect n3 while n1 is away, and n1 cannot reach n2. Then
+     * n1 stays out for ever. If n2 needs a minute to fetch a snapshot, no write succeeds for that minute. See {@code quorate
+     * bugs server/never-joins}.
+     */
+    private static Step<Node, Message> join(NodeId n, Node s, NodeId leader) {
+        return Step.to(ownWord(s, leader)
+                .map(led -> elected(n, s, led.round(), led.vote()))
+                .orElse(s));
     }
 
     /** The server restarts and has forgotten the election. */

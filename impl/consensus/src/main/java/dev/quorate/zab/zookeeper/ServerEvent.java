@@ -48,6 +48,9 @@ public sealed interface ServerEvent {
     /** The server has waited long enough for a better vote. */
     record Decide(NodeId node) implements ServerEvent {}
 
+    /** The server has heard from a leader, and has waited long enough to hear from its followers. */
+    record Join(NodeId node, NodeId leader) implements ServerEvent {}
+
     /** The server receives a message of Zab, of the election (ReceiveNotification in the spec) or of a connection. */
     record ReceiveMessage(NodeId node, ServerMessage message) implements ServerEvent {
         public ReceiveMessage {

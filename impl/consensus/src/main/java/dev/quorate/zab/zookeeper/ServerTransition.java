@@ -84,6 +84,8 @@ public final class ServerTransition {
             election(new dev.quorate.zab.election.Event.SendNotification(n));
         } else if (event instanceof ServerEvent.Decide) {
             election(new dev.quorate.zab.election.Event.Decide(n));
+        } else if (event instanceof ServerEvent.Join join) {
+            election(new dev.quorate.zab.election.Event.Join(n, join.leader()));
         } else if (event instanceof ServerEvent.Start) {
             start();
         } else if (event instanceof ServerEvent.Stop stop) {

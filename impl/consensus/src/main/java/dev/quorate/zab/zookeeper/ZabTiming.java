@@ -4,8 +4,10 @@ import dev.quorate.core.NodeId;
 import dev.quorate.core.Timing;
 import dev.quorate.zab.complete.Phase;
 import dev.quorate.zab.election.Message.Notification;
+import dev.quorate.zab.election.Stand;
 import dev.quorate.zab.election.State;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -182,7 +184,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     public List<ServerEvent> due(NodeId node, int timer, ServerState state) {
         return switch (timer) {
             case START -> List.of(new ServerEvent.Start(node));
-            case NOTIFY -> List.of(new ServerEvent.SendNotifications(node));
+            case NOTIFY -> List.of(joinOrNotify(node, state));
             case FINALIZE -> List.of(new ServerEvent.Decide(node));
             case TIMEOUT -> List.of(new ServerEvent.GiveUp(node));
             case QUORUM -> List.of(new ServerEvent.CheckQuorum(node));
@@ -190,6 +192,15 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
             case REPORT -> List.of(report(node));
             default -> throw new IllegalArgumentException("no timer " + timer);
         };
+    }
+
+    /** Of several leaders, the one with the best vote is the most likely to stay. */
+    private static ServerEvent joinOrNotify(NodeId node, ServerState state) {
+        return state.election().outOfElection().stream()
+                .filter(stand -> stand.server().equals(stand.vote().leader()))
+                .max(Comparator.comparing(Stand::vote))
+                .<ServerEvent>map(led -> new ServerEvent.Join(node, led.server()))
+                .orElse(new ServerEvent.SendNotifications(node));
     }
 
     /** Chooses the clique, and begins the next interval. */

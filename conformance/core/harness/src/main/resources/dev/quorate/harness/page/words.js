@@ -110,6 +110,7 @@ function ofNode(trace, i) {
         CheckQuorum: `${name} checks whether it has heard from a quorum`,
         LookForLeader: `${name} looks for a leader`,
         Decide: `${name} ends its election`,
+        Join: `${name} joins a leader`,
         Tick: `The clock of ${name} ticks`,
         AnswerFromCache: `${name} answers from its cache`,
         Elect: `${name} is told that ${same(leader, node) ? "it" : text(leader)} is elected`,
