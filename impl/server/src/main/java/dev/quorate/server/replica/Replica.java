@@ -427,7 +427,10 @@ public final class Replica<S, E, M> implements Turns {
                 && voters().contains(self);
         stalls.lookAsLeader(now, status.commitIndex(), log.awaitsQuorum(self, state), log.rounds(state));
         stalls.lookAsFollower(now, log.catchUpIndex(self, state), canHelp);
-        if (stalls.mustResign()) {
+        if (stalls.resignsWithoutState(now, status.leads(), mustLoad())) {
+            LOG.warn("{}: resigned as leader: it is still loading a snapshot", self);
+            driver.step(log.resign(self));
+        } else if (stalls.mustResign()) {
             LOG.warn(
                     "{}: resigned as leader: writes or reads stalled at index {}, and a majority of the others is ready;"
                             + " check the links of this server",
@@ -440,9 +443,13 @@ public final class Replica<S, E, M> implements Turns {
 
     // Snapshots.
 
+    /** Whether another replica's snapshot has replaced the log, and is not loaded yet. */
+    private boolean mustLoad() {
+        return driver.status().snapshotIndex() > machine.applied();
+    }
+
     private boolean needsSnapshotDisk() {
-        boolean mustLoad = driver.status().snapshotIndex() > machine.applied() && !snapshots.isBuildingState();
-        return compaction.isOverdue() || transfers.isSaving() || mustLoad;
+        return compaction.isOverdue() || transfers.isSaving() || (mustLoad() && !snapshots.isBuildingState());
     }
 
     private boolean hangs() {
@@ -489,7 +496,7 @@ public final class Replica<S, E, M> implements Turns {
      */
     private void compact() {
         compaction.poll();
-        if (driver.status().snapshotIndex() <= machine.applied()) {
+        if (!mustLoad()) {
             compaction.mark(helping);
         }
         Optional<Compaction.Written> due =
@@ -556,7 +563,7 @@ public final class Replica<S, E, M> implements Turns {
 
     /** Whether this turn can apply committed entries without waiting for the disk. */
     private boolean canAnswerAtOnce() {
-        return isBehind() && disk.pendingBytes() == 0 && driver.status().snapshotIndex() <= machine.applied();
+        return isBehind() && disk.pendingBytes() == 0 && !mustLoad();
     }
 
     /** Whether the replica has not applied all committed entries yet. */

@@ -32,6 +32,9 @@ public final class StalledLeaderCheck implements Service {
     /** In this time, the others can elect a leader. The old one has the best log, and might win again. */
     private static final long ABSTAIN_FOR = 5_000_000;
 
+    /** A leader may take this long to load its state. An election would take longer. */
+    private static final long LOADING_PATIENCE = 500_000;
+
     /** The messages of a probe, in their order. */
     private enum Message {
         /** From the leader to the voters. */
@@ -59,6 +62,8 @@ public final class StalledLeaderCheck implements Service {
     private long probedAt;
     private boolean isAskedToResign;
     private long abstainsUntil;
+    private long leadsWithoutStateSince = Long.MAX_VALUE;
+    private boolean abstainsUntilLoaded;
 
     // As a follower.
     private long reached;
@@ -111,6 +116,18 @@ public final class StalledLeaderCheck implements Service {
         isReady = canHelp && micros - reachedAt >= PATIENCE - PROBE_EVERY;
     }
 
+    /**
+     * Called in each turn. Whether the replica must resign now, because it is loading a snapshot. It then abstains until
+     * it has a state. Suppose that it stayed. Its log is complete, so the core commits, and nobody sees a stall. But it can
+     * serve no client, so no probe is needed. See {@code quorate bugs server/loading-leader-stays}.
+     */
+    boolean resignsWithoutState(long micros, boolean leads, boolean isLoading) {
+        leadsWithoutStateSince = leads && isLoading ? Math.min(leadsWithoutStateSince, micros) : Long.MAX_VALUE;
+        boolean resigns = !abstainsUntilLoaded && micros - LOADING_PATIENCE >= leadsWithoutStateSince;
+        abstainsUntilLoaded = isLoading && (abstainsUntilLoaded || resigns);
+        return resigns;
+    }
+
     boolean mustResign() {
         return isAskedToResign;
     }
@@ -123,7 +140,7 @@ public final class StalledLeaderCheck implements Service {
 
     /** Whether the replica has just resigned, and must drop the messages of the protocol. */
     boolean abstains() {
-        return now < abstainsUntil;
+        return now < abstainsUntil || abstainsUntilLoaded;
     }
 
     @Override

@@ -226,15 +226,16 @@ class TransportTest {
     @Test
     void anotherProcessOfTheSameNameIsAcceptedWhenTheFirstIsSilent() throws IOException {
         try (Transport n2 = Nodes.open(with(config(N2, anyPort(), Map.of(N1, nowhere())), Nodes.QUICK), two);
-                Raw first = new Raw(n2.address());
-                Raw second = new Raw(n2.address())) {
+                Raw first = new Raw(n2.address())) {
             first.send(Nodes.hello("1", "2", 7).frame()).welcome();
             // The server counts silence in its own heartbeats. Four are half of what it allows.
             for (int i = 0; i < 4; i++) {
                 assertEquals(FrameType.PING, first.readAny().type());
             }
-            second.send(Nodes.hello("1", "2", 8).frame()).welcome();
-            first.awaitEnd();
+            try (Raw second = new Raw(n2.address())) {
+                second.send(Nodes.hello("1", "2", 8).frame()).welcome();
+                first.awaitEnd();
+            }
         }
     }
 

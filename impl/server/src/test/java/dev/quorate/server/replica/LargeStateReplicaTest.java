@@ -6,14 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
-import dev.quorate.core.Sets;
 import dev.quorate.server.wire.Encoder;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -109,7 +106,7 @@ class LargeStateReplicaTest {
     @EnumSource
     void buildingALoadedStateMayTakeLong(TestAdapters engines) {
         try (Replicas cluster = new Replicas(engines, OPTIONS, 1)) {
-            NodeId late = Collections.min(Sets.minus(Set.copyOf(TestAdapters.NODES), cluster.id(cluster.leader())));
+            NodeId late = follower(cluster);
             cluster.stop(late);
             while (cluster.leader().replica.status().snapshotIndex() < 1000) {
                 cluster.apply(cluster.put("k", "v"));
