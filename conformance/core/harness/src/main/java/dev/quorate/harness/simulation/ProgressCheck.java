@@ -2,10 +2,12 @@ package dev.quorate.harness.simulation;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -21,8 +23,7 @@ import java.util.stream.IntStream;
  *
  * <ul>
  *   <li>{@code Progress}: within {@link #TIMEOUTS} election timeouts, writes succeed at every healthy node, and they
- *       keep succeeding. Beside a node that only some can reach, one healthy node is enough: that node may
- *       lead, or complete a quorum that the others cannot see.
+ *       keep succeeding. While a node leads that only some can reach, one healthy node is enough.
  *   <li>{@code LeaderStays}: from then on, the majority begins no new term.
  *   <li>{@code SessionsEnd}: the lease or session of a dead client ends, even if no leader runs that long at a stretch.
  *   <li>{@code CatchUp}: a node that recovers catches up under load, in a time that depends only on the bytes that it has
@@ -119,7 +120,7 @@ public final class ProgressCheck {
     private final long timeout;
     private final List<Integer> all;
     private boolean isWriting = true;
-    private boolean hasBrokenLinks;
+    private final Set<Integer> halfConnected = new HashSet<>();
 
     /** The longest time that the cluster has needed to recover. */
     private long slowest;
@@ -166,7 +167,6 @@ public final class ProgressCheck {
         delayLinks(MAX_DELAY);
         cluster.tell("recoveries", "all are healthy again");
         cures.forEach(Runnable::run);
-        hasBrokenLinks = false;
         // In half of the runs, the cluster needs the recovered nodes at once.
         List<Integer> down = random.nextBoolean() ? minority(without(sick)) : List.of();
         down.forEach(node -> cluster.tell("crashes at a recovery", cluster.name(node) + " is down"));
@@ -265,18 +265,19 @@ public final class ProgressCheck {
     private List<Runnable> sickenAll(List<Integer> nodes) {
         // The links of several nodes can break in many ways, and few of them do harm. So they get more runs.
         boolean onlyLinks = nodes.size() > 1 && random.nextInt(3) == 0;
-        return nodes.stream().map(node -> sicken(node, cluster.ownFaults(), onlyLinks)).toList();
+        return nodes.stream()
+                .map(node -> sicken(node, cluster.ownFaults(), onlyLinks))
+                .toList();
     }
 
     /** Suppose that the majority never had a fault. A sick follower would never have to vote, let alone lead. */
     private void disturb(List<Integer> healthy) {
-        boolean hadBrokenLinks = hasBrokenLinks;
         List<Integer> nodes = minority(healthy);
-        List<Runnable> cures = nodes.stream().map(node -> sicken(node, Map.of(), false)).toList();
+        List<Runnable> cures =
+                nodes.stream().map(node -> sicken(node, Map.of(), false)).toList();
         environment.await(() -> false, random.nextLong(LONGEST_DISTURBANCE * timeout));
         cluster.tell("short faults of the majority", "the majority is healthy again");
         cures.forEach(Runnable::run);
-        hasBrokenLinks = hadBrokenLinks;
     }
 
     private Runnable sicken(int node, Map<String, IntFunction<Runnable>> own, boolean onlyLinks) {
@@ -289,12 +290,16 @@ public final class ProgressCheck {
         faults.put(BROKEN_LINKS, sick -> breakLinks(sick, others));
         String fault = onlyLinks ? BROKEN_LINKS : List.copyOf(faults.keySet()).get(random.nextInt(faults.size()));
         cluster.tell("a node " + fault, cluster.name(node) + " " + fault);
-        return faults.get(fault).apply(node);
+        Runnable cure = faults.get(fault).apply(node);
+        return own.containsKey(fault) && random.nextInt(4) == 0
+                ? together(List.of(cure, breakLinks(node, others)))
+                : cure;
     }
 
     private Runnable breakLinks(int node, List<Integer> others) {
-        hasBrokenLinks = true;
-        return cut(node, others, random::nextBoolean, random::nextBoolean);
+        halfConnected.add(node);
+        return together(
+                List.of(cut(node, others, random::nextBoolean, random::nextBoolean), () -> halfConnected.remove(node)));
     }
 
     private Runnable cut(int node, List<Integer> others, BooleanSupplier inward, BooleanSupplier outward) {
@@ -307,7 +312,11 @@ public final class ProgressCheck {
                 repairs.add(cut(node, other));
             }
         }
-        return () -> repairs.forEach(Runnable::run);
+        return together(repairs);
+    }
+
+    private static Runnable together(List<Runnable> cures) {
+        return () -> cures.forEach(Runnable::run);
     }
 
     private Runnable cut(int from, int to) {
@@ -341,7 +350,7 @@ public final class ProgressCheck {
 
     private boolean awaitWrites(List<Integer> healthy) {
         long[] before = all.stream().mapToLong(cluster::writes).toArray();
-        int needed = hasBrokenLinks ? 1 : healthy.size();
+        int needed = halfConnected.contains(cluster.leader().orElse(-1)) ? 1 : healthy.size();
         return environment.await(
                 () -> healthy.stream()
                                 .filter(node -> cluster.writes(node) > before[node])

@@ -17,6 +17,7 @@ import dev.quorate.zab.complete.Message;
 import dev.quorate.zab.complete.Transaction;
 import dev.quorate.zab.complete.ZabComplete;
 import dev.quorate.zab.zookeeper.ServerEvent;
+import dev.quorate.zab.zookeeper.ServerState;
 import dev.quorate.zab.zookeeper.ZabTiming;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -120,5 +121,24 @@ public final class ProgressBugs {
             simulate = "raft 5 slow")
     public static boolean stalledLeaderStays() {
         return false;
+    }
+
+    @Bug(
+            value = "A server wins an election while it loads a snapshot. It stays in office, and serves nobody.",
+            in = StalledLeaderCheck.class,
+            method = "resignsWithoutState",
+            simulate = "zab slow")
+    public static boolean loadingLeaderStays(long micros, boolean leads, boolean isLoading) {
+        return false;
+    }
+
+    @Bug(
+            value =
+                    "A server of Zab never joins a leader whose followers it cannot hear. All wait for a slow follower.",
+            in = ZabTiming.class,
+            method = "joinOrNotify",
+            simulate = "zab slow")
+    public static ServerEvent neverJoins(NodeId node, ServerState state) {
+        return new ServerEvent.SendNotifications(node);
     }
 }

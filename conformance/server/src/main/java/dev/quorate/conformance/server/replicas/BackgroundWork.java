@@ -54,8 +54,7 @@ final class BackgroundWork implements Executor, Pace {
     @Override
     public void execute(Runnable task) {
         hanging.ifPresentOrElse(
-                tasks -> tasks.add(task),
-                () -> process.in(random.nextLong(1, 50_000), () -> begin(task)));
+                tasks -> tasks.add(task), () -> process.in(random.nextLong(1, 50_000), () -> begin(task)));
     }
 
     private void begin(Runnable task) {

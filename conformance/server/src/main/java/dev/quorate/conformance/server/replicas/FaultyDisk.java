@@ -1,6 +1,5 @@
 package dev.quorate.conformance.server.replicas;
 
-import java.util.function.IntConsumer;
 import dev.quorate.server.storage.Disk;
 import dev.quorate.server.storage.DiskFile;
 import dev.quorate.server.storage.NoSpaceException;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 
 /**
  * A disk in memory that can fail in any step. It keeps only what {@link Disk} promises. Each change is a step, so a run
@@ -264,7 +264,7 @@ public final class FaultyDisk implements Disk {
     synchronized void write(FaultyHandle handle, byte[] bytes, int at) throws IOException {
         FaultyFile file = handle.file();
         Optional<DiskFault> fault = nextStep();
-        long room = capacity - usedBytes() + Math.max(0, file.size() - at);
+        long room = capacity == Long.MAX_VALUE ? capacity : capacity - usedBytes() + Math.max(0, file.size() - at);
         if (fault.isEmpty() && bytes.length > room) {
             hasRunOut = true;
             fault = Optional.of(DiskFault.FULL);

@@ -1,6 +1,5 @@
 package dev.quorate.conformance.server.replicas;
 
-import java.util.SplittableRandom;
 import dev.quorate.harness.simulation.Profile.Setting;
 import dev.quorate.harness.simulation.ProgressCheck;
 import dev.quorate.harness.simulation.Violation;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;

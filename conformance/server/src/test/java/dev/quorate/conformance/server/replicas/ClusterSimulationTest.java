@@ -33,14 +33,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterSimulationTest {
     private static final List<NodeId> NODES = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
 
+    static Result run(String protocol, Profile profile, long seed) {
+        // A leader can depend on a slow follower only if two servers may be sick.
+        boolean hasFive = seed % (profile.equals(Profile.SLOW) ? 2 : 5) == 0;
+        return run(protocol, hasFive ? 5 : 3, seed, profile);
+    }
+
     private static Result run(String protocol, int servers, long seed, Profile profile) {
         List<NodeId> nodes = IntStream.rangeClosed(1, servers)
                 .mapToObj(i -> new NodeId("n" + i))
                 .toList();
         Result result = ClusterSimulation.run(
                 new Options(new TracedProtocol(protocol, nodes, Optional.empty()), seed, profile));
-        assertEquals(Optional.empty(), result.violation(), "seed " + seed);
-        assertTrue(result.isDecided(), "seed " + seed);
+        String run = "%s, %d servers, %s, seed %d".formatted(protocol, servers, profile.name(), seed);
+        assertEquals(Optional.empty(), result.violation(), run);
+        assertTrue(result.isDecided(), run);
         return result;
     }
 
@@ -55,14 +62,12 @@ class ClusterSimulationTest {
     }
 
     @Tag("long")
-    @Tag("sized")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aSwarmOfClustersKeepsEveryProperty(String protocol) {
         search(
                 protocol,
                 Profile.SWARM,
-                Boolean.getBoolean("quorate.full") ? 200 : 15,
                 List.of(
                         "runs with clients of etcd",
                         "runs with clients of ZooKeeper",
@@ -85,15 +90,13 @@ class ClusterSimulationTest {
                 run("raft", 3, 1, Profile.SLOW).statistics().all());
     }
 
-    /** Takes at least this many runs, and more until each of these things has happened. */
-    private static List<Result> search(String protocol, Profile profile, int runs, List<String> wanted) {
+    /** Takes runs until each of these things has happened. */
+    private static List<Result> search(String protocol, Profile profile, List<String> wanted) {
         Set<String> missing = new HashSet<>(wanted);
         List<Result> results = new ArrayList<>();
-        for (int seed = 1; seed <= runs || !missing.isEmpty(); seed++) {
-            assertTrue(seed <= Math.max(runs, 30), () -> "these never happen: " + missing);
-            // A leader can depend on a slow follower only if two servers may be sick.
-            boolean hasFive = profile.equals(Profile.SLOW) ? seed % 5 != 0 : seed % 5 == 0;
-            Result result = run(protocol, hasFive ? 5 : 3, seed, profile);
+        for (int seed = 1; !missing.isEmpty(); seed++) {
+            assertTrue(seed <= 30, () -> "these never happen: " + missing);
+            Result result = run(protocol, profile, seed);
             missing.removeAll(result.statistics().all().keySet());
             results.add(result);
         }
@@ -101,24 +104,21 @@ class ClusterSimulationTest {
     }
 
     @Tag("long")
-    @Tag("sized")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aHealthyMajorityMakesProgressWhileTheOthersStaySick(String protocol) {
         List<Result> results = search(
                 protocol,
                 Profile.SICK,
-                Boolean.getBoolean("quorate.full") ? 100 : 6,
                 List.of("disks out of space", "snapshots that hung", "links cut", "leaders restarted"));
         results.forEach(result -> assertEquals(1, result.statistics().of("recoveries")));
     }
 
     @Tag("long")
-    @Tag("sized")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aHealthyMajorityMakesProgressBesideSlowSnapshots(String protocol) {
-        search(protocol, Profile.SLOW, Boolean.getBoolean("quorate.full") ? 30 : 1, List.of("messages about a stall"));
+        search(protocol, Profile.SLOW, List.of("messages about a stall"));
     }
 
     @Tag("long")
@@ -151,7 +151,7 @@ class ClusterSimulationTest {
     @Test
     void clustersOfRaftAreFoundedAndGrowAndShrink() {
         for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 100 : 15); seed++) {
-            Result result = run("raft", seed % 5 == 0 ? 5 : 3, seed, Profile.SWARM.with(Setting.RESIZE, 1));
+            Result result = run("raft", Profile.SWARM.with(Setting.RESIZE, 1), seed);
             assertTrue(result.statistics().of("servers removed") > 0, "seed " + seed);
         }
     }

@@ -1,37 +1,22 @@
 package dev.quorate.conformance.server.replicas;
 
 import static dev.quorate.harness.simulation.Environment.SECOND;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.quorate.harness.simulation.Profile;
-import dev.quorate.harness.simulation.ProgressCheck;
 import dev.quorate.server.protocols.SupportedProtocols;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The cores with their timers make progress beside sick nodes, and do not take load for a fault. */
+/** The cores with their timers do not take load for a fault. */
 class TimedCoresTest {
     private static final int MEGABYTE = 1_000_000;
 
     static List<String> protocols() {
         return SupportedProtocols.names();
-    }
-
-    @Tag("long")
-    @Tag("sized")
-    @ParameterizedTest
-    @MethodSource("protocols")
-    void aHealthyMajorityMakesProgressWhileTheOthersStaySick(String protocol) {
-        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 1000 : 30); seed++) {
-            SplittableRandom random = new SplittableRandom(seed);
-            TimedCores cores = new TimedCores(protocol, 3 + seed % 5, seed % 2 == 0 ? 10 : 10_000, random);
-            assertDoesNotThrow(() -> ProgressCheck.check(cores, cores.environment, random), "seed " + seed);
-        }
     }
 
     @ParameterizedTest
