@@ -32,6 +32,9 @@ public final class StalledLeaderCheck implements Service {
     /** In this time, the others can elect a leader. The old one has the best log, and might win again. */
     private static final long ABSTAIN_FOR = 5_000_000;
 
+    /** If rounds of reads take this long, followers get their answers too late, and send their clients away. */
+    private static final long LATE_ROUND = 700_000;
+
     /** A leader may take this long to load its state. An election would take longer. */
     private static final long LOADING_PATIENCE = 500_000;
 
@@ -57,6 +60,9 @@ public final class StalledLeaderCheck implements Service {
     private long committed;
 
     private long confirmed;
+    private Rounds timed = Rounds.NONE;
+    private long timedSince;
+    private boolean areRoundsLate;
     private long patience = PATIENCE;
     private long waited;
     private long probedAt;
@@ -83,10 +89,11 @@ public final class StalledLeaderCheck implements Service {
      * Called in each turn. Begins a probe if one is due.
      *
      * @param awaitsQuorum whether the replica leads, and has something to commit
-     * @param reads its rounds. If these stall, servers send their clients away, so there may be nothing to commit
+     * @param reads its rounds. If these stall or are late, servers send their clients away, so there may be nothing to commit
      */
     void lookAsLeader(long micros, long commitIndex, boolean awaitsQuorum, Rounds reads) {
-        boolean waits = awaitsQuorum || (reads.confirmed() == confirmed && confirmed < reads.begun());
+        time(micros, reads);
+        boolean waits = awaitsQuorum || areRoundsLate || (reads.confirmed() == confirmed && confirmed < reads.begun());
         waited = waits ? waited + Math.min(micros - now, HangDetector.LONGEST_STEP) : 0;
         now = micros;
         confirmed = reads.confirmed();
@@ -101,6 +108,19 @@ public final class StalledLeaderCheck implements Service {
             probedAt = now;
             send(voters.get(), Message.STALLED);
         }
+    }
+
+    /** Times one round after the other. Rounds overlap, so some are confirmed all the time, however late. */
+    private void time(long micros, Rounds reads) {
+        if (reads.term() != timed.term()) {
+            areRoundsLate = false;
+        } else if (reads.confirmed() < timed.begun()) {
+            return;
+        } else if (timed.confirmed() < timed.begun()) {
+            areRoundsLate = micros - timedSince > LATE_ROUND;
+        }
+        timed = reads;
+        timedSince = micros;
     }
 
     /**
