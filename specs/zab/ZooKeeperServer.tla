@@ -47,8 +47,10 @@ Heartbeat(from, peer, connection, sent) ==
 \* The connection has ended at the sender, or never existed there.
 HangUp(from, peer, connection) == [type |-> "HangUp", from |-> from, peer |-> peer, connection |-> connection]
 
-\* heard: the servers whose reports have reached the sender lately.
-Connectivity(from, to, heard) == [type |-> "Connectivity", from |-> from, to |-> to, heard |-> heard]
+\* heard: the servers whose reports have reached the sender lately.  failures: how often it has failed
+\* as a candidate or leader since it last followed an established leader.
+Connectivity(from, to, heard, failures) ==
+    [type |-> "Connectivity", from |-> from, to |-> to, heard |-> heard, failures |-> failures]
 
 IsCall(m) == m.type = "ZabMessage" /\ m.message.type = "CEpoch"
 
@@ -153,17 +155,17 @@ CheckQuorum(n) ==
         THEN Outcome([l EXCEPT !.open = [p \in DOMAIN @ |-> [@[p] EXCEPT !.heard = FALSE]]], {}, NoTask)
         ELSE Outcome(l, {}, [type |-> "GiveUp"])
 
-\* A server without an established leader reports whom it hears. From these reports, the timers find the
-\* largest quorum in which all hear each other, and ignore the votes of the others; see SurvivingClique.java.
+\* A server without an established leader reports whom it hears. From these reports, the timers choose a
+\* quorum in which all hear each other, and ignore the votes of the others; see SurvivingClique.java.
 \* Safe because a report changes no state, and any vote may get lost. See HandledInPlace.
-ReportConnectivity(n, heard) == Outcome(links[n], {Connectivity(n, Node \ {n}, heard)}, NoTask)
+ReportConnectivity(n, heard, failures) == Outcome(links[n], {Connectivity(n, Node \ {n}, heard, failures)}, NoTask)
 
 \* A server that stops tells nobody.  All other events are tasks for ZooKeeper.tla.
 Meaning(n, e) ==
     CASE e.type = "ReceiveMessage"            -> ReceiveOnWire(n, Sender(e.message), e.message)
       [] e.type = "KeepAlive"                 -> KeepAlive(n)
       [] e.type = "CheckQuorum"               -> CheckQuorum(n)
-      [] e.type = "ReportConnectivity"        -> ReportConnectivity(n, e.heard)
+      [] e.type = "ReportConnectivity"        -> ReportConnectivity(n, e.heard, e.failures)
       [] e.type \in {"Stop", "ReplaceServer"} -> Outcome(NoLinks(e.boot), {}, e)
       [] OTHER                                -> Outcome(links[n], {}, e)
 
@@ -258,21 +260,21 @@ Post ==
     /\ UNCHANGED <<nodes, committed, primaries, reads, elections, allVotes, allLeaders>>
 
 \* The events at server n, except for messages.
-OwnEvents(n, boots, epochs, indexes, groups) ==
+OwnEvents(n, boots, epochs, indexes, groups, counts) ==
     [type : {"Start", "GiveUp", "BeginRead", "SendNotifications", "Decide", "KeepAlive", "CheckQuorum"}, node : {n}]
         \cup [type : {"Join"}, node : {n}, leader : Node \ {n}]
         \cup [type : {"Stop"}, node : {n}, boot : boots]
         \cup [type : {"ReplaceServer"}, node : {n}, boot : boots, epoch : epochs]
         \cup [type : {"SubmitCommand"}, node : {n}, command : Command]
         \cup [type : {"CompactHistory"}, node : {n}, index : indexes]
-        \cup [type : {"ReportConnectivity"}, node : {n}, heard : groups]
+        \cup [type : {"ReportConnectivity"}, node : {n}, heard : groups, failures : counts]
 
 Receipt(n, m) == [type |-> "ReceiveMessage", node |-> n, message |-> m]
 
 \* No step loses a message, because no message has to arrive.
 ServerNext ==
     \/ \E n \in Node : \E e \in OwnEvents(n, {boot \in Nat : \A p \in Node : boot > links[p].boot},
-                                          {epoch \in Nat : KnowsEpochs(n, epoch)}, Nat, SUBSET Node) : Begin(e)
+                                          {epoch \in Nat : KnowsEpochs(n, epoch)}, Nat, SUBSET Node, Nat) : Begin(e)
     \/ \E m \in wire : \E n \in Receivers(m) : Begin(Receipt(n, m))
     \/ Work \/ Post
 

@@ -98,7 +98,7 @@ Situation(name) ==
 
 -----------------------------------------------------------------------------
 \* A new disk starts in an epoch that no script exceeds.
-Events(n) == OwnEvents(n, {IF links[n].boot = 0 THEN Election!Id(n) ELSE links[n].boot + 10}, {3}, {1}, {{B}})
+Events(n) == OwnEvents(n, {IF links[n].boot = 0 THEN Election!Id(n) ELSE links[n].boot + 10}, {3}, {1}, {{B}}, {1})
 
 MCInit == ServerInit /\ ScriptInit /\ event = [type |-> "Init", node |-> A, after |-> Server(A)]
 

@@ -66,6 +66,6 @@ public sealed interface ServerEvent {
     /** The time in which a leader must hear from a quorum is over. */
     record CheckQuorum(NodeId node) implements ServerEvent {}
 
-    /** The server tells all others whose reports have reached it lately. */
-    record ReportConnectivity(NodeId node, Set<NodeId> heard) implements ServerEvent {}
+    /** The server sends a {@link ServerMessage.Connectivity} to all others. */
+    record ReportConnectivity(NodeId node, Set<NodeId> heard, long failures) implements ServerEvent {}
 }

@@ -69,6 +69,11 @@ public sealed interface ServerMessage {
         }
     }
 
-    /** The servers whose reports have reached the sender lately. Only {@link ZabTiming} uses this. */
-    record Connectivity(NodeId from, Set<NodeId> to, Set<NodeId> heard) implements ServerMessage {}
+    /**
+     * A report during a long election. Only {@link ZabTiming} uses it.
+     *
+     * @param heard the servers whose reports have reached the sender lately
+     * @param failures how often the sender has failed as a candidate or leader since it last followed an established leader
+     */
+    record Connectivity(NodeId from, Set<NodeId> to, Set<NodeId> heard, long failures) implements ServerMessage {}
 }

@@ -77,7 +77,7 @@ public final class ServerTransition {
         } else if (event instanceof ServerEvent.CheckQuorum) {
             checkQuorum();
         } else if (event instanceof ServerEvent.ReportConnectivity report) {
-            sent.add(new ServerMessage.Connectivity(n, minus(servers, n), report.heard()));
+            sent.add(new ServerMessage.Connectivity(n, minus(servers, n), report.heard(), report.failures()));
         } else if (event instanceof ServerEvent.GiveUp) {
             zab(new Event.Timeout(n));
         } else if (event instanceof ServerEvent.SendNotifications) {

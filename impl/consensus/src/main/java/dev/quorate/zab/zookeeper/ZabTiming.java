@@ -4,8 +4,10 @@ import dev.quorate.core.NodeId;
 import dev.quorate.core.Timing;
 import dev.quorate.zab.complete.Phase;
 import dev.quorate.zab.election.Message.Notification;
+import dev.quorate.zab.election.Node;
 import dev.quorate.zab.election.Stand;
 import dev.quorate.zab.election.State;
+import dev.quorate.zab.zookeeper.ServerMessage.Connectivity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -48,10 +50,13 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private final Set<NodeId> servers;
 
     /** The reports that have arrived in each of the last intervals, the latest last. */
-    private final List<Map<NodeId, Set<NodeId>>> reports = new ArrayList<>();
+    private final List<Map<NodeId, Connectivity>> reports = new ArrayList<>();
 
     /** The servers outside this one's clique. */
     private final Set<NodeId> ignored = new HashSet<>();
+
+    /** How often this server has failed as a candidate or leader since it last followed an established leader. */
+    private long failures;
 
     /** The timers of one of these servers. */
     public ZabTiming(Set<NodeId> servers) {
@@ -76,6 +81,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
         if (event instanceof ServerEvent.Start || reports(before) != reports(after)) {
             restartReports(after, timers);
         }
+        countFailures(event.node(), before, after);
         if (after.looks()) {
             looks(before, event, after, timers);
             return;
@@ -93,6 +99,18 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
                     TIMEOUT,
                     synchronizes ? SYNCHRONIZATION_MAX : TIMEOUT_MIN,
                     synchronizes ? SYNCHRONIZATION_MAX : TIMEOUT_MAX);
+        }
+    }
+
+    /** A round counts if others have voted for this server. They may give it up before it knows that it has won. */
+    private void countFailures(NodeId node, ServerState before, ServerState after) {
+        Node election = before.election();
+        if (election.round() != after.election().round()) {
+            boolean hadVotes = !election.supporters().isEmpty()
+                    && election.vote().orElseThrow().leader().equals(node);
+            failures += before.leads(node) || hadVotes ? 1 : 0;
+        } else if (after.zab().phase() == Phase.BROADCAST && !after.leads(node)) {
+            failures = 0;
         }
     }
 
@@ -162,8 +180,8 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
         if (!(receipt instanceof ServerEvent.ReceiveMessage receive)) {
             return true;
         }
-        if (receive.message() instanceof ServerMessage.Connectivity report && !reports.isEmpty()) {
-            reports.get(reports.size() - 1).put(report.from(), report.heard());
+        if (receive.message() instanceof Connectivity report && !reports.isEmpty()) {
+            reports.get(reports.size() - 1).put(report.from(), report);
         }
         return !(receive.message() instanceof ServerMessage.ElectionMessage election
                 && election.message() instanceof Notification m
@@ -205,15 +223,15 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
 
     /** Chooses the clique, and begins the next interval. */
     private ServerEvent report(NodeId node) {
-        Map<NodeId, Set<NodeId>> latest = new HashMap<>();
+        Map<NodeId, Connectivity> latest = new HashMap<>();
         reports.forEach(latest::putAll);
         ignored.addAll(servers);
-        ignored.removeAll(SurvivingClique.of(node, latest, servers).orElse(servers));
+        ignored.removeAll(SurvivingClique.of(node, failures, latest, servers).orElse(servers));
         reports.add(new HashMap<>());
         if (reports.size() > REPORT_LIFE) {
             reports.remove(0);
         }
-        return new ServerEvent.ReportConnectivity(node, Set.copyOf(latest.keySet()));
+        return new ServerEvent.ReportConnectivity(node, Set.copyOf(latest.keySet()), failures);
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Sets;
+import dev.quorate.zab.zookeeper.ServerMessage.Connectivity;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -37,10 +38,14 @@ class SurvivingCliqueProperties {
                             .collect(Collectors.toSet()));
         }
 
+        Map<NodeId, Integer> failures = servers.stream().collect(Collectors.toMap(n -> n, n -> random.nextInt(3)));
+        int worstHealthy = healthy.stream().mapToInt(failures::get).max().orElseThrow();
         Map<Set<NodeId>, Set<NodeId>> chosenBy = new HashMap<>();
         for (NodeId n : servers) {
-            Map<NodeId, Set<NodeId>> reports = hears.get(n).stream().collect(Collectors.toMap(p -> p, hears::get));
-            SurvivingClique.of(n, reports, Set.copyOf(servers))
+            Map<NodeId, Connectivity> reports = hears.get(n).stream()
+                    .collect(Collectors.toMap(
+                            p -> p, p -> new Connectivity(p, Set.of(n), hears.get(p), failures.get(p))));
+            SurvivingClique.of(n, failures.get(n), reports, Set.copyOf(servers))
                     .ifPresent(clique -> chosenBy.computeIfAbsent(clique, none -> new HashSet<>())
                             .add(n));
         }
@@ -51,6 +56,7 @@ class SurvivingCliqueProperties {
         }
         assertTrue(
                 chosenBy.keySet().stream()
+                        .filter(clique -> clique.stream().allMatch(n -> failures.get(n) <= worstHealthy))
                         .anyMatch(clique -> chosenBy.get(clique).equals(clique)),
                 hears::toString);
     }

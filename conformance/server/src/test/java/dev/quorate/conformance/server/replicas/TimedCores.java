@@ -115,6 +115,11 @@ final class TimedCores implements ProgressCheck.Subject {
         return () -> all.get(from).cuts[to]--;
     }
 
+    /** Lets all messages in one direction take longer. */
+    void delay(int from, int to, long micros) {
+        all.get(from).delays[to] = micros;
+    }
+
     @Override
     public Runnable switchOff(int node) {
         all.get(node).isDown = true;
@@ -171,6 +176,9 @@ final class TimedCores implements ProgressCheck.Subject {
         final long[] busyUntil;
         final long[] lastArrival;
 
+        /** What each link adds to the usual delay. */
+        final long[] delays;
+
         /** What has happened during a pause. */
         final List<Runnable> missed = new ArrayList<>();
 
@@ -185,6 +193,7 @@ final class TimedCores implements ProgressCheck.Subject {
             cuts = new int[size];
             busyUntil = new long[size];
             lastArrival = new long[size];
+            delays = new long[size];
             state = adapter.protocol().initial(self);
             timers = new NodeTimers(
                     adapter.timing().timers(),
@@ -250,7 +259,7 @@ final class TimedCores implements ProgressCheck.Subject {
         private void send(M message, int to) {
             long delay = Math.round(environment.profile().micros(Setting.DELAY) * (0.5 + random.nextDouble()));
             busyUntil[to] = Math.max(environment.now(), busyUntil[to]) + bytes(message) / BANDWIDTH;
-            lastArrival[to] = Math.max(lastArrival[to] + 1, busyUntil[to] + delay);
+            lastArrival[to] = Math.max(lastArrival[to] + 1, busyUntil[to] + delay + delays[to]);
             environment.agenda.in(lastArrival[to] - environment.now(), () -> {
                 if (!isDown) {
                     all.get(to).run(() -> all.get(to).receive(message));

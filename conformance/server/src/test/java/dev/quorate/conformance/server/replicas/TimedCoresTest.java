@@ -8,6 +8,7 @@ import dev.quorate.server.protocols.SupportedProtocols;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -51,6 +52,29 @@ class TimedCoresTest {
         cores.switchOff((leader + 2) % 3);
         restart.run();
         demand(cores, 1050, 30);
+    }
+
+    /** Once, such a server of Zab won every election, and was given up every time. No bound is promised, but an end. */
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("protocols")
+    void aMinorityWithLateLinksDoesNotPreventAnElection(String protocol) {
+        for (int seed = 1; seed <= 100; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            TimedCores cores = new TimedCores(protocol, seed % 2 == 0 ? 3 : 5, 1, random);
+            cores.tell("", "seed " + seed);
+            for (int late = cores.size() / 2 + 1; late < cores.size(); late++) {
+                for (int other = 0; other < late; other++) {
+                    cores.delay(other, late, random.nextLong(2 * SECOND));
+                    cores.delay(late, other, random.nextBoolean() ? 0 : random.nextLong(2 * SECOND));
+                    if (random.nextInt(4) == 0) {
+                        cores.cut(other, late);
+                    }
+                }
+            }
+            keepWriting(cores);
+            demand(cores, 2, 30);
+        }
     }
 
     /** Three cores that have elected a leader. From now on, clients write as fast as they can. */

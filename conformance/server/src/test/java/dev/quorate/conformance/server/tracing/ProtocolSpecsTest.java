@@ -22,7 +22,8 @@ class ProtocolSpecsTest {
         @SuppressWarnings("unchecked") // These are the types of Zab.
         var zab = (ProtocolAdapter<ServerState, ServerEvent, ServerMessage>)
                 SupportedProtocols.zab(nodes, 5, () -> 1, commands -> commands);
-        var step = zab.protocol().step(zab.protocol().initial(one), new ServerEvent.ReportConnectivity(one, Set.of()));
+        var step =
+                zab.protocol().step(zab.protocol().initial(one), new ServerEvent.ReportConnectivity(one, Set.of(), 0));
         assertEquals(
                 List.of(Optional.empty()),
                 step.messages().stream().map(new ProtocolSpecs<>(zab)::of).toList());
