@@ -6,7 +6,6 @@ import dev.quorate.judge.Judgement;
 import dev.quorate.suite.bugs.BugFinding;
 import dev.quorate.suite.bugs.BugSource;
 import dev.quorate.suite.bugs.KnownBug;
-import dev.quorate.suite.bugs.Layer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,10 +17,20 @@ import java.util.Optional;
  * Has the judge look for a bug in a core, as it would in anybody's code. It makes many short searches, so that a
  * recorded find is cheap to repeat.
  */
-final class JudgeLayer implements BugSource.LayerSearch {
+record JudgeLayer() implements BugSource.AddedLayer {
     private static final int SEEDS = 1000;
     private static final int STEPS = 20_000;
     private static final String SEED = "seed ";
+
+    @Override
+    public String toString() {
+        return "judge";
+    }
+
+    @Override
+    public String worth() {
+        return "It allows every safe design, so it also checks the code of others.";
+    }
 
     /** Whether the core with the bug has an adapter. */
     @Override
@@ -41,7 +50,7 @@ final class JudgeLayer implements BugSource.LayerSearch {
         return find(bug, Integer.parseInt(known.where().substring(SEED.length())));
     }
 
-    private static Optional<BugFinding> find(KnownBug bug, int first) {
+    private Optional<BugFinding> find(KnownBug bug, int first) {
         Judge buggy = judgeWith(bug);
         Judge correct = OwnCore.named(bug.family().spec()).orElseThrow().judge();
         for (int i = 0; i < SEEDS; i++) {
@@ -50,7 +59,7 @@ final class JudgeLayer implements BugSource.LayerSearch {
             if (failure.isPresent()) {
                 // If the correct code fails too, the bug is not the cause.
                 return failure.filter(what -> failure(correct, seed).isEmpty())
-                        .map(what -> new BugFinding(Layer.JUDGE, SEED + seed, what));
+                        .map(what -> new BugFinding(this, SEED + seed, what));
             }
         }
         return Optional.empty();

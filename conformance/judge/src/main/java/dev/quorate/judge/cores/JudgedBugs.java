@@ -1,9 +1,7 @@
 package dev.quorate.judge.cores;
 
 import dev.quorate.suite.bugs.BugSource;
-import dev.quorate.suite.bugs.Layer;
 import java.util.List;
-import java.util.Map;
 
 /** Lets the judge look for the bugs of our cores. */
 public final class JudgedBugs implements BugSource {
@@ -18,7 +16,7 @@ public final class JudgedBugs implements BugSource {
     }
 
     @Override
-    public Map<Layer, LayerSearch> layers() {
-        return Map.of(Layer.JUDGE, new JudgeLayer());
+    public List<AddedLayer> layers() {
+        return List.of(new JudgeLayer());
     }
 }

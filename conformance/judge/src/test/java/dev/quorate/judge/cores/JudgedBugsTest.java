@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.quorate.suite.bugs.BugSource;
 import dev.quorate.suite.bugs.KnownBug;
-import dev.quorate.suite.bugs.Layer;
 import dev.quorate.suite.bugs.PlantedBugsTest;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -39,9 +38,9 @@ class JudgedBugsTest extends PlantedBugsTest {
                 excused,
                 BUGS.stream()
                         .filter(bug -> bug.family().spec().startsWith("raft"))
-                        .filter(bug -> RECORDED.of(bug, Layer.JUDGE).isEmpty())
+                        .filter(bug -> RECORDED.of(bug, new JudgeLayer()).isEmpty())
                         .map(KnownBug::name)
                         .collect(Collectors.toSet()),
-                "run `quorate bugs NAME --record JUDGE`");
+                "run `quorate bugs NAME --record judge`");
     }
 }

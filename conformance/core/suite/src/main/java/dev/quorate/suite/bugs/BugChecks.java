@@ -4,6 +4,7 @@ import dev.quorate.checker.check.ParallelTasks;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.trace.Traces;
 import dev.quorate.harness.transition.StepChecker;
+import dev.quorate.suite.bugs.BugSource.AddedLayer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,16 +24,17 @@ public final class BugChecks {
 
     /** Whether a layer runs the code that has the bug. */
     public boolean applies(KnownBug bug, Layer layer) {
-        return switch (layer) {
-            case JUDGE, REPLICAS, RACES ->
-                added(layer).filter(search -> search.applies(bug)).isPresent();
-            default -> StepChecker.bindingOf(bug.family().spec()).isPresent() && protocols.applies(bug, layer);
-        };
+        return layer instanceof AddedLayer added
+                ? added.applies(bug)
+                : StepChecker.bindingOf(bug.family().spec()).isPresent() && protocols.applies(bug, (CoreLayer) layer);
     }
 
     /** The finding of a layer that applies; empty if it misses the bug. */
     private Optional<BugFinding> find(KnownBug bug, Layer layer) {
-        return switch (layer) {
+        if (layer instanceof AddedLayer added) {
+            return added.find(bug);
+        }
+        return switch ((CoreLayer) layer) {
             case MODEL_CHECK -> protocols.modelCheck(bug);
             case REPLAY -> protocols.replay(bug);
             case CONFORM -> protocols.conform(bug);
@@ -40,19 +42,12 @@ public final class BugChecks {
             case SIMULATE -> protocols.simulate(bug);
             case VALIDATE -> protocols.validate(bug);
             case HISTORIES -> protocols.histories(bug);
-            case JUDGE, REPLICAS, RACES -> added(layer).orElseThrow().find(bug);
         };
     }
 
     /** Looks for a bug where the layer has found it before. Empty if the layer misses it now. */
     public Optional<BugFinding> confirm(KnownBug bug, BugFinding known) {
-        return added(known.layer())
-                .map(search -> search.confirm(bug, known))
-                .orElseGet(() -> protocols.confirm(bug, known));
-    }
-
-    private static Optional<BugSource.LayerSearch> added(Layer layer) {
-        return BugCatalog.running(layer).map(source -> source.layers().get(layer));
+        return known.layer() instanceof AddedLayer added ? added.confirm(bug, known) : protocols.confirm(bug, known);
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.quorate.suite.bugs;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The planted bugs of a module, and the layers that it runs. It names its class in {@code META-INF/services}. */
@@ -13,10 +12,10 @@ public interface BugSource {
     List<Class<?>> families();
 
     /** Its layers, which also look for the bugs of other modules. */
-    Map<Layer, LayerSearch> layers();
+    List<AddedLayer> layers();
 
-    /** Looks for bugs in one layer. */
-    interface LayerSearch {
+    /** A layer outside the core. All its instances are equal. */
+    interface AddedLayer extends Layer {
         /** Whether it runs the code that has the bug. */
         boolean applies(KnownBug bug);
 

@@ -30,6 +30,10 @@ public final class BugStory {
     private static final int CODE = 4;
     private static final int REPORTS = 3;
 
+    /** The core's layers that show the code at fault, in the order of preference. */
+    private static final List<Layer> CLEAREST =
+            List.of(CoreLayer.CONFORM, CoreLayer.REPLAY, CoreLayer.SIMULATE, CoreLayer.WALK, CoreLayer.HISTORIES);
+
     private final KnownBug bug;
     private final Findings findings;
     private final Catalog catalog;
@@ -57,25 +61,19 @@ public final class BugStory {
         line("");
         code();
         line("");
-        Layer layer = Stream.of(
-                        Layer.CONFORM,
-                        Layer.REPLAY,
-                        Layer.SIMULATE,
-                        Layer.WALK,
-                        Layer.HISTORIES,
-                        Layer.REPLICAS,
-                        Layer.RACES)
-                .filter(each -> findings.of(bug, each).isPresent())
+        BugFinding known = Stream.concat(
+                        CLEAREST.stream(), BugCatalog.SOURCES.stream().flatMap(source -> source.layers().stream()))
+                .flatMap(each -> findings.of(bug, each).stream())
                 .findFirst()
-                .orElse(Layer.REPLICAS);
-        BugFinding known = findings.of(bug, layer).orElseGet(() -> new BugFinding(layer, "", ""));
+                .orElseThrow(() -> new BadInputException("no find of " + bug.name() + " is recorded; try --record"));
+        Layer layer = known.layer();
         List<String> others = findings.layers(bug).stream()
-                .filter(other -> other != layer)
+                .filter(other -> !other.equals(layer))
                 .map(Layer::toString)
                 .toList();
         String also =
                 others.isEmpty() ? "No other layer has found it." : "Also found by: " + String.join(", ", others) + ".";
-        if (layer == Layer.CONFORM) {
+        if (layer == CoreLayer.CONFORM) {
             conform(known);
         } else {
             BugFinding found = new BugChecks(catalog, home)

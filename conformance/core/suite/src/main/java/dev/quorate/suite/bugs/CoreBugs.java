@@ -18,7 +18,6 @@ import dev.quorate.bugs.protocols.SessionBugs;
 import dev.quorate.bugs.protocols.ZabCompleteBugs;
 import dev.quorate.bugs.protocols.ZooKeeperBugs;
 import java.util.List;
-import java.util.Map;
 
 /** The bugs of the protocols. The core's layers need the specs, so {@link BugChecks} creates them. */
 public final class CoreBugs implements BugSource {
@@ -50,7 +49,7 @@ public final class CoreBugs implements BugSource {
     }
 
     @Override
-    public Map<Layer, LayerSearch> layers() {
-        return Map.of();
+    public List<AddedLayer> layers() {
+        return List.of();
     }
 }

@@ -7,8 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.EnumMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,10 +51,7 @@ public final class Findings {
 
     private void add(String line) {
         String[] parts = line.split(" \\| ", -1);
-        Layer layer = Arrays.stream(Layer.values())
-                .filter(each -> each.toString().equals(parts[1]))
-                .findFirst()
-                .orElseThrow();
+        Layer layer = BugCatalog.layer(parts[1]);
         put(
                 parts[0],
                 layer,
@@ -63,7 +59,8 @@ public final class Findings {
     }
 
     void put(String bug, Layer layer, Optional<BugFinding> finding) {
-        all.computeIfAbsent(bug, name -> new EnumMap<>(Layer.class)).put(layer, finding);
+        all.computeIfAbsent(bug, name -> new TreeMap<>(Comparator.comparing(BugCatalog.layers()::indexOf)))
+                .put(layer, finding);
     }
 
     /** The finding of a layer; empty if the layer misses the bug or has not been asked. */
@@ -83,7 +80,7 @@ public final class Findings {
 
     /** The layers that find a bug. */
     public List<Layer> layers(KnownBug bug) {
-        return Arrays.stream(Layer.values())
+        return BugCatalog.layers().stream()
                 .filter(layer -> of(bug, layer).isPresent())
                 .toList();
     }

@@ -71,7 +71,7 @@ public final class ProtocolLayers {
     }
 
     /** Whether a layer runs the code that has the bug. */
-    boolean applies(KnownBug bug, Layer layer) {
+    boolean applies(KnownBug bug, CoreLayer layer) {
         return switch (layer) {
             case MODEL_CHECK, CONFORM -> true;
             case WALK ->
@@ -100,7 +100,7 @@ public final class ProtocolLayers {
         return checks.check(model(id), line -> {})
                 .result()
                 .property()
-                .map(property -> new BugFinding(Layer.MODEL_CHECK, id, property));
+                .map(property -> new BugFinding(CoreLayer.MODEL_CHECK, id, property));
     }
 
     private Model model(String id) {
@@ -114,7 +114,7 @@ public final class ProtocolLayers {
     Optional<BugFinding> confirm(KnownBug bug, BugFinding known) {
         BugSimulation simulation =
                 BugSimulation.parse(known.where(), bug.family().runSteps());
-        return switch (known.layer()) {
+        return switch ((CoreLayer) known.layer()) {
             case MODEL_CHECK -> modelCheck(bug);
             case REPLAY -> replay(bug, bug.binding(), traces.root().resolve(known.where() + Traces.SUFFIX));
             case CONFORM -> conform(bug, model(known.where()));
@@ -123,7 +123,6 @@ public final class ProtocolLayers {
             case SIMULATE -> simulate(bug, simulation);
             case VALIDATE -> validate(bug, simulation);
             case HISTORIES -> history(bug, simulation);
-            case JUDGE, REPLICAS, RACES -> throw new IllegalArgumentException("another class has this layer");
         };
     }
 
@@ -147,7 +146,7 @@ public final class ProtocolLayers {
         return replay.isAsExpected(trace)
                 ? Optional.empty()
                 : Optional.of(new BugFinding(
-                        Layer.REPLAY,
+                        CoreLayer.REPLAY,
                         traces.root().relativize(file).toString().replace(Traces.SUFFIX, ""),
                         replay.divergedAt().isEmpty()
                                 ? "reaches what it must refuse"
@@ -171,7 +170,7 @@ public final class ProtocolLayers {
         ConformanceReport report = bug.isOfMachine() ? buggy.checkUntilFirst(spec) : buggy.check(spec);
         return report.divergences().stream()
                 .findFirst()
-                .map(found -> new BugFinding(Layer.CONFORM, model.id(), event(found) + ": " + field(found)));
+                .map(found -> new BugFinding(CoreLayer.CONFORM, model.id(), event(found) + ": " + field(found)));
     }
 
     /** Searches a model for its steps; with TLC, if the engine refuses it. */
@@ -220,7 +219,7 @@ public final class ProtocolLayers {
         return new Walks(bug.binding(), 1)
                 .get(number)
                 .violated()
-                .map(property -> new BugFinding(Layer.WALK, WALK + number, property))
+                .map(property -> new BugFinding(CoreLayer.WALK, WALK + number, property))
                 .filter(found -> isCausedBy(
                         bug,
                         found,
@@ -256,7 +255,7 @@ public final class ProtocolLayers {
         Result result = Simulator.simulate(buggy, simulation.options(STEPS), new Observer<S, E, M>() {}, line -> {});
         return result.violation()
                 .map(violation -> new BugFinding(
-                        Layer.SIMULATE,
+                        CoreLayer.SIMULATE,
                         simulation.run(simulation.run().orElse(result.runs())).toString(),
                         violation.property()));
     }
@@ -287,7 +286,7 @@ public final class ProtocolLayers {
             Files.delete(file);
             return validation.status() == Status.FAILED
                     ? Optional.of(new BugFinding(
-                            Layer.VALIDATE, simulation.toString(), "line " + (validation.explained() + 1)))
+                            CoreLayer.VALIDATE, simulation.toString(), "line " + (validation.explained() + 1)))
                     : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write a temporary log", e);
@@ -305,7 +304,7 @@ public final class ProtocolLayers {
         boolean noticed = bug.isOfMachine()
                 ? (boolean) bug.call(ProtocolLayers.class, "isNoticed", simulation.toString())
                 : isNoticed(bug.binding(), simulation);
-        return Optional.of(new BugFinding(Layer.HISTORIES, simulation.toString(), "not linearizable"))
+        return Optional.of(new BugFinding(CoreLayer.HISTORIES, simulation.toString(), "not linearizable"))
                 .filter(found -> noticed && isCausedBy(bug, found, correct -> isNoticed(correct, simulation)));
     }
 

@@ -11,9 +11,8 @@ import dev.quorate.suite.bugs.Findings;
 import dev.quorate.suite.bugs.KnownBug;
 import dev.quorate.suite.bugs.Layer;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -46,9 +45,9 @@ final class BugsCommand implements Callable<Integer> {
             names = "--record",
             split = ",",
             paramLabel = "LAYER",
-            description = "Have these layers look for the listed bugs, unless their results are recorded already:"
-                    + " ${COMPLETION-CANDIDATES}.")
-    private List<Layer> record = List.of();
+            description = "Have these layers look for the listed bugs, unless their results are recorded already."
+                    + " The layers are the columns of --matrix.")
+    private List<String> record = List.of();
 
     private final Console console = new Console();
 
@@ -68,7 +67,8 @@ final class BugsCommand implements Callable<Integer> {
         if (!record.isEmpty() && matrix) {
             throw new BadInputException("--matrix has no effect with --record");
         } else if (!record.isEmpty()) {
-            new BugChecks(catalog(), Inputs.home()).record(bugs, record, console::text);
+            new BugChecks(catalog(), Inputs.home())
+                    .record(bugs, record.stream().map(BugCatalog::layer).toList(), console::text);
         } else if (matrix) {
             matrix(bugs, findings);
         } else if (bugs.get(0).name().equals(name)) {
@@ -102,7 +102,7 @@ final class BugsCommand implements Callable<Integer> {
     }
 
     private void matrix(List<KnownBug> bugs, Findings findings) {
-        List<Layer> layers = Arrays.asList(Layer.values());
+        List<Layer> layers = BugCatalog.layers();
         String format = "%-44s" + "%-13s".repeat(layers.size());
         console.text(
                 format.formatted(row("", layers.stream().map(Layer::toString).toList()))
@@ -126,7 +126,7 @@ final class BugsCommand implements Callable<Integer> {
                                         .count()))
                                 .toList()))
                 .stripTrailing());
-        Map<Layer, Long> alone = new EnumMap<>(Layer.class);
+        Map<Layer, Long> alone = new LinkedHashMap<>();
         layers.forEach(layer -> alone.put(
                 layer,
                 bugs.stream()

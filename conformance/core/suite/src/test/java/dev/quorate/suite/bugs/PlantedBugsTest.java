@@ -7,7 +7,6 @@ import dev.quorate.checker.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,10 +30,7 @@ public class PlantedBugsTest {
     private static final BugChecks CHECKS = new BugChecks(Repository.CATALOG, Repository.ROOT);
 
     /** CI takes the first of these layers that finds a bug. */
-    private static final List<Layer> CHEAP = List.of(Layer.WALK, Layer.REPLAY, Layer.SIMULATE);
-
-    /** These layers name a property, which must stay the same. The others name a field or a line, which may change. */
-    private static final Set<Layer> BY_PROPERTY = EnumSet.of(Layer.MODEL_CHECK, Layer.REPLICAS, Layer.RACES);
+    private static final List<Layer> CHEAP = List.of(CoreLayer.WALK, CoreLayer.REPLAY, CoreLayer.SIMULATE);
 
     protected record Find(KnownBug bug, BugFinding known) {
         Layer layer() {
@@ -43,7 +39,7 @@ public class PlantedBugsTest {
 
         /** The model check runs a spec with the same mistake, and not the code with the bug. */
         boolean runsTheCode() {
-            return layer() != Layer.MODEL_CHECK;
+            return layer() != CoreLayer.MODEL_CHECK;
         }
 
         /** The line in the file. */
@@ -61,6 +57,11 @@ public class PlantedBugsTest {
     /** The source whose finds are repeated. */
     protected BugSource source() {
         return new CoreBugs();
+    }
+
+    /** A property must stay the same. Other layers name a field or a line, which may change. */
+    protected boolean namesAProperty(Layer layer) {
+        return layer == CoreLayer.MODEL_CHECK;
     }
 
     private boolean isOwn(Find find) {
@@ -84,8 +85,8 @@ public class PlantedBugsTest {
                             ? finds(bug).filter(Find::runsTheCode).limit(1).toList()
                             : cheap);
         }
-        for (Layer layer : Layer.values()) {
-            all().filter(find -> find.layer() == layer).findFirst().ifPresent(chosen::add);
+        for (Layer layer : BugCatalog.layers()) {
+            all().filter(find -> find.layer().equals(layer)).findFirst().ifPresent(chosen::add);
         }
         chosen.removeIf(find -> !isOwn(find));
         return chosen;
@@ -106,7 +107,7 @@ public class PlantedBugsTest {
     protected void isStillFound(Find find) {
         Optional<BugFinding> found = CHECKS.confirm(find.bug, find.known);
         assertTrue(found.isPresent(), () -> "not found any more: " + find);
-        if (BY_PROPERTY.contains(find.layer())) {
+        if (namesAProperty(find.layer())) {
             assertEquals(find.known.what(), found.get().what(), find::toString);
         }
     }
@@ -136,7 +137,7 @@ public class PlantedBugsTest {
         assertEquals(
                 List.of(),
                 BUGS.stream()
-                        .filter(bug -> CHECKS.applies(bug, Layer.CONFORM) && !RECORDED.has(bug, Layer.CONFORM))
+                        .filter(bug -> CHECKS.applies(bug, CoreLayer.CONFORM) && !RECORDED.has(bug, CoreLayer.CONFORM))
                         .toList(),
                 "run `quorate bugs --all --record conform`");
     }

@@ -52,7 +52,7 @@ class WrongDesignsTest {
                 .confirm(
                         bug,
                         Findings.recorded()
-                                .of(bug, Layer.WALK)
+                                .of(bug, CoreLayer.WALK)
                                 .orElseThrow(() -> new AssertionError("run `quorate bugs " + bug + " --record WALK`")))
                 .orElseThrow(() -> new AssertionError("no walk finds it any more"));
         Binding<?, ?, ?> code = bug.binding();

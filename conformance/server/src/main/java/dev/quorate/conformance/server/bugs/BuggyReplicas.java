@@ -5,13 +5,9 @@ import dev.quorate.conformance.server.tracing.TracedProtocol;
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Profile.Setting;
-import dev.quorate.server.replica.Mailbox;
 import dev.quorate.suite.bugs.BugFinding;
 import dev.quorate.suite.bugs.BugSource;
 import dev.quorate.suite.bugs.KnownBug;
-import dev.quorate.suite.bugs.Layer;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +19,7 @@ import java.util.stream.IntStream;
  * Runs clusters of whole servers with a bug. Their disks fail and lose what was not forced. Bugs that need several
  * threads are found by {@link MailboxRaces}.
  */
-public final class BuggyReplicas implements BugSource.LayerSearch {
+public record BuggyReplicas() implements BugSource.AddedLayer {
     /** How many runs look for a bug. */
     private static final int RUNS = 200;
 
@@ -42,26 +38,25 @@ public final class BuggyReplicas implements BugSource.LayerSearch {
             "forwarding",
             "multi-paxos");
 
-    private final Layer layer;
+    @Override
+    public String toString() {
+        return "replicas";
+    }
 
-    BuggyReplicas(Layer layer) {
-        this.layer = layer;
+    @Override
+    public String worth() {
+        return "It checks what surrounds the protocol: disks, snapshots and timers.";
     }
 
     @Override
     public boolean applies(KnownBug bug) {
-        return switch (layer) {
-            case REPLICAS ->
-                bug.family().spec().equals("server")
-                        || PROTOCOLS.containsKey(bug.family().spec());
-            case RACES -> bug.type() == Mailbox.class;
-            default -> false;
-        };
+        return bug.family().spec().equals("server")
+                || PROTOCOLS.containsKey(bug.family().spec());
     }
 
     @Override
     public Optional<BugFinding> find(KnownBug bug) {
-        return layer == Layer.RACES ? races(bug) : replicas(bug, 1);
+        return replicas(bug, 1);
     }
 
     @Override
@@ -70,20 +65,7 @@ public final class BuggyReplicas implements BugSource.LayerSearch {
         return run.find() ? replicas(bug, Integer.parseInt(run.group(1))) : find(bug);
     }
 
-    private static Optional<BugFinding> races(KnownBug bug) {
-        try {
-            return MailboxRaces.isRight(Optional.of(bug.plant()))
-                    ? Optional.empty()
-                    : Optional.of(new BugFinding(Layer.RACES, "three threads", "an item is never taken"));
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot start a process that looks for races", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static Optional<BugFinding> replicas(KnownBug bug, int first) {
+    private Optional<BugFinding> replicas(KnownBug bug, int first) {
         String spec = bug.family().spec();
         String own = bug.about().simulate();
         // A protocol's own simulations are those of its cores. Forwarding has none.
@@ -102,7 +84,7 @@ public final class BuggyReplicas implements BugSource.LayerSearch {
                                 .isPresent()
                 ? Optional.empty()
                 : Optional.of(new BugFinding(
-                        Layer.REPLICAS,
+                        this,
                         simulation + ", run " + found[0],
                         found[1],
                         found[2].lines().toList()));

@@ -1,9 +1,7 @@
 package dev.quorate.conformance.server.bugs;
 
 import dev.quorate.suite.bugs.BugSource;
-import dev.quorate.suite.bugs.Layer;
 import java.util.List;
-import java.util.Map;
 
 /** The bugs of the server and its state machines, and the layers that run whole servers. */
 public final class ServerBugs implements BugSource {
@@ -27,7 +25,7 @@ public final class ServerBugs implements BugSource {
     }
 
     @Override
-    public Map<Layer, LayerSearch> layers() {
-        return Map.of(Layer.REPLICAS, new BuggyReplicas(Layer.REPLICAS), Layer.RACES, new BuggyReplicas(Layer.RACES));
+    public List<AddedLayer> layers() {
+        return List.of(new BuggyReplicas(), new RaceLayer());
     }
 }

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
+import dev.quorate.suite.bugs.BugCatalog;
 import dev.quorate.suite.bugs.BugSource;
+import dev.quorate.suite.bugs.CoreLayer;
 import dev.quorate.suite.bugs.KnownBug;
 import dev.quorate.suite.bugs.Layer;
 import dev.quorate.suite.bugs.PlantedBugsTest;
@@ -20,6 +22,11 @@ class ServerBugsTest extends PlantedBugsTest {
     @Override
     protected BugSource source() {
         return new ServerBugs();
+    }
+
+    @Override
+    protected boolean namesAProperty(Layer layer) {
+        return super.namesAProperty(layer) || source().layers().contains(layer);
     }
 
     /** The other layers try the correct code with each find. This one takes too long for that. */
@@ -39,15 +46,15 @@ class ServerBugsTest extends PlantedBugsTest {
                 "Other systems have had %d of them:".formatted(shipped.size()),
                 "The comparison of each step finds %d of the %d, simulation %d, and the check of its logs %d."
                         .formatted(
-                                count(shipped, Layer.CONFORM),
+                                count(shipped, CoreLayer.CONFORM),
                                 shipped.size(),
-                                count(shipped, Layer.SIMULATE),
-                                count(shipped, Layer.VALIDATE)),
+                                count(shipped, CoreLayer.SIMULATE),
+                                count(shipped, CoreLayer.VALIDATE)),
                 "For %d of them, we also made the same mistake in the spec,"
-                        .formatted(count(shipped, Layer.MODEL_CHECK)))) {
+                        .formatted(count(shipped, CoreLayer.MODEL_CHECK)))) {
             assertTrue(page.contains(sentence), sentence);
         }
-        for (Layer layer : Layer.values()) {
+        for (Layer layer : BugCatalog.layers()) {
             assertFalse(count(shipped, layer) == shipped.size(), "the page says that no check finds them all");
         }
     }
