@@ -143,7 +143,7 @@ final class ClaimsCommand implements Callable<Integer> {
     private ClaimDecider decider(Claim claim) {
         if (claim.verdict() == ClaimVerdict.PROVED
                 && !Quorate.has(claim.arguments().get(0))) {
-            return new NoProver();
+            return new AbsentCommand(claim.arguments().get(0));
         }
         try {
             ParseResult parsed = Quorate.commandLine(claim.arguments())
@@ -165,10 +165,10 @@ final class ClaimsCommand implements Callable<Integer> {
         throw new BadInputException("claim " + claim.id() + ": \"" + claim.command() + "\" cannot decide a claim");
     }
 
-    private static final class NoProver implements ClaimDecider {
+    private record AbsentCommand(String name) implements ClaimDecider {
         @Override
         public String find(Consumer<String> progress) {
-            return "not run, because the prover is not on the class path";
+            return "not run, because the module of `quorate " + name + "` is not on the class path";
         }
 
         @Override

@@ -131,6 +131,6 @@ class ClaimsCommandTest {
 
     @Test
     void withoutTheProverAProvedClaimIsUndecided() {
-        Run.of("claims", "consensus/votes-at-any-size").assertEnds(3, "the prover is not on the class path");
+        Run.of("claims", "consensus/votes-at-any-size").assertEnds(3, "`quorate prove` is not on the class path");
     }
 }

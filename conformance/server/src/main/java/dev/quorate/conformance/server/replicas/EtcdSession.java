@@ -62,6 +62,7 @@ final class EtcdSession implements ClientSession {
     public void request(Operation operation, Consumer<Reply> answered) {
         ByteString key = ByteString.copyFromUtf8(operation.key());
         Consumer<MessageLite> done = answer -> answered.accept(done(answer));
+        // In the protocol of etcd, the text identifies an error. Its own clients compare it, too.
         Consumer<StatusException> failed =
                 why -> answered.accept(why.getMessage().endsWith("no leader") ? new NotDone() : new Unknown());
         if (operation instanceof Put put) {
