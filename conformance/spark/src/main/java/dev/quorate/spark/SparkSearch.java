@@ -15,7 +15,6 @@ import dev.quorate.checker.value.Value;
 import dev.quorate.spark.Level.Piece;
 import dev.quorate.spark.Level.Run;
 import dev.quorate.spark.LevelJob.Expanded;
-import dev.quorate.suite.cli.Distributor.Searched;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +46,7 @@ final class SparkSearch {
     /** The time of a level with fewer candidates is Spark's own, and says nothing about the time that is left. */
     private static final int TELLING = 10_000;
 
-    private final SparkDistributor spark;
+    private final SparkConnection spark;
     private final Task task;
     private final Checkpoints files;
     private final int most;
@@ -65,7 +64,7 @@ final class SparkSearch {
     /** Says where this driver began. */
     private String resumed = "";
 
-    SparkSearch(SparkDistributor spark, Task task, String checkpoints) {
+    SparkSearch(SparkConnection spark, Task task, String checkpoints) {
         this.spark = spark;
         this.task = task;
         String limit = spark.context.getConf().get(MOST, "131072");
@@ -80,7 +79,7 @@ final class SparkSearch {
             Path own = new Path(new Path(all), task.model().id().replaceAll("[^\\w.-]", "-"));
             files = new Checkpoints(own.toUri(), spark.context.hadoopConfiguration());
         } catch (IOException | RuntimeException e) {
-            throw new BadInputException("--checkpoints " + checkpoints + ": " + SparkDistributor.firstLine(e), e);
+            throw new BadInputException("--checkpoints " + checkpoints + ": " + SparkConnection.firstLine(e), e);
         }
     }
 
@@ -133,7 +132,7 @@ final class SparkSearch {
     }
 
     private String hash() throws IOException {
-        return SparkDistributor.version() + "-" + UUID.nameUUIDFromBytes(Mappers.JSON.writeValueAsBytes(source));
+        return SparkConnection.version() + "-" + UUID.nameUUIDFromBytes(Mappers.JSON.writeValueAsBytes(source));
     }
 
     /** Begins again each time a variable turns out to have a different shape. */

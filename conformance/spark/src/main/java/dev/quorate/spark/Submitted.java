@@ -12,7 +12,7 @@ public final class Submitted {
     /** Runs a command as with {@code --spark}, and ends the JVM with its exit status. */
     public static void main(String[] arguments) {
         // If TLC has to check a model, it starts with this class path.
-        SparkDistributor.ownJar()
+        SparkConnection.ownJar()
                 .ifPresent(jar -> System.setProperty(
                         "java.class.path", jar + File.pathSeparator + System.getProperty("java.class.path")));
         List<String> all = new ArrayList<>(List.of(arguments));

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.checker.engine.StepEngine.Task;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.randomspecs.RandomSpec;
-import dev.quorate.suite.cli.Distributor.Searched;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

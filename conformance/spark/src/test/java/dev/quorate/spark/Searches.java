@@ -4,7 +4,6 @@ import dev.quorate.checker.engine.StepEngine;
 import dev.quorate.checker.engine.StepEngine.Answer;
 import dev.quorate.checker.engine.StepEngine.Task;
 import dev.quorate.checker.model.Model;
-import dev.quorate.suite.cli.Distributor.Searched;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +12,10 @@ import java.util.OptionalInt;
 
 /** A local Spark whose blocks are so small that small models need several, with files that may fail. */
 final class Searches implements AutoCloseable {
-    private final SparkDistributor spark;
+    private final SparkConnection spark;
 
     Searches(int statesPerTask) {
-        spark = new SparkDistributor(
+        spark = new SparkConnection(
                 "local[2," + FlakyFiles.ATTEMPTS + "]",
                 Map.of(SparkSearch.MOST, "" + statesPerTask, "spark.hadoop.fs.flaky.impl", FlakyFiles.class.getName()));
     }

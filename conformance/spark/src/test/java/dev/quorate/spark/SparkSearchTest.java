@@ -13,7 +13,6 @@ import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.Size;
-import dev.quorate.suite.cli.Distributor.Searched;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,7 +144,7 @@ class SparkSearchTest {
     void aCheckpointOfAnotherVersionIsRefused() throws IOException {
         interrupt();
         Path file = folder.resolve("own-Spec/level-3.json");
-        String level = Files.readAllLines(file).get(0).replace(SparkDistributor.version() + "-", "older-");
+        String level = Files.readAllLines(file).get(0).replace(SparkConnection.version() + "-", "older-");
         Files.writeString(file, Checkpoints.withChecksum(level));
         Task same = bits("TRUE");
         assertTrue(assertThrows(BadInputException.class, () -> search(same))

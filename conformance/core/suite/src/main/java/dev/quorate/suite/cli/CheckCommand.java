@@ -48,37 +48,45 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
     private boolean writeTraces;
 
     @Mixin
-    private SparkSearches spark;
+    private Distributor distributor = Part.all().stream()
+            .flatMap(part -> part.distributor().stream())
+            .findFirst()
+            .orElseGet(OneMachine::new);
 
     @Spec
     private CommandSpec command;
 
     private String extent = "";
 
+    /** Picocli refuses a mixin without any annotation. */
+    @Command
+    private static final class OneMachine implements Distributor {}
+
     @Override
     public Integer call() {
         inputs.json().check();
         report.check();
-        spark.check(command);
+        distributor.check(command);
         if (!inputs.files().isEmpty()) {
             UnusedOptions.refuse(command, "on a folder of specs", "--size", "--write-traces");
-            return spark.with(inputs, folder.isFresh(), () -> folder.check(inputs, report, spark));
+            return distributor.with(inputs.output(), folder.isFresh(), () -> folder.check(inputs, report, distributor));
         }
-        folder.checkNotGiven(spark.isGiven());
+        folder.checkNotGiven(distributor.isGiven());
         Catalog catalog = inputs.catalog();
         if (writeTraces) {
             UnusedOptions.refuse(
-                    command, "with --write-traces", "--engine", "--json", "--output", "--report", "--shard", "--spark");
+                    command, "with --write-traces", "--engine", "--json", "--output", "--report", "--shard");
             return new TraceWriter(inputs).run(catalog).exitStatus();
         }
         Console console = new Console();
         List<Model> models = inputs.shard().of(inputs.models(catalog), console);
-        CodeChecks checks = new CodeChecks(spark.in(inputs.checks(catalog).together(models.size())), inputs.traces());
-        Results results = spark.with(
-                inputs,
+        CodeChecks checks =
+                new CodeChecks(distributor.in(inputs.checks(catalog).together(models.size())), inputs.traces());
+        Results results = distributor.with(
+                inputs.output(),
                 folder.isFresh(),
-                () -> new ModelTasks(models, spark.noted(checks::check), console)
-                        .run(spark.isGiven() ? 1 : ParallelTasks.CORES));
+                () -> new ModelTasks(models, distributor.noted(checks::check), console)
+                        .run(distributor.isGiven() ? 1 : ParallelTasks.CORES));
         inputs.json().write("check", results);
         report.write(results, List.of(), Inputs.home(), inputs, console);
         console.line("check: %s, %.1f s", results.asExpected("models"), results.seconds());

@@ -1,39 +1,45 @@
 package dev.quorate.suite.cli;
 
-import dev.quorate.checker.engine.StepEngine;
-import dev.quorate.checker.model.BadInputException;
-import java.util.Map;
-import java.util.Optional;
+import dev.quorate.checker.check.Checks;
+import dev.quorate.checker.check.ModelOutcome;
+import dev.quorate.checker.model.Model;
+import java.nio.file.Path;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
 
-/** Searches a model on several machines. The module {@code conformance/spark} implements this, so no other needs Spark. */
-public interface Distributor extends AutoCloseable {
-    /** Found by {@link java.util.ServiceLoader}. */
-    interface Provider {
-        /**
-         * Connects to a cluster.
-         *
-         * @param settings Spark's properties
-         * @throws BadInputException if it cannot
-         */
-        Distributor open(String master, Map<String, String> settings);
+/**
+ * Options that let {@code quorate check} search on several machines, one model at a time. A {@link Part} implements this as
+ * a mixin of picocli. The default methods leave the search on this machine.
+ */
+public interface Distributor {
+    /** Whether the user has asked for several machines. */
+    default boolean isGiven() {
+        return false;
     }
 
-    /**
-     * The result of a search.
-     *
-     * @param answer empty if the model must be checked on one machine
-     * @param note why it must; or else how it was searched
-     */
-    record Searched(Optional<StepEngine.Answer> answer, String note) {}
+    /** Refuses options that would have no effect. */
+    default void check(CommandSpec command) {}
 
     /**
-     * Searches a model, from its last checkpoint on.
+     * Does some work while the machines are connected.
      *
-     * @param checkpoints a path or a URI. Each model has a folder in it.
-     * @param isFresh whether to discard an earlier checkpoint
+     * @param output the folder for the files of the command
+     * @param isFresh whether to discard earlier checkpoints
      */
-    Searched search(StepEngine.Task task, String checkpoints, boolean isFresh);
+    default <T> T with(Path output, boolean isFresh, Supplier<T> work) {
+        return work.get();
+    }
 
-    @Override
-    void close();
+    /** The same checks on those machines. They work only inside {@link #with}. */
+    default Checks in(Checks checks) {
+        return checks;
+    }
+
+    /** Adds to each outcome where the model was searched. */
+    default BiFunction<Model, Consumer<String>, ModelOutcome> noted(
+            BiFunction<Model, Consumer<String>, ModelOutcome> check) {
+        return check;
+    }
 }

@@ -23,10 +23,7 @@ final class FolderOptions {
             description = "Write each result into its configuration, as comments. Later runs must find the same.")
     private boolean record;
 
-    @Option(
-            names = "--fresh",
-            description = "Check all models again, even if nothing has changed since the last time."
-                    + " With --spark, discard checkpoints.")
+    @Option(names = "--fresh", description = "Check all models again, even if nothing has changed since the last time.")
     private boolean fresh;
 
     @Option(
@@ -49,19 +46,20 @@ final class FolderOptions {
     }
 
     /** Checks a folder, prints the results, and returns the exit status. */
-    int check(Inputs inputs, ReportOption report, SparkSearches spark) {
+    int check(Inputs inputs, ReportOption report, Distributor distributor) {
         Console console = new Console();
-        Checks given = spark.in(inputs.checks(inputs.run().home().library(), inputs.tlc()));
+        Checks given = distributor.in(inputs.checks(inputs.run().home().library(), inputs.tlc()));
         // With --engine tlc, one model after the other gets all cores. Otherwise each gets one worker, which finds the
         // shortest counterexample.
         boolean isShared = given.engine() == Engine.TLC;
         Checks checks = isShared ? given : given.withOneWorker();
-        boolean isCacheUsed = !fresh && !tlcExit && !spark.isGiven() && checks.engine() == Engine.STEPS;
+        boolean isCacheUsed = !fresh && !tlcExit && !distributor.isGiven() && checks.engine() == Engine.STEPS;
         Path cached = inputs.output().resolve("checked");
         FolderChecks specs = new FolderChecks(
                 inputs.files(), recursive, record, checks, own -> new ResultCache(cached, isCacheUsed, own));
-        Results results = new ModelTasks(inputs.shard().of(specs.models(), console), spark.noted(specs::check), console)
-                .run(isShared || spark.isGiven() ? 1 : ParallelTasks.CORES);
+        Results results = new ModelTasks(
+                        inputs.shard().of(specs.models(), console), distributor.noted(specs::check), console)
+                .run(isShared || distributor.isGiven() ? 1 : ParallelTasks.CORES);
         specs.skipped().forEach((name, why) -> console.line("%s is skipped: %s", name, why));
         if (record) {
             console.line("recorded in the configuration of each model that has a verdict");

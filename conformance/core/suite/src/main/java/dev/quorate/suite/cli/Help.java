@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * <p>A line of such a file has a group, a command and its description. A line that begins with {@code when} is only for
  * the launcher: a regular expression for other command lines that need the module. After {@code binds} come the specs
- * whose code only this module can check.
+ * whose code only this module can check. After {@code note} come a command of another module, and a line for its help.
  */
 public final class Help {
     /** What a person wants to do. */
@@ -42,6 +42,16 @@ public final class Help {
                 .filter(words -> words.get(0).equals("binds"))
                 .flatMap(words -> words.stream().skip(1))
                 .collect(Collectors.toSet());
+    }
+
+    /** What a module and those below it add to the help of a command. */
+    static String notes(Path module, String command) {
+        String start = "note " + command + " ";
+        return modules(module)
+                .flatMap(Help::lines)
+                .filter(line -> line.startsWith(start))
+                .map(line -> "%n%s%n".formatted(line.substring(start.length())))
+                .collect(Collectors.joining());
     }
 
     private static Stream<String> lines(Path module) {

@@ -38,6 +38,11 @@ public interface Part {
         return Optional.empty();
     }
 
+    /** Its options for {@code quorate check}; a new object at each call. */
+    default Optional<Distributor> distributor() {
+        return Optional.empty();
+    }
+
     /** More models for {@code quorate history}, by their names. Each checks a file in a format of its own. */
     default Map<String, Function<Path, Result>> historyModels() {
         return Map.of();

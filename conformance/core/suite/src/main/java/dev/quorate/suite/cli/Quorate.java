@@ -72,6 +72,11 @@ public final class Quorate {
         List<Class<?>> named =
                 commands().filter(type -> arguments.indexOf(nameOf(type)) == 0).toList();
         (named.isEmpty() ? commands().toList() : named).forEach(all::addSubcommand);
+        all.getSubcommands()
+                .forEach((name, command) -> command.getHelpSectionMap()
+                        .put(
+                                Model.UsageMessageSpec.SECTION_KEY_FOOTER,
+                                help -> help.footer() + Help.notes(Inputs.home(), name)));
         if (named.isEmpty()) {
             addHelp(all);
         }

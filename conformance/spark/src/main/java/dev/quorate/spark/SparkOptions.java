@@ -1,13 +1,14 @@
-package dev.quorate.suite.cli;
+package dev.quorate.spark;
 
 import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.engine.StepEngine;
-import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.verdict.Status;
+import dev.quorate.suite.cli.Distributor;
+import dev.quorate.suite.cli.UnusedOptions;
+import java.nio.file.Path;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options of {@code quorate check --spark}. Without them, its methods change nothing. One model runs at a time. */
-final class SparkSearches {
+final class SparkOptions implements Distributor {
     private static final String ONE_MACHINE = "checked on one machine, not on Spark";
 
     @Option(
@@ -36,54 +37,51 @@ final class SparkSearches {
             names = "--checkpoints",
             paramLabel = "DIR",
             description = "With --spark, the folder for the states, from which an interrupted search continues."
-                    + " All machines must see it: a shared path, or a URI such as hdfs://... Default: in --output.")
+                    + " All machines must see it: a shared path, or a URI such as hdfs://... Default: in --output."
+                    + " --fresh discards them.")
     private String checkpoints;
 
-    private Function<StepEngine.Task, Distributor.Searched> cluster;
+    private Function<StepEngine.Task, Searched> cluster;
 
     /** Where the current model was searched. */
     private volatile String note;
 
-    boolean isGiven() {
+    @Override
+    public boolean isGiven() {
         return master != null;
     }
 
-    /** Refuses options that would have no effect. */
-    void check(CommandSpec command) {
+    @Override
+    public void check(CommandSpec command) {
         if (isGiven()) {
-            UnusedOptions.refuse(command, "with --spark", "--engine", "--workers", "--tla2tools");
+            UnusedOptions.refuse(command, "with --spark", "--engine", "--workers", "--tla2tools", "--write-traces");
         } else {
             UnusedOptions.refuse(command, "without --spark", "--spark-conf", "--checkpoints");
         }
     }
 
-    /** Does some work while the cluster is connected. */
-    <T> T with(Inputs inputs, boolean isFresh, Supplier<T> work) {
+    @Override
+    public <T> T with(Path output, boolean isFresh, Supplier<T> work) {
         if (!isGiven()) {
             return work.get();
         }
         String folder = checkpoints != null
                 ? checkpoints
-                : inputs.output().resolve("checkpoints").toString();
-        try (Distributor connected = ServiceLoader.load(
-                        Distributor.Provider.class, getClass().getClassLoader())
-                .findFirst()
-                .orElseThrow(() -> new BadInputException(
-                        "--spark: needs conformance/spark on the class path. The launcher ./quorate puts it there."))
-                .open(master, settings)) {
+                : output.resolve("checkpoints").toString();
+        try (SparkConnection connected = new SparkConnection(master, settings)) {
             cluster = task -> connected.search(task, folder, isFresh);
             return work.get();
         }
     }
 
-    /** The same checks on the cluster. They work only inside {@link #with}. */
-    Checks in(Checks checks) {
+    @Override
+    public Checks in(Checks checks) {
         return isGiven() ? checks.by(this::search) : checks;
     }
 
     private StepEngine.Answer search(StepEngine.Task task) {
         note = "";
-        Distributor.Searched searched = cluster.apply(task);
+        Searched searched = cluster.apply(task);
         if (searched.answer().isPresent()) {
             note = searched.note();
             return searched.answer().get();
@@ -92,8 +90,9 @@ final class SparkSearches {
         return StepEngine.check(task);
     }
 
-    /** Adds to each outcome where the model was searched. */
-    BiFunction<Model, Consumer<String>, ModelOutcome> noted(BiFunction<Model, Consumer<String>, ModelOutcome> check) {
+    @Override
+    public BiFunction<Model, Consumer<String>, ModelOutcome> noted(
+            BiFunction<Model, Consumer<String>, ModelOutcome> check) {
         if (!isGiven()) {
             return check;
         }

@@ -3,7 +3,6 @@ package dev.quorate.spark;
 import dev.quorate.checker.engine.StepEngine;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.tlc.TimeLimit;
-import dev.quorate.suite.cli.Distributor;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -37,7 +36,7 @@ import org.apache.spark.scheduler.SparkListenerExecutorRemoved;
 import org.apache.spark.scheduler.SparkListenerTaskEnd;
 
 /** A connection to Spark. */
-public final class SparkDistributor implements Distributor {
+final class SparkConnection implements AutoCloseable {
     /** How long a job waits for a cluster that has no executor. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -71,15 +70,7 @@ public final class SparkDistributor implements Distributor {
         }
     }
 
-    /** Found by {@link java.util.ServiceLoader}. */
-    public static final class Provider implements Distributor.Provider {
-        @Override
-        public Distributor open(String master, Map<String, String> settings) {
-            return new SparkDistributor(master, settings);
-        }
-    }
-
-    SparkDistributor(String master, Map<String, String> settings) {
+    SparkConnection(String master, Map<String, String> settings) {
         SparkConf conf = new SparkConf()
                 .setMaster(master)
                 .setIfMissing("spark.app.name", "quorate")
@@ -123,7 +114,7 @@ public final class SparkDistributor implements Distributor {
     /** The jar with all of Quorate; empty if the classes are in folders. */
     static Optional<String> ownJar() {
         return Optional.ofNullable(
-                SparkContext.jarOfClass(SparkDistributor.class).getOrElse(() -> null));
+                SparkContext.jarOfClass(SparkConnection.class).getOrElse(() -> null));
     }
 
     /** Changes with the code of the search, because a checkpoint from before a repair may lack states. */
@@ -152,8 +143,13 @@ public final class SparkDistributor implements Distributor {
         }
     }
 
-    @Override
-    public Searched search(StepEngine.Task task, String checkpoints, boolean isFresh) {
+    /**
+     * Searches a model, from its last checkpoint on.
+     *
+     * @param checkpoints a path or a URI. Each model has a folder in it.
+     * @param isFresh whether to discard an earlier checkpoint
+     */
+    Searched search(StepEngine.Task task, String checkpoints, boolean isFresh) {
         return new SparkSearch(this, task, checkpoints).run(isFresh);
     }
 
