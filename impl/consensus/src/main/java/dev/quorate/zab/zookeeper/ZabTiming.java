@@ -55,6 +55,9 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     /** The servers outside this one's clique. */
     private final Set<NodeId> ignored = new HashSet<>();
 
+    /** Whether it leads or follows. It then answers the ignored servers, too: its leader may need them. */
+    private boolean hasDecided;
+
     /** How often this server has failed as a candidate or leader since it last followed an established leader. */
     private long failures;
 
@@ -81,6 +84,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
         if (event instanceof ServerEvent.Start || reports(before) != reports(after)) {
             restartReports(after, timers);
         }
+        hasDecided = !after.looks();
         countFailures(event.node(), before, after);
         if (after.looks()) {
             looks(before, event, after, timers);
@@ -183,10 +187,11 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
         if (receive.message() instanceof Connectivity report && !reports.isEmpty()) {
             reports.get(reports.size() - 1).put(report.from(), report);
         }
-        return !(receive.message() instanceof ServerMessage.ElectionMessage election
-                && election.message() instanceof Notification m
-                && m.state() == State.LOOKING
-                && ignored.contains(m.from()));
+        return hasDecided
+                || !(receive.message() instanceof ServerMessage.ElectionMessage election
+                        && election.message() instanceof Notification m
+                        && m.state() == State.LOOKING
+                        && ignored.contains(m.from()));
     }
 
     @Override
