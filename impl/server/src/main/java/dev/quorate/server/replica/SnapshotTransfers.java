@@ -88,6 +88,7 @@ final class SnapshotTransfers implements Service {
     // For the snapshots that others need.
     private final BackgroundTask<List<Answer>> reading;
     private final Deque<Request> requests = new ArrayDeque<>();
+    private List<Request> beingRead = List.of();
     private final Map<NodeId, Asked> asked = new TreeMap<>();
 
     private record Request(NodeId from, SnapshotReference snapshot, long offset) {}
@@ -248,8 +249,12 @@ final class SnapshotTransfers implements Service {
             in.check(offset >= 0, "an offset of 0 or more");
             in.end();
             asked.put(from, new Asked(snapshot, now));
-            if (requests.stream().filter(one -> one.from().equals(from)).count() < 2 * MAX_WINDOW) {
-                requests.add(new Request(from, snapshot, offset));
+            Request request = new Request(from, snapshot, offset);
+            // A slow disk is asked again for what it has not read yet.
+            if (!requests.contains(request)
+                    && !beingRead.contains(request)
+                    && requests.stream().filter(one -> one.from().equals(from)).count() < 2 * MAX_WINDOW) {
+                requests.add(request);
             }
             return;
         }
@@ -427,11 +432,13 @@ final class SnapshotTransfers implements Service {
             LOG.warn("{}: could not read a snapshot for another server: {}", self, e.getMessage());
         }
         answers.forEach(this::send);
+        beingRead = reading.isIdle() ? List.of() : beingRead;
         if (reading.isIdle() && !requests.isEmpty()) {
             List<Request> next = new ArrayList<>();
             while (!requests.isEmpty() && next.size() < WINDOW) {
                 next.add(requests.poll());
             }
+            beingRead = next;
             reading.start(() -> next.stream().map(this::read).toList());
         }
         return !answers.isEmpty();

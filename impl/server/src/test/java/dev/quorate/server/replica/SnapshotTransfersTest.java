@@ -33,7 +33,7 @@ class SnapshotTransfersTest {
     private final SnapshotReference second = write("b");
     private final List<byte[]> requests = new ArrayList<>();
     private final List<byte[]> pieces = new ArrayList<>();
-    private final SnapshotTransfers sender = transfers(ONE, theirs, (to, payload) -> pieces.add(payload));
+    private SnapshotTransfers sender = transfers(ONE, theirs, (to, payload) -> pieces.add(payload));
 
     /** Server 2 never answers. */
     private SnapshotTransfers receiver = transfers(THREE, ours, (to, payload) -> {
@@ -150,6 +150,21 @@ class SnapshotTransfersTest {
             step();
         }
         assertTrue(sender.fetching().isEmpty());
+    }
+
+    @Test
+    void aSlowSenderReadsEachPieceOnce() {
+        List<Runnable> reads = new ArrayList<>();
+        sender = new SnapshotTransfers(
+                ONE, theirs, (to, payload) -> pieces.add(payload), PIECE, Pace.UNLIMITED, reads::add, () -> {});
+        while (!has(first)) {
+            receiver.fetch(first, ONE);
+            step();
+            if (now % 1_700_000 == 0 && !reads.isEmpty()) {
+                reads.remove(0).run();
+            }
+        }
+        assertTrue(requested > PIECES + PIECES / 4 && arrived < PIECES + PIECES / 10, arrived + " of " + requested);
     }
 
     @Test
