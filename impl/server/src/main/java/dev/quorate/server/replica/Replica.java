@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -139,6 +140,7 @@ public final class Replica<S, E, M> implements Turns {
     private final SnapshotTransfers transfers;
     private final CatchUps catchUps;
     private final StalledLeaderCheck stalls;
+    private final Complaints complaints;
     private final HeldMessages<S, E, M> held;
     private final StateLoader loader;
     private final SnapshotCleanup cleanup;
@@ -223,17 +225,17 @@ public final class Replica<S, E, M> implements Turns {
                 new Compaction(self, machine, snapshots, options, random, new BackgroundTask<>(background, this::wake));
         transfers = new SnapshotTransfers(self, snapshots, network, options.pieceBytes(), pace, background, this::wake);
         catchUps = new CatchUps(machine);
-        stalls = new StalledLeaderCheck(
-                NodeNames.server(self),
-                () -> voters().stream().map(NodeNames::server).collect(Collectors.toSet()),
-                network);
+        Supplier<Set<NodeId>> servers =
+                () -> voters().stream().map(NodeNames::server).collect(Collectors.toSet());
+        stalls = new StalledLeaderCheck(NodeNames.server(self), servers, network);
+        complaints = new Complaints(NodeNames.server(self), servers, network);
         held = new HeldMessages<>(self, adapter, snapshots, transfers, driver.alarms());
         loader = new StateLoader(
                 self, machine, snapshots, options.headStart(), new BackgroundTask<>(background, this::wake));
         cleanup = new SnapshotCleanup(self, snapshots, new BackgroundTask<>(background, this::wake));
         snapshotDisk = new HangDetector(snapshots::streamed);
         pieceReads = new HangDetector(snapshots::pieces);
-        this.services = Stream.concat(Stream.of(transfers, catchUps, stalls), services.stream())
+        this.services = Stream.concat(Stream.of(transfers, catchUps, stalls, complaints), services.stream())
                 .toList();
         requests = new ClientRequests<>(self, adapter, driver, machine, compaction, options);
         S state = driver.state();
@@ -427,18 +429,21 @@ public final class Replica<S, E, M> implements Turns {
                 && voters().contains(self);
         stalls.lookAsLeader(now, status.commitIndex(), log.awaitsQuorum(self, state), log.rounds(state));
         stalls.lookAsFollower(now, log.catchUpIndex(self, state), canHelp);
-        if (stalls.resignsWithoutState(now, status.leads(), mustLoad())) {
-            LOG.warn("{}: resigned as leader: it is still loading a snapshot", self);
-            driver.step(log.resign(self));
+        complaints.look(
+                now, status, canHelp && !stalls.abstains() && services.stream().anyMatch(Service::lacksALeader));
+        if (stalls.leadsTooLongWithoutState(now, status.leads() && mustLoad())) {
+            resign("it is still loading a snapshot");
         } else if (stalls.mustResign()) {
-            LOG.warn(
-                    "{}: resigned as leader: writes or reads stalled at index {}, and a majority of the others is ready;"
-                            + " check the links of this server",
-                    self,
-                    status.commitIndex());
-            stalls.resigned();
-            driver.step(log.resign(self));
+            resign("writes or reads stalled, and a majority of the others is ready; check its links");
+        } else if (complaints.mustResign()) {
+            resign("a majority of the servers gets its answers too late; check its links and its disk");
         }
+    }
+
+    private void resign(String why) {
+        LOG.warn("{}: resigned as leader at index {}: {}", self, status.commitIndex(), why);
+        stalls.resigned();
+        driver.step(adapter.log().resign(self));
     }
 
     // Snapshots.

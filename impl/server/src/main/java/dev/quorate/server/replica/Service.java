@@ -19,7 +19,8 @@ public interface Service {
         DIGESTS,
         CLIENTS,
         ADDRESSES,
-        STALLS;
+        STALLS,
+        COMPLAINTS;
 
         private static final List<Kind> ALL = List.of(values());
 
@@ -61,6 +62,11 @@ public interface Service {
      */
     default long turn(long now) {
         return Long.MAX_VALUE;
+    }
+
+    /** Whether it sends clients away, because no leader answers in time. */
+    default boolean lacksALeader() {
+        return false;
     }
 
     /** Alarms for operators, a sentence each. Shown in the status of the server. */

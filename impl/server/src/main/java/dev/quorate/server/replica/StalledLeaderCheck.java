@@ -32,9 +32,6 @@ public final class StalledLeaderCheck implements Service {
     /** In this time, the others can elect a leader. The old one has the best log, and might win again. */
     private static final long ABSTAIN_FOR = 5_000_000;
 
-    /** If rounds of reads take this long, followers get their answers too late, and send their clients away. */
-    private static final long LATE_ROUND = 700_000;
-
     /** A leader may take this long to load its state. An election would take longer. */
     private static final long LOADING_PATIENCE = 500_000;
 
@@ -60,16 +57,12 @@ public final class StalledLeaderCheck implements Service {
     private long committed;
 
     private long confirmed;
-    private Rounds timed = Rounds.NONE;
-    private long timedSince;
-    private boolean areRoundsLate;
     private long patience = PATIENCE;
     private long waited;
     private long probedAt;
     private boolean isAskedToResign;
     private long abstainsUntil;
     private long leadsWithoutStateSince = Long.MAX_VALUE;
-    private boolean abstainsUntilLoaded;
 
     // As a follower.
     private long reached;
@@ -89,11 +82,10 @@ public final class StalledLeaderCheck implements Service {
      * Called in each turn. Begins a probe if one is due.
      *
      * @param awaitsQuorum whether the replica leads, and has something to commit
-     * @param reads its rounds. If these stall or are late, servers send their clients away, so there may be nothing to commit
+     * @param reads its rounds. If these stall, servers send their clients away, so there may be nothing to commit
      */
     void lookAsLeader(long micros, long commitIndex, boolean awaitsQuorum, Rounds reads) {
-        time(micros, reads);
-        boolean waits = awaitsQuorum || areRoundsLate || (reads.confirmed() == confirmed && confirmed < reads.begun());
+        boolean waits = awaitsQuorum || (reads.confirmed() == confirmed && confirmed < reads.begun());
         waited = waits ? waited + Math.min(micros - now, HangDetector.LONGEST_STEP) : 0;
         now = micros;
         confirmed = reads.confirmed();
@@ -110,19 +102,6 @@ public final class StalledLeaderCheck implements Service {
         }
     }
 
-    /** Times one round after the other. Rounds overlap, so some are confirmed all the time, however late. */
-    private void time(long micros, Rounds reads) {
-        if (reads.term() != timed.term()) {
-            areRoundsLate = false;
-        } else if (reads.confirmed() < timed.begun()) {
-            return;
-        } else if (timed.confirmed() < timed.begun()) {
-            areRoundsLate = micros - timedSince > LATE_ROUND;
-        }
-        timed = reads;
-        timedSince = micros;
-    }
-
     /**
      * Called in each turn. A server that is still catching up would hold up the next leader, too.
      *
@@ -137,15 +116,12 @@ public final class StalledLeaderCheck implements Service {
     }
 
     /**
-     * Called in each turn. Whether the replica must resign now, because it is loading a snapshot. It then abstains until
-     * it has a state. Suppose that it stayed. Its log is complete, so the core commits, and nobody sees a stall. But it can
-     * serve no client, so no probe is needed. See {@code quorate bugs server/loading-leader-stays}.
+     * Called in each turn. Whether the replica must resign, because it is still loading a snapshot. Its core commits, but it
+     * can serve no client. {@link Complaints} would take several seconds longer.
      */
-    boolean resignsWithoutState(long micros, boolean leads, boolean isLoading) {
-        leadsWithoutStateSince = leads && isLoading ? Math.min(leadsWithoutStateSince, micros) : Long.MAX_VALUE;
-        boolean resigns = !abstainsUntilLoaded && micros - LOADING_PATIENCE >= leadsWithoutStateSince;
-        abstainsUntilLoaded = isLoading && (abstainsUntilLoaded || resigns);
-        return resigns;
+    boolean leadsTooLongWithoutState(long micros, boolean leadsWithoutState) {
+        leadsWithoutStateSince = leadsWithoutState ? Math.min(leadsWithoutStateSince, micros) : Long.MAX_VALUE;
+        return micros - LOADING_PATIENCE >= leadsWithoutStateSince;
     }
 
     boolean mustResign() {
@@ -160,7 +136,7 @@ public final class StalledLeaderCheck implements Service {
 
     /** Whether the replica has just resigned, and must drop the messages of the protocol. */
     boolean abstains() {
-        return now < abstainsUntil || abstainsUntilLoaded;
+        return now < abstainsUntil;
     }
 
     @Override

@@ -315,6 +315,11 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         return announces || !inputs.isEmpty() || canSubmit() ? now : next;
     }
 
+    @Override
+    public boolean lacksALeader() {
+        return listener.isPresent() && !node.serving();
+    }
+
     private void followLeader() {
         ReplicaStatus present = status.get();
         if (present.leader().equals(node.leader()) && present.term() == node.term()) {

@@ -2,6 +2,7 @@ package dev.quorate.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.Command;
@@ -11,6 +12,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -105,6 +107,32 @@ class LargeStateReplicaTest {
     @ParameterizedTest
     @EnumSource
     void buildingALoadedStateMayTakeLong(TestAdapters engines) {
+        whileAFollowerBuildsItsState(engines, (cluster, follower) -> {
+            cluster.pass(60 * Replicas.SECOND);
+            assertEquals(List.of(), follower.replica.status().alarms());
+        });
+    }
+
+    /** Once, it stayed in office, and no server could serve its clients. */
+    @ParameterizedTest
+    @EnumSource(names = {"RAFT", "MULTI_PAXOS"})
+    void aLeaderWithoutAStateResigns(TestAdapters engines) {
+        whileAFollowerBuildsItsState(engines, (cluster, loader) -> {
+            for (int i = 0; !loader.replica.status().leads(); i++) {
+                assertTrue(i < 50, "it never wins");
+                cluster.pass(Replicas.SECOND);
+                NodeId leader = cluster.id(cluster.leader());
+                cluster.stop(leader);
+                cluster.leader();
+                cluster.start(leader);
+            }
+            assertTrue(cluster.until(() -> !loader.replica.status().leads(), Replicas.SECOND));
+            assertNotEquals(loader, cluster.leader());
+        });
+    }
+
+    private static void whileAFollowerBuildsItsState(
+            TestAdapters engines, BiConsumer<Replicas, Replicas.Running> meanwhile) {
         try (Replicas cluster = new Replicas(engines, OPTIONS, 1)) {
             NodeId late = follower(cluster);
             cluster.stop(late);
@@ -115,10 +143,7 @@ class LargeStateReplicaTest {
             Replicas.Running follower = cluster.at(late);
             List<Runnable> tasks = new ArrayList<>();
             follower.background = tasks::add;
-            follower.afterLastByte = () -> {
-                cluster.pass(60 * Replicas.SECOND);
-                assertEquals(List.of(), follower.replica.status().alarms());
-            };
+            follower.afterLastByte = () -> meanwhile.accept(cluster, follower);
             while (follower.restored == 0) {
                 assertTrue(cluster.until(() -> !tasks.isEmpty(), 20 * Replicas.SECOND), "no snapshot is loaded");
                 tasks.remove(0).run();

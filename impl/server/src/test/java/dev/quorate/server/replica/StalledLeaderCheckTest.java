@@ -104,29 +104,6 @@ class StalledLeaderCheckTest {
     }
 
     @Test
-    void soDoReadsThatAreAllLate() {
-        clientsWrite = false;
-        reads = () -> new Rounds(1, millis + 600, millis);
-        assertEquals(List.of(), runUntil(20_000));
-        reads = () -> new Rounds(1, millis + 900, millis);
-        assertEquals(1, runUntil(25_000).size());
-        reads = () -> Rounds.NONE;
-        assertEquals(List.of(), runUntil(60_000));
-    }
-
-    @Test
-    void aLeaderWithoutAStateResignsOnceAndAbstainsUntilItHasOne() {
-        StalledLeaderCheck server = servers.get(LEADER);
-        assertFalse(server.resignsWithoutState(0, false, true));
-        assertFalse(server.resignsWithoutState(Replicas.SECOND, true, true));
-        assertTrue(server.resignsWithoutState(2 * Replicas.SECOND, true, true));
-        assertFalse(server.resignsWithoutState(60 * Replicas.SECOND, true, true));
-        assertTrue(server.abstains());
-        assertFalse(server.resignsWithoutState(61 * Replicas.SECOND, false, false));
-        assertFalse(server.abstains());
-    }
-
-    @Test
     void aLearnerCompletesNoMajority() {
         voters.remove(FIFTH);
         assertEquals(List.of(), runUntil(20_000));

@@ -124,15 +124,6 @@ public final class ProgressBugs {
     }
 
     @Bug(
-            value = "A server wins an election while it loads a snapshot. It stays in office, and serves nobody.",
-            in = StalledLeaderCheck.class,
-            method = "resignsWithoutState",
-            simulate = "zab slow")
-    public static boolean loadingLeaderStays(long micros, boolean leads, boolean isLoading) {
-        return false;
-    }
-
-    @Bug(
             value =
                     "A server of Zab never joins a leader whose followers it cannot hear. All wait for a slow follower.",
             in = ZabTiming.class,

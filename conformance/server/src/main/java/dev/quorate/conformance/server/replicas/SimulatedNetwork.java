@@ -68,6 +68,9 @@ final class SimulatedNetwork {
         private int cuts;
         private int holds;
 
+        /** What it adds to the usual delay, in microseconds. */
+        long distance;
+
         private Link(int from, int to, boolean isSlow, SplittableRandom random) {
             this.from = from;
             this.to = to;
@@ -130,8 +133,9 @@ final class SimulatedNetwork {
             }
             double stretch = environment.chance(Setting.STRAGGLERS, random) ? 1 + random.nextDouble() * 20 : 1;
             stretch *= isSlow && environment.profile().get(Setting.SLOW_NODES) > 0 ? SLOW : 1;
-            long delay =
-                    1 + Math.round(environment.profile().micros(Setting.DELAY) * stretch * (0.5 + random.nextDouble()));
+            long delay = 1
+                    + distance
+                    + Math.round(environment.profile().micros(Setting.DELAY) * stretch * (0.5 + random.nextDouble()));
             underWay.add(new Packet(payload, environment.now() + delay, knowledge));
             environment.agenda.in(delay, this::deliver);
         }

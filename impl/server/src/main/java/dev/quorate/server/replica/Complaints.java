@@ -1,0 +1,159 @@
+package dev.quorate.server.replica;
+
+import dev.quorate.core.NodeId;
+import dev.quorate.core.Quorum;
+import dev.quorate.core.Sets;
+import dev.quorate.server.wire.Decoder;
+import dev.quorate.server.wire.Encoder;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * Lets a majority of followers depose a leader under which they cannot serve their clients.
+ *
+ * <p>Suppose that the leader's links or its disk take half a second. Its heartbeats arrive, and it commits, so it sees nothing
+ * wrong. But its answers come too late, and all other servers send their clients away. Only they can know that.
+ *
+ * <p>This is how a view change begins in PBFT (Castro and Liskov, OSDI 1999, section 4.5.2): enough backups have waited too
+ * long, and their patience doubles while that does not help. The leader resigns as in {@link StalledLeaderCheck}, so safety
+ * does not depend on this class. Times are in microseconds.
+ */
+final class Complaints implements Service {
+    /** How long interruptions must go on under one leader. They are over when there was none for just as long. */
+    private static final long PATIENCE = 2_500_000;
+
+    /** After this time without an interruption, a doubled patience is back to normal. */
+    private static final long FORGIVEN_AFTER = 30_000_000;
+
+    private static final long REPEAT_EVERY = 150_000;
+    private static final long COUNTS_FOR = 1_000_000;
+
+    /**
+     * Another server counts if it has agreed this often in a row within {@link #QUICK}. Suppose that any complaint counted. A
+     * deaf server always has one, and so have all if all disks are slow. But they could elect nobody.
+     */
+    private static final int AGREEMENTS = 4;
+
+    private static final long QUICK = 300_000;
+
+    /** Each is followed by a number. */
+    private enum Message {
+        /** With the sender's time. */
+        COMPLAIN,
+        /** From a server with the same complaint. It repeats that time. */
+        AGREE,
+        /** With the term that must end. Followers do the counting, because the leader may hear only some of them. */
+        DEPOSE
+    }
+
+    private record Ally(int agreements, long lastAt) {}
+
+    private final NodeId self;
+    private final Supplier<Set<NodeId>> voters;
+    private final Replica.Network network;
+    private final Encoder encoder = new Encoder();
+    private final Map<NodeId, Ally> allies = new HashMap<>();
+
+    private long now;
+
+    /** That of the last leader that this server has known. */
+    private long term = -1;
+
+    private boolean leads;
+    private boolean isDeposed;
+    private boolean hasDeposed;
+    private long patience = PATIENCE;
+    private long sinceFirstInterruption;
+    private long sinceLastInterruption;
+    private long repeatAt;
+
+    Complaints(NodeId self, Supplier<Set<NodeId>> voters, Replica.Network network) {
+        this.self = self;
+        this.voters = voters;
+        this.network = network;
+    }
+
+    /**
+     * Called in each turn.
+     *
+     * @param isInterrupted whether the server sends its clients away, although nothing is wrong with itself
+     */
+    void look(long micros, ReplicaStatus status, boolean isInterrupted) {
+        long passed = Math.min(micros - now, HangDetector.LONGEST_STEP);
+        now = micros;
+        leads = status.leads();
+        sinceFirstInterruption = sinceLastInterruption < PATIENCE ? sinceFirstInterruption + passed : 0;
+        sinceLastInterruption = isInterrupted ? 0 : sinceLastInterruption + passed;
+        if (status.leader().isPresent() && status.term() != term) {
+            term = status.term();
+            patience *= hasDeposed ? 2 : 1;
+            sinceFirstInterruption = 0;
+            hasDeposed = false;
+            isDeposed = false;
+        }
+        if (sinceLastInterruption >= FORGIVEN_AFTER) {
+            patience = PATIENCE;
+        } else if (isInterrupted && hasAComplaint() && now >= repeatAt) {
+            complain();
+        }
+    }
+
+    private boolean hasAComplaint() {
+        return !leads && sinceFirstInterruption >= patience && sinceLastInterruption < COUNTS_FOR;
+    }
+
+    private void complain() {
+        repeatAt = now + REPEAT_EVERY;
+        allies.values().removeIf(ally -> now - ally.lastAt > COUNTS_FOR);
+        Set<NodeId> all = voters.get();
+        Set<NodeId> agreed = Sets.filter(allies.keySet(), server -> allies.get(server).agreements >= AGREEMENTS);
+        if (Quorum.isMajority(Sets.intersection(Sets.plus(agreed, self), all), all)) {
+            hasDeposed = true;
+            send(all, Message.DEPOSE, term);
+        }
+        send(all, Message.COMPLAIN, now);
+    }
+
+    /** A server without a leader may get no other reason for a turn. */
+    @Override
+    public long turn(long micros) {
+        return repeatAt > micros ? repeatAt : Long.MAX_VALUE;
+    }
+
+    boolean mustResign() {
+        return leads && isDeposed;
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.COMPLAINTS;
+    }
+
+    @Override
+    public void receive(NodeId from, Decoder in) {
+        Message message = in.oneOf(List.of(Message.values()));
+        long number = in.number();
+        in.end();
+        if (message == Message.DEPOSE) {
+            isDeposed |= number == term;
+        } else if (message == Message.AGREE) {
+            int before = allies.containsKey(from) ? allies.get(from).agreements : 0;
+            allies.put(from, new Ally(now - number <= QUICK ? before + 1 : 0, now));
+        } else if (hasAComplaint()) {
+            send(Set.of(from), Message.AGREE, number);
+        }
+    }
+
+    private void send(Set<NodeId> servers, Message message, long number) {
+        byte[] payload = Kind.COMPLAINTS
+                .begin(encoder)
+                .number(List.of(Message.values()).indexOf(message))
+                .number(number)
+                .toBytes();
+        new TreeSet<>(Sets.minus(servers, self)).forEach(to -> network.send(to, payload));
+    }
+}
