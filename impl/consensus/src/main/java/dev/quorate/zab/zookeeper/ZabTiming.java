@@ -47,6 +47,12 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     /** For how many of these intervals a report counts. */
     private static final int REPORT_LIFE = 3;
 
+    /**
+     * After this many discoveries in a row, each gets as long as a silence in synchronization. Suppose that it did not. The
+     * best clique may need a distant follower, which would be given up every time.
+     */
+    private static final int QUICK_DISCOVERIES = 8;
+
     private final Set<NodeId> servers;
 
     /** The reports that have arrived in each of the last intervals, the latest last. */
@@ -60,6 +66,9 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
 
     /** How often this server has failed as a candidate or leader since it last followed an established leader. */
     private long failures;
+
+    /** How many discoveries it has begun since it last had an established leader. */
+    private long discoveries;
 
     /** The timers of one of these servers. */
     public ZabTiming(Set<NodeId> servers) {
@@ -90,7 +99,11 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
             looks(before, event, after, timers);
             return;
         }
+        if (after.zab().phase() == Phase.BROADCAST) {
+            discoveries = 0;
+        }
         if (before.looks()) {
+            discoveries++;
             timers.stop(NOTIFY);
             timers.stop(FINALIZE);
             timers.start(ALIVE, ALIVE_INTERVAL, ALIVE_INTERVAL);
@@ -98,11 +111,11 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
         if (after.leads(event.node())) {
             leads(before, event, after, timers);
         } else if (before.looks() || isFromLeader(event, after)) {
-            boolean synchronizes = after.zab().phase() == Phase.SYNCHRONIZATION;
+            boolean isPatient = after.zab().phase() == Phase.SYNCHRONIZATION || discoveries > QUICK_DISCOVERIES;
             timers.start(
                     TIMEOUT,
-                    synchronizes ? SYNCHRONIZATION_MAX : TIMEOUT_MIN,
-                    synchronizes ? SYNCHRONIZATION_MAX : TIMEOUT_MAX);
+                    isPatient ? SYNCHRONIZATION_MAX : TIMEOUT_MIN,
+                    isPatient ? SYNCHRONIZATION_MAX : TIMEOUT_MAX);
         }
     }
 
@@ -156,13 +169,14 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
         }
     }
 
-    private static void leads(ServerState before, ServerEvent event, ServerState after, Timers timers) {
+    private void leads(ServerState before, ServerEvent event, ServerState after, Timers timers) {
         boolean establishes =
                 before.zab().phase() != Phase.BROADCAST && after.zab().phase() == Phase.BROADCAST;
         if (before.looks() || establishes || event instanceof ServerEvent.CheckQuorum) {
             boolean synchronizes = after.zab().phase() == Phase.SYNCHRONIZATION;
             // A follower that has died after its last heartbeat is missed only by the second check.
             long limit = synchronizes ? SYNCHRONIZATION_MAX / 2 : TIMEOUT_MAX;
+            limit = discoveries > QUICK_DISCOVERIES ? SYNCHRONIZATION_MAX : limit;
             timers.start(QUORUM, limit, limit);
         }
     }

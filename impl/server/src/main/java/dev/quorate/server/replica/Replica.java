@@ -436,7 +436,7 @@ public final class Replica<S, E, M> implements Turns {
         } else if (stalls.mustResign()) {
             resign("writes or reads stalled, and a majority of the others is ready; check its links");
         } else if (complaints.mustResign()) {
-            resign("a majority of the servers gets its answers too late; check its links and its disk");
+            resign("a majority of the servers gets its answers too late; check its links, disk and load");
         }
     }
 

@@ -77,6 +77,27 @@ class TimedCoresTest {
         }
     }
 
+    /** Once, the first two servers of Zab elected nobody: the first preferred the third, and then gave it up. */
+    @ParameterizedTest
+    @MethodSource("protocols")
+    void aLateServerThatReachesOnlyOneDoesNotPreventAnElection(String protocol) {
+        TimedCores cores = new TimedCores(protocol, 3, 1, new SplittableRandom(1));
+        keepWriting(cores);
+        cores.cut(1, 2);
+        cores.cut(2, 1);
+        Runnable third = cores.switchOff(2);
+        demand(cores, 10, 10);
+        Runnable first = cores.switchOff(0);
+        cores.environment.await(() -> false, SECOND);
+        Runnable second = cores.switchOff(1);
+        cores.delay(0, 2, 3 * SECOND / 2);
+        first.run();
+        third.run();
+        cores.environment.await(() -> false, 3 * SECOND);
+        second.run();
+        demand(cores, 1000, 60);
+    }
+
     /** Three cores that have elected a leader. From now on, clients write as fast as they can. */
     private static TimedCores busy(String protocol, int bytes) {
         TimedCores cores = new TimedCores(protocol, 3, bytes, new SplittableRandom(1));
