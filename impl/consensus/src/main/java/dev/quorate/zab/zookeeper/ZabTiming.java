@@ -67,7 +67,9 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     /** How often this server has failed as a candidate or leader since it last followed an established leader. */
     private long failures;
 
-    /** How many discoveries it has begun since it last had an established leader. */
+    private boolean hasClique;
+
+    /** How many discoveries it has begun in a clique since it last had an established leader. Others fail anyway. */
     private long discoveries;
 
     /** The timers of one of these servers. */
@@ -103,7 +105,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
             discoveries = 0;
         }
         if (before.looks()) {
-            discoveries++;
+            discoveries += hasClique ? 1 : 0;
             timers.stop(NOTIFY);
             timers.stop(FINALIZE);
             timers.start(ALIVE, ALIVE_INTERVAL, ALIVE_INTERVAL);
@@ -139,6 +141,7 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private void restartReports(ServerState s, Timers timers) {
         reports.clear();
         ignored.clear();
+        hasClique = false;
         if (reports(s)) {
             reports.add(new HashMap<>());
             timers.start(REPORT, REPORT_INTERVAL, REPORT_INTERVAL);
@@ -244,8 +247,10 @@ public final class ZabTiming implements Timing<ServerState, ServerEvent> {
     private ServerEvent report(NodeId node) {
         Map<NodeId, Connectivity> latest = new HashMap<>();
         reports.forEach(latest::putAll);
+        Optional<Set<NodeId>> clique = SurvivingClique.of(node, failures, latest, servers);
+        hasClique = clique.isPresent();
         ignored.addAll(servers);
-        ignored.removeAll(SurvivingClique.of(node, failures, latest, servers).orElse(servers));
+        ignored.removeAll(clique.orElse(servers));
         reports.add(new HashMap<>());
         if (reports.size() > REPORT_LIFE) {
             reports.remove(0);
