@@ -249,13 +249,7 @@ final class SnapshotTransfers implements Service {
             in.check(offset >= 0, "an offset of 0 or more");
             in.end();
             asked.put(from, new Asked(snapshot, now));
-            Request request = new Request(from, snapshot, offset);
-            // A slow disk is asked again for what it has not read yet.
-            if (!requests.contains(request)
-                    && !beingRead.contains(request)
-                    && requests.stream().filter(one -> one.from().equals(from)).count() < 2 * MAX_WINDOW) {
-                requests.add(request);
-            }
+            enqueue(new Request(from, snapshot, offset));
             return;
         }
         Optional<Fetch> awaited = fetch.filter(one -> one.snapshot.equals(snapshot) && one.from.equals(from));
@@ -442,6 +436,20 @@ final class SnapshotTransfers implements Service {
             reading.start(() -> next.stream().map(this::read).toList());
         }
         return !answers.isEmpty();
+    }
+
+    /** A slow disk is asked again for what it has not read yet. It must not read that twice. */
+    private void enqueue(Request request) {
+        if (requests.contains(request) || beingRead.contains(request)) {
+            return;
+        }
+        // The receiver takes pieces only in order. After a loss, it asks for all later ones again.
+        Predicate<Request> isLater = one -> one.from().equals(request.from()) && one.offset() > request.offset();
+        requests.removeIf(isLater);
+        beingRead = beingRead.stream().filter(isLater.negate()).toList();
+        if (requests.stream().filter(one -> one.from().equals(request.from())).count() < 2 * MAX_WINDOW) {
+            requests.add(request);
+        }
     }
 
     private Answer read(Request request) {
