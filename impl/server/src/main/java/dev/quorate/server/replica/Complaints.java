@@ -33,8 +33,8 @@ final class Complaints implements Service {
     private static final long COUNTS_FOR = 1_000_000;
 
     /**
-     * Another server counts if it has agreed this often in a row within {@link #QUICK}. Suppose that any complaint counted. A
-     * deaf server always has one, and so have all if all disks are slow. But they could elect nobody.
+     * Another server counts if it has agreed this often in a row within {@link #QUICK}. Suppose that any complaint counted.
+     * If all disks are slow, all servers have one, but they could elect nobody.
      */
     private static final int AGREEMENTS = 4;
 
@@ -44,9 +44,11 @@ final class Complaints implements Service {
     private enum Message {
         /** With the sender's time. */
         COMPLAIN,
+        /** From the leader, with an index that it has sent to each follower that keeps up. */
+        REACHED,
         /** From a server with the same complaint. It repeats that time. */
         AGREE,
-        /** With the term that must end. Followers do the counting, because the leader may hear only some of them. */
+        /** With the term that must end. */
         DEPOSE
     }
 
@@ -64,6 +66,15 @@ final class Complaints implements Service {
     private long term = -1;
 
     private boolean leads;
+    private long lastIndex;
+    private boolean standsStill;
+
+    /** As a leader: what it has committed, or had in its log when it was elected. */
+    private long reached;
+
+    /** Until when this server counts as one that reaches the leader, and is not catching up. */
+    private long mayBlameUntil;
+
     private boolean isDeposed;
     private boolean hasDeposed;
     private long patience = PATIENCE;
@@ -81,29 +92,42 @@ final class Complaints implements Service {
      * Called in each turn.
      *
      * @param isInterrupted whether the server sends its clients away, although nothing is wrong with itself
+     * @param standsStill whether it has not caught up at all for a while. The leader may be too slow to be joined
      */
-    void look(long micros, ReplicaStatus status, boolean isInterrupted) {
+    void look(long micros, ReplicaStatus status, boolean isInterrupted, boolean standsStill) {
         long passed = Math.min(micros - now, HangDetector.LONGEST_STEP);
         now = micros;
+        this.standsStill = standsStill;
         leads = status.leads();
+        lastIndex = status.lastIndex();
+        reached = Math.max(reached, status.commitIndex());
         sinceFirstInterruption = sinceLastInterruption < PATIENCE ? sinceFirstInterruption + passed : 0;
         sinceLastInterruption = isInterrupted ? 0 : sinceLastInterruption + passed;
         if (status.leader().isPresent() && status.term() != term) {
             term = status.term();
             patience *= hasDeposed ? 2 : 1;
             sinceFirstInterruption = 0;
+            reached = lastIndex;
             hasDeposed = false;
             isDeposed = false;
         }
         if (sinceLastInterruption >= FORGIVEN_AFTER) {
             patience = PATIENCE;
-        } else if (isInterrupted && hasAComplaint() && now >= repeatAt) {
+        } else if (isInterrupted && hasWaitedTooLong() && now >= repeatAt) {
             complain();
         }
     }
 
-    private boolean hasAComplaint() {
+    private boolean hasWaitedTooLong() {
         return !leads && sinceFirstInterruption >= patience && sinceLastInterruption < COUNTS_FOR;
+    }
+
+    /**
+     * Suppose that one follower catches up, and the other has no link to the leader. Neither serves, but the leader is
+     * healthy, and an election would only delay the first.
+     */
+    private boolean blamesTheLeader() {
+        return hasWaitedTooLong() && now < mayBlameUntil;
     }
 
     private void complain() {
@@ -111,7 +135,7 @@ final class Complaints implements Service {
         allies.values().removeIf(ally -> now - ally.lastAt > COUNTS_FOR);
         Set<NodeId> all = voters.get();
         Set<NodeId> agreed = Sets.filter(allies.keySet(), server -> allies.get(server).agreements >= AGREEMENTS);
-        if (Quorum.isMajority(Sets.intersection(Sets.plus(agreed, self), all), all)) {
+        if (blamesTheLeader() && Quorum.isMajority(Sets.intersection(Sets.plus(agreed, self), all), all)) {
             hasDeposed = true;
             send(all, Message.DEPOSE, term);
         }
@@ -143,7 +167,11 @@ final class Complaints implements Service {
         } else if (message == Message.AGREE) {
             int before = allies.containsKey(from) ? allies.get(from).agreements : 0;
             allies.put(from, new Ally(now - number <= QUICK ? before + 1 : 0, now));
-        } else if (hasAComplaint()) {
+        } else if (message == Message.REACHED) {
+            mayBlameUntil = lastIndex >= number || standsStill ? now + PATIENCE : mayBlameUntil;
+        } else if (leads) {
+            send(Set.of(from), Message.REACHED, reached);
+        } else if (blamesTheLeader()) {
             send(Set.of(from), Message.AGREE, number);
         }
     }

@@ -429,9 +429,10 @@ public final class Replica<S, E, M> implements Turns {
                 && voters().contains(self);
         stalls.lookAsLeader(now, status.commitIndex(), log.awaitsQuorum(self, state), log.rounds(state));
         stalls.lookAsFollower(now, log.catchUpIndex(self, state), canHelp);
-        complaints.look(
-                now, status, canHelp && !stalls.abstains() && services.stream().anyMatch(Service::lacksALeader));
-        if (stalls.leadsTooLongWithoutState(now, status.leads() && mustLoad())) {
+        boolean isInterrupted =
+                canHelp && !stalls.abstains() && services.stream().anyMatch(Service::lacksALeader);
+        complaints.look(now, status, isInterrupted, stalls.isReady());
+        if (stalls.leadsTooLongWithoutState(now, status.leads(), mustLoad())) {
             resign("it is still loading a snapshot");
         } else if (stalls.mustResign()) {
             resign("writes or reads stalled, and a majority of the others is ready; check its links");

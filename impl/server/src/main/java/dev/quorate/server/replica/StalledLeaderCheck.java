@@ -63,6 +63,7 @@ public final class StalledLeaderCheck implements Service {
     private boolean isAskedToResign;
     private long abstainsUntil;
     private long leadsWithoutStateSince = Long.MAX_VALUE;
+    private boolean wasLoading;
 
     // As a follower.
     private long reached;
@@ -117,11 +118,18 @@ public final class StalledLeaderCheck implements Service {
 
     /**
      * Called in each turn. Whether the replica must resign, because it is still loading a snapshot. Its core commits, but it
-     * can serve no client. {@link Complaints} would take several seconds longer.
+     * can serve no client. {@link Complaints} would take several seconds longer. It abstains only until it has loaded.
      */
-    boolean leadsTooLongWithoutState(long micros, boolean leadsWithoutState) {
-        leadsWithoutStateSince = leadsWithoutState ? Math.min(leadsWithoutStateSince, micros) : Long.MAX_VALUE;
+    boolean leadsTooLongWithoutState(long micros, boolean leads, boolean isLoading) {
+        abstainsUntil = wasLoading && !isLoading ? 0 : abstainsUntil;
+        wasLoading = isLoading;
+        leadsWithoutStateSince = leads && isLoading ? Math.min(leadsWithoutStateSince, micros) : Long.MAX_VALUE;
         return micros - LOADING_PATIENCE >= leadsWithoutStateSince;
+    }
+
+    /** Whether this follower could help another leader, and has made no progress for a while. */
+    boolean isReady() {
+        return isReady;
     }
 
     boolean mustResign() {

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** The first of three servers leads. It does not hear the third. */
+/** The first of three servers leads. */
 class ComplaintsTest {
     private static final NodeId LEADER = new NodeId("1");
     private static final NodeId THIRD = new NodeId("3");
@@ -22,7 +22,8 @@ class ComplaintsTest {
 
     private final Map<NodeId, Complaints> servers = new HashMap<>();
     private Optional<NodeId> leader = Optional.of(LEADER);
-    private boolean isThirdDeaf;
+    private boolean isThirdCutOff;
+    private boolean isThirdBehind;
     private long term = 1;
     private long millis;
 
@@ -31,7 +32,7 @@ class ComplaintsTest {
             servers.put(id, new Complaints(id, () -> Set.copyOf(NODES), (to, payload) -> {
                 Decoder message = new Decoder(ByteBuffer.wrap(payload));
                 Service.Kind.read(message);
-                if (!(id.equals(THIRD) && to.equals(LEADER)) && !(isThirdDeaf && to.equals(THIRD))) {
+                if (!(isThirdCutOff && id.equals(THIRD) && to.equals(LEADER))) {
                     servers.get(to).receive(id, message);
                 }
             }));
@@ -43,8 +44,9 @@ class ComplaintsTest {
         List<Long> times = new ArrayList<>();
         for (; millis < end; millis += 100) {
             for (NodeId id : NODES) {
-                ReplicaStatus status = new ReplicaStatus(id, "raft", leader, term, 0, 0, 0, 0, 0, List.of());
-                servers.get(id).look(millis * 1000, status, isInterrupted.test(id));
+                long last = isThirdBehind && id.equals(THIRD) ? 1 : 2;
+                ReplicaStatus status = new ReplicaStatus(id, "raft", leader, term, last, 0, 0, 0, 0, List.of());
+                servers.get(id).look(millis * 1000, status, isInterrupted.test(id), false);
             }
             if (servers.get(LEADER).mustResign()) {
                 times.add(millis / 1000);
@@ -73,8 +75,14 @@ class ComplaintsTest {
     }
 
     @Test
-    void norDoesADeafServer() {
-        isThirdDeaf = true;
+    void norDoesAServerThatTheLeaderDoesNotHear() {
+        isThirdCutOff = true;
+        assertEquals(List.of(), runUntil(20_000, any -> true));
+    }
+
+    @Test
+    void norDoesOneThatCatchesUp() {
+        isThirdBehind = true;
         assertEquals(List.of(), runUntil(20_000, any -> true));
     }
 

@@ -78,6 +78,17 @@ class StalledLeaderCheckTest {
     }
 
     @Test
+    void aLeaderWithoutAStateAbstainsOnlyUntilItHasOne() {
+        StalledLeaderCheck leader = servers.get(LEADER);
+        assertFalse(leader.leadsTooLongWithoutState(0, true, true));
+        assertTrue(leader.leadsTooLongWithoutState(600_000, true, true));
+        leader.resigned();
+        assertTrue(leader.abstains());
+        assertFalse(leader.leadsTooLongWithoutState(700_000, false, false));
+        assertFalse(leader.abstains());
+    }
+
+    @Test
     void theLeaderStaysIfEveryMajorityMustWait() {
         fifthCanHelp = false;
         assertEquals(List.of(), runUntil(20_000));
