@@ -148,6 +148,9 @@ class ArchitectureTest {
             .doNotHaveSimpleName("MultiPaxosTiming") // No core: it remembers what to send again, and when.
             .and()
             .areDeclaredInClassesThat()
+            .doNotHaveSimpleName("ZabTiming") // No core: it remembers who is heard, and how often elections fail.
+            .and()
+            .areDeclaredInClassesThat()
             .haveNameNotMatching(".*MultiPaxosFlowControl.*") // No core: it remembers what is in flight.
             .and()
             .areDeclaredInClassesThat()

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -68,7 +69,7 @@ final class BugsCommand implements Callable<Integer> {
             throw new BadInputException("--matrix has no effect with --record");
         } else if (!record.isEmpty()) {
             new BugChecks(catalog(), Inputs.home())
-                    .record(bugs, record.stream().map(BugCatalog::layer).toList(), console::text);
+                    .record(bugs, record.stream().map(BugsCommand::layer).toList(), console::text);
         } else if (matrix) {
             matrix(bugs, findings);
         } else if (bugs.get(0).name().equals(name)) {
@@ -77,6 +78,11 @@ final class BugsCommand implements Callable<Integer> {
             list(bugs, findings);
         }
         return 0;
+    }
+
+    /** Also takes a name such as MODEL_CHECK, which needs no quotes. */
+    private static Layer layer(String name) {
+        return BugCatalog.layer(name.toLowerCase(Locale.ROOT).replace('_', ' '));
     }
 
     private static Catalog catalog() {
