@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * does not depend on this class. Times are in microseconds.
  */
 final class Complaints implements Service {
-    /** How long interruptions must go on under one leader. They are over when there was none for just as long. */
+    /** How long interruptions must go on under one leader. A calm period of this length starts the count again. */
     private static final long PATIENCE = 2_500_000;
 
     /** After this time without an interruption, a doubled patience is back to normal. */

@@ -46,7 +46,7 @@ public final class BugCatalog {
     /**
      * The layer with this name.
      *
-     * @throws BadInputException if there is none
+     * @throws BadInputException if no layer has this name
      */
     public static Layer layer(String name) {
         List<String> names = layers().stream().map(Layer::toString).toList();
