@@ -67,6 +67,7 @@ final class Complaints implements Service {
 
     private boolean leads;
     private long lastIndex;
+    private long commitIndex;
     private boolean standsStill;
 
     /** As a leader: what it has committed, or had in its log when it was elected. */
@@ -100,7 +101,8 @@ final class Complaints implements Service {
         this.standsStill = standsStill;
         leads = status.leads();
         lastIndex = status.lastIndex();
-        reached = Math.max(reached, status.commitIndex());
+        commitIndex = status.commitIndex();
+        reached = Math.max(reached, commitIndex);
         sinceFirstInterruption = sinceLastInterruption < PATIENCE ? sinceFirstInterruption + passed : 0;
         sinceLastInterruption = isInterrupted ? 0 : sinceLastInterruption + passed;
         if (status.leader().isPresent() && status.term() != term) {
@@ -168,11 +170,20 @@ final class Complaints implements Service {
             int before = allies.containsKey(from) ? allies.get(from).agreements : 0;
             allies.put(from, new Ally(now - number <= QUICK ? before + 1 : 0, now));
         } else if (message == Message.REACHED) {
-            mayBlameUntil = lastIndex >= number || standsStill ? now + PATIENCE : mayBlameUntil;
+            compareWithLeader(number);
         } else if (leads) {
             send(Set.of(from), Message.REACHED, reached);
         } else if (blamesTheLeader()) {
             send(Set.of(from), Message.AGREE, number);
+        }
+    }
+
+    /** Time spent catching up does not count. A long log proves nothing, because in Multi-Paxos it may have holes. */
+    private void compareWithLeader(long index) {
+        if (commitIndex >= index || standsStill) {
+            mayBlameUntil = now + PATIENCE;
+        } else if (lastIndex < index) {
+            sinceFirstInterruption = 0;
         }
     }
 

@@ -44,8 +44,8 @@ class ComplaintsTest {
         List<Long> times = new ArrayList<>();
         for (; millis < end; millis += 100) {
             for (NodeId id : NODES) {
-                long last = isThirdBehind && id.equals(THIRD) ? 1 : 2;
-                ReplicaStatus status = new ReplicaStatus(id, "raft", leader, term, last, 0, 0, 0, 0, List.of());
+                long committed = isThirdBehind && id.equals(THIRD) ? 1 : 2;
+                ReplicaStatus status = new ReplicaStatus(id, "raft", leader, term, 2, committed, 0, 0, 0, List.of());
                 servers.get(id).look(millis * 1000, status, isInterrupted.test(id), false);
             }
             if (servers.get(LEADER).mustResign()) {
@@ -81,7 +81,7 @@ class ComplaintsTest {
     }
 
     @Test
-    void norDoesOneThatCatchesUp() {
+    void norDoesOneThatFillsHolesInItsLog() {
         isThirdBehind = true;
         assertEquals(List.of(), runUntil(20_000, any -> true));
     }
