@@ -1,6 +1,7 @@
 package dev.quorate.server;
 
 import dev.quorate.server.admin.Response;
+import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.replica.Pace;
 import dev.quorate.server.storage.Disk;
 import dev.quorate.server.storage.Options;
@@ -14,6 +15,7 @@ import java.util.random.RandomGenerator;
  * What the {@link ServerParts} take from the machine that they run on. A simulation replaces all of it.
  *
  * @param storage the sizes of the files in the data folder
+ * @param paxosWindow {@link SupportedProtocols#PAXOS_WINDOW}, unless a simulation scales it down with the log
  * @param background writes, reads and sends snapshots; there are only a few tasks at a time
  * @param pace creates a speed limit, for writing snapshots or for sending them
  * @param random numbers that nobody can guess; any thread may draw them
@@ -24,6 +26,7 @@ import java.util.random.RandomGenerator;
 public record Host(
         Disk disk,
         Options storage,
+        int paxosWindow,
         Executor background,
         Supplier<Pace> pace,
         RandomGenerator random,

@@ -7,6 +7,7 @@ import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.grpc.GrpcServer;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.server.peers.TransportLimits;
+import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.replica.Pace;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.ReplicaThread;
@@ -118,6 +119,7 @@ public final class Server implements AutoCloseable {
         return new Host(
                 new FileDisk(),
                 Options.DEFAULT,
+                SupportedProtocols.PAXOS_WINDOW,
                 background,
                 () -> Pace.of(SNAPSHOT_BYTES_PER_SECOND),
                 new SecureRandom(),

@@ -199,7 +199,8 @@ public final class ServerParts {
     }
 
     private ProtocolAdapter<?, ?, ?> adapter(Set<NodeId> founders) {
-        return SupportedProtocols.named(config.protocol(), founders, host.random()::nextLong, machine::condense);
+        return SupportedProtocols.named(
+                config.protocol(), founders, host.paxosWindow(), host.random()::nextLong, machine::condense);
     }
 
     private Replica<?, ?, ?> begin(Roster roster) {

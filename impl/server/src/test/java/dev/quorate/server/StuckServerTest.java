@@ -10,6 +10,7 @@ import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
 import dev.quorate.server.admin.Wire;
 import dev.quorate.server.peers.Transport;
+import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.replica.Pace;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.storage.FileDisk;
@@ -37,6 +38,7 @@ class StuckServerTest {
                 new Host(
                         new FileDisk(),
                         Options.DEFAULT,
+                        SupportedProtocols.PAXOS_WINDOW,
                         Runnable::run,
                         () -> Pace.UNLIMITED,
                         new Random(1),

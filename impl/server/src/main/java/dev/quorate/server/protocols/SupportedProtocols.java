@@ -32,7 +32,7 @@ public final class SupportedProtocols {
      * Maximum number of open slots of Multi-Paxos. Over links of 100 ms, a thousand leases can still end in a second. A
      * smaller value would misread existing disks.
      */
-    private static final int PAXOS_WINDOW = 256;
+    public static final int PAXOS_WINDOW = 256;
 
     /** Maximum number of entries that a leader of Raft sends ahead of the first reply. */
     private static final int WINDOW = 4096;
@@ -55,8 +55,18 @@ public final class SupportedProtocols {
      */
     public static ProtocolAdapter<?, ?, ?> named(
             String name, Set<NodeId> nodes, LongSupplier chance, UnaryOperator<List<Command>> condense) {
+        return named(name, nodes, PAXOS_WINDOW, chance, condense);
+    }
+
+    /** The same with another number than {@link #PAXOS_WINDOW}. */
+    public static ProtocolAdapter<?, ?, ?> named(
+            String name,
+            Set<NodeId> nodes,
+            int paxosWindow,
+            LongSupplier chance,
+            UnaryOperator<List<Command>> condense) {
         return switch (name) {
-            case "multi-paxos" -> multiPaxos(nodes, PAXOS_WINDOW, condense);
+            case "multi-paxos" -> multiPaxos(nodes, paxosWindow, condense);
             case "raft" -> raft(nodes, MAX_BATCH, WINDOW, condense);
             case "zab" -> zab(nodes, MAX_BATCH, chance, condense);
             default -> throw new IllegalArgumentException("unknown protocol " + name);

@@ -14,6 +14,7 @@ import dev.quorate.server.admin.Response;
 import dev.quorate.server.admin.Wire;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.peers.Transport;
+import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.Service;
@@ -117,6 +118,7 @@ final class SimulatedServer {
                     new Host(
                             disk,
                             new dev.quorate.server.storage.Options(1 << 16, 1 << 14, 1 << 24, own::nextLong),
+                            paxosWindow(),
                             background,
                             () -> background,
                             own,
@@ -264,6 +266,14 @@ final class SimulatedServer {
         // No spec explains a log that does not begin at the beginning.
         long headStart = protocol.folder().isPresent() ? 0 : (long) environment.settings.get(Setting.HEAD_START);
         return (applied == 0 ? limits : limits.withApplied(applied)).withHeadStart(headStart);
+    }
+
+    /**
+     * A real server keeps more than a window of its log. Suppose that only the log were scaled down. After a mere restart, a
+     * server would need a snapshot, and perhaps from a slow disk.
+     */
+    private int paxosWindow() {
+        return environment.settings.get(Setting.SLOW_DISKS) > 0 ? 8 : SupportedProtocols.PAXOS_WINDOW;
     }
 
     /** The process, unless it is down. */
