@@ -1,10 +1,8 @@
 package dev.quorate.harness.simulation;
 
 import dev.quorate.checker.model.BadInputException;
-import java.util.Arrays;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -13,64 +11,108 @@ import java.util.stream.Collectors;
  * virtual time.
  */
 public final class Profile {
-    /** The settings that can be changed. */
-    public enum Setting {
-        LOSS(0, 1, "probability that a message is lost; with FIFO channels, only between nodes and clients"),
-        DUPLICATION(0, 1, "probability that a message is duplicated, and its copy again; not with FIFO channels"),
-        DELAY(0, 10_000, "mean delay of a message; actual delays vary by 50% in both directions"),
-        STRAGGLERS(0, 1, "probability that a message takes up to 20 times as long, so that others overtake it"),
-        PARTITION_EVERY(0, 1e9, "mean time between network partitions; 0 for none"),
-        PARTITION_FOR(0, 1e9, "mean duration of a partition"),
-        ONE_WAY(0, 1, "probability that a partition cuts only one direction; this breaks a FIFO connection, too"),
-        PARTIAL(0, 1, "probability that a partition only separates two nodes, and others still reach both"),
-        STALLS(0, 1, "with --replicas: probability that a partition only delays messages, as TCP may do"),
-        HANG_UP(0, 1e9, "with --replicas: time after which messages to a paused replica are lost; 0 for never"),
-        BREAK_EVERY(0, 1e9, "mean time between broken connections, with FIFO channels; 0 for none"),
-        CRASH_EVERY(0, 1e9, "mean time between crashes; 0 for none"),
-        CRASH_FOR(0, 1e9, "mean downtime of half of the crashed nodes; the others restart at once"),
-        CRASH_IN_STEP(
-                0, 1, "probability that a crash happens during a step, just before or after its messages are sent"),
-        LOST_DISKS(0, 1, "probability that a crashed node has lost its disk, if the others can do without it"),
-        SLOW_NODES(0, 1, "probability that a node is slow: messages to it take 10 times as long"),
-        SKEW(1, 10, "maximum factor by which a node's clock is too fast or too slow"),
-        CLIENTS(0, 1000, "number of clients"),
-        THINK(0, 1e9, "mean time between an answer and the client's next request"),
-        CLIENT_TIMEOUT(1, 1e9, "time after which a client tries another node"),
-        SESSIONS(
-                0,
-                1e6,
-                "number of client sessions; the least recently used expires; with 0, retries may be applied twice"),
-        SNAPSHOTS(
-                0, 1, "1 if a node that lags behind receives a snapshot; 0 if it applies every command that it missed"),
-        GIVE_UP(0, 1, "probability that a client gives up after a timeout instead of trying another node"),
-        READERS(0, 1000, "with --replicas: number of clients that only read"),
-        APPLIED(0, 1e6, "with --replicas: maximum number of entries applied in a turn; 0 for a server's limit"),
-        COMPACT_EVERY(
-                0, 1e6, "with --replicas: maximum number of entries between two snapshots; 0 for a server's limit"),
-        HOLD_EVERY(
-                0, 1e9, "with --replicas: mean time until a link holds its messages while leaders change; 0 for never"),
-        PAUSE_EVERY(0, 1e9, "with --replicas: mean time between pauses of a process or of its disk; 0 for none"),
-        TRANSFER_EVERY(0, 1e9, "with --replicas: mean time between transfers of the leadership; 0 for none"),
-        DISK_FAULT_EVERY(
-                0, 1e9, "with --replicas: mean time until a disk fails or fills up, or a clock jumps; 0 for never"),
-        AT_LEADER(0, 1, "with --replicas: probability that a fault aims at the leader, and not at any server"),
-        AGAIN(0, 1, "with --replicas: probability that a transfer gives the leadership back to the previous leader"),
-        BACKLOG(0, 1e5, "with --replicas: number of writes that each client sends at once when a partition begins"),
-
-        ZOOKEEPER(0, 1, "with --replicas: probability that a cluster serves the clients of ZooKeeper, and not of etcd"),
-        HEAD_START(0, 1e15, "first index, term and round of the production protocols; no spec explains such a log"),
-        SICK(
+    /** A number that can be changed. The constants are those of {@link Simulator}; other simulations define more. */
+    public static final class Setting {
+        public static final Setting LOSS = new Setting(
+                "loss", 0, 1, "probability that a message is lost; with FIFO channels, only between nodes and clients");
+        public static final Setting DUPLICATION = new Setting(
+                "duplication",
                 0,
                 1,
-                "with --replicas: 1 if a minority gets sick after the other faults, and stays so while clients write"),
-        RESIZE(0, 1, "with --replicas: 1 if some servers of Raft found the cluster, which then grows and shrinks"),
-        SLOW_DISKS(0, 1, "with --replicas and sick=1: 1 if the state is large, and the minority is slow or far behind");
+                "probability that a message is duplicated, and its copy again; not with FIFO channels");
+        public static final Setting DELAY = new Setting(
+                "delay", 0, 10_000, "mean delay of a message; actual delays vary by 50% in both directions");
+        public static final Setting STRAGGLERS = new Setting(
+                "stragglers",
+                0,
+                1,
+                "probability that a message takes up to 20 times as long, so that others overtake it");
+        public static final Setting PARTITION_EVERY =
+                new Setting("partition-every", 0, 1e9, "mean time between network partitions; 0 for none");
+        public static final Setting PARTITION_FOR =
+                new Setting("partition-for", 0, 1e9, "mean duration of a partition");
+        public static final Setting ONE_WAY = new Setting(
+                "one-way",
+                0,
+                1,
+                "probability that a partition cuts only one direction; this breaks a FIFO connection, too");
+        public static final Setting PARTIAL = new Setting(
+                "partial", 0, 1, "probability that a partition only separates two nodes, and others still reach both");
+        public static final Setting BREAK_EVERY = new Setting(
+                "break-every", 0, 1e9, "mean time between broken connections, with FIFO channels; 0 for none");
+        public static final Setting CRASH_EVERY =
+                new Setting("crash-every", 0, 1e9, "mean time between crashes; 0 for none");
+        public static final Setting CRASH_FOR = new Setting(
+                "crash-for", 0, 1e9, "mean downtime of half of the crashed nodes; the others restart at once");
+        public static final Setting CRASH_IN_STEP = new Setting(
+                "crash-in-step",
+                0,
+                1,
+                "probability that a crash happens during a step, just before or after its messages are sent");
+        public static final Setting LOST_DISKS = new Setting(
+                "lost-disks",
+                0,
+                1,
+                "probability that a crashed node has lost its disk, if the others can do without it");
+        public static final Setting SLOW_NODES = new Setting(
+                "slow-nodes", 0, 1, "probability that a node is slow: messages to it take 10 times as long");
+        public static final Setting SKEW =
+                new Setting("skew", 1, 10, "maximum factor by which a node's clock is too fast or too slow");
+        public static final Setting CLIENTS = new Setting("clients", 0, 1000, "number of clients");
+        public static final Setting THINK =
+                new Setting("think", 0, 1e9, "mean time between an answer and the client's next request");
+        public static final Setting CLIENT_TIMEOUT =
+                new Setting("client-timeout", 1, 1e9, "time after which a client tries another node");
+        public static final Setting SESSIONS = new Setting(
+                "sessions",
+                0,
+                1e6,
+                "number of client sessions; the least recently used expires; with 0, retries may be applied twice");
+        public static final Setting SNAPSHOTS = new Setting(
+                "snapshots",
+                0,
+                1,
+                "1 if a node that lags behind receives a snapshot; 0 if it applies every command that it missed");
+        public static final Setting GIVE_UP = new Setting(
+                "give-up", 0, 1, "probability that a client gives up after a timeout instead of trying another node");
+        public static final Setting HEAD_START = new Setting(
+                "head-start",
+                0,
+                1e15,
+                "first index, term and round of the production protocols; no spec explains such a log");
 
-        final double min;
-        final double max;
+        private static final List<Setting> ALL = List.of(
+                LOSS,
+                DUPLICATION,
+                DELAY,
+                STRAGGLERS,
+                PARTITION_EVERY,
+                PARTITION_FOR,
+                ONE_WAY,
+                PARTIAL,
+                BREAK_EVERY,
+                CRASH_EVERY,
+                CRASH_FOR,
+                CRASH_IN_STEP,
+                LOST_DISKS,
+                SLOW_NODES,
+                SKEW,
+                CLIENTS,
+                THINK,
+                CLIENT_TIMEOUT,
+                SESSIONS,
+                SNAPSHOTS,
+                GIVE_UP,
+                HEAD_START);
+
+        private final String option;
+        private final double min;
+        private final double max;
         private final String meaning;
 
-        Setting(double min, double max, String meaning) {
+        /** A setting from {@code min} to {@code max}, both included. */
+        public Setting(String option, double min, double max, String meaning) {
+            this.option = option;
             this.min = min;
             this.max = max;
             this.meaning = meaning;
@@ -78,7 +120,7 @@ public final class Profile {
 
         /** The name on the command line. */
         public String option() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return option;
         }
 
         /** The description for the help text. */
@@ -90,57 +132,55 @@ public final class Profile {
     private final String name;
     private final Map<Setting, Double> values;
 
-    private Profile(String name, Map<Setting, Double> values) {
+    /** The values with which it got its name. */
+    private final Map<Setting, Double> original;
+
+    private Profile(String name, Map<Setting, Double> values, Map<Setting, Double> original) {
         this.name = name;
         this.values = values;
+        this.original = original;
     }
 
     /** No faults: the network only delays messages, and all clocks agree. */
-    public static final Profile CALM = new Profile("calm", new EnumMap<>(Setting.class))
+    public static final Profile CALM = new Profile("", Map.of(), Map.of())
+            .withSettings(Setting.ALL)
             .with(Setting.DELAY, 5)
             .with(Setting.SKEW, 1)
             .with(Setting.CLIENTS, 3)
             .with(Setting.SESSIONS, 100)
             .with(Setting.SNAPSHOTS, 1)
-            .with(Setting.COMPACT_EVERY, 40)
-            .with(Setting.ZOOKEEPER, 0.5)
             .with(Setting.THINK, 100)
-            .with(Setting.CLIENT_TIMEOUT, 500);
+            .with(Setting.CLIENT_TIMEOUT, 500)
+            .named("calm");
 
     /** Messages are lost, duplicated and reordered. FIFO connections break. */
-    public static final Profile LOSSY = CALM.named("lossy")
-            .with(Setting.LOSS, 0.1)
+    public static final Profile LOSSY = CALM.with(Setting.LOSS, 0.1)
             .with(Setting.BREAK_EVERY, 300)
             .with(Setting.DUPLICATION, 0.1)
-            .with(Setting.STRAGGLERS, 0.05);
+            .with(Setting.STRAGGLERS, 0.05)
+            .named("lossy");
 
     /** Network partitions of all kinds, which heal after a while. */
-    public static final Profile PARTITIONS = CALM.named("partitions")
-            .with(Setting.PARTITION_EVERY, 1000)
+    public static final Profile PARTITIONS = CALM.with(Setting.PARTITION_EVERY, 1000)
             .with(Setting.PARTITION_FOR, 500)
             .with(Setting.ONE_WAY, 0.3)
             .with(Setting.PARTIAL, 0.3)
-            .with(Setting.STALLS, 0.5)
-            .with(Setting.HANG_UP, 100)
-            .with(Setting.PAUSE_EVERY, 1000)
             .with(Setting.STRAGGLERS, 0.01)
-            .with(Setting.GIVE_UP, 0.1);
+            .with(Setting.GIVE_UP, 0.1)
+            .named("partitions");
 
     /** Nodes crash and restart. Some lose their disks, and some are slow. */
-    public static final Profile CRASHES = CALM.named("crashes")
-            .with(Setting.CRASH_EVERY, 400)
+    public static final Profile CRASHES = CALM.with(Setting.CRASH_EVERY, 400)
             .with(Setting.CRASH_FOR, 300)
             .with(Setting.CRASH_IN_STEP, 0.5)
             .with(Setting.LOST_DISKS, 0.1)
             .with(Setting.SLOW_NODES, 0.2)
-            .with(Setting.APPLIED, 1)
-            .with(Setting.DISK_FAULT_EVERY, 3000)
             .with(Setting.SKEW, 1.5)
-            .with(Setting.GIVE_UP, 0.1);
+            .with(Setting.GIVE_UP, 0.1)
+            .named("crashes");
 
     /** All faults together. */
-    public static final Profile CHAOS = new Profile("chaos", CRASHES.values)
-            .with(Setting.LOSS, 0.1)
+    public static final Profile CHAOS = CRASHES.with(Setting.LOSS, 0.1)
             .with(Setting.BREAK_EVERY, 300)
             .with(Setting.DUPLICATION, 0.1)
             .with(Setting.STRAGGLERS, 0.05)
@@ -148,41 +188,42 @@ public final class Profile {
             .with(Setting.PARTITION_FOR, 500)
             .with(Setting.ONE_WAY, 0.3)
             .with(Setting.PARTIAL, 0.3)
-            .with(Setting.STALLS, 0.5)
             .with(Setting.CRASH_EVERY, 800)
-            .with(Setting.PAUSE_EVERY, 1000)
-            .with(Setting.SKEW, 2);
-
-    /** Leaves every setting open, so that each run can draw its own. Only the simulation of whole servers does. */
-    public static final Profile SWARM = new Profile(
-            "swarm",
-            Arrays.stream(Setting.values()).collect(Collectors.toMap(setting -> setting, setting -> Double.NaN)));
-
-    /** A minority is sick, and stays so; see {@link ProgressCheck}. There are no other faults. */
-    public static final Profile SICK =
-            CALM.named("sick").with(Setting.SICK, 1).with(Setting.CLIENTS, 1).open(Setting.COMPACT_EVERY);
-
-    /** The sick minority needs a long time for each snapshot. */
-    public static final Profile SLOW =
-            SICK.named("slow").with(Setting.SLOW_DISKS, 1).with(Setting.COMPACT_EVERY, 2000);
-
-    private static final Profile[] ALL = {CALM, LOSSY, PARTITIONS, CRASHES, CHAOS, SICK, SLOW, SWARM};
+            .with(Setting.SKEW, 2)
+            .named("chaos");
 
     /**
-     * The profile with this name.
+     * The profile with this name, among those above.
      *
      * @throws BadInputException if there is none
      */
     public static Profile of(String name) {
-        return Arrays.stream(ALL)
+        return of(name, List.of(CALM, LOSSY, PARTITIONS, CRASHES, CHAOS));
+    }
+
+    /** The same among other profiles. */
+    public static Profile of(String name, List<Profile> all) {
+        return all.stream()
                 .filter(profile -> profile.name.equals(name))
                 .findFirst()
                 .orElseThrow(() -> new BadInputException("there is no fault profile \"" + name + "\"; the profiles are "
-                        + Arrays.stream(ALL).map(Profile::name).collect(Collectors.joining(", "))));
+                        + all.stream().map(Profile::name).collect(Collectors.joining(", "))));
     }
 
     public String name() {
         return name;
+    }
+
+    /** The settings that a user may change. */
+    public List<Setting> settings() {
+        return List.copyOf(values.keySet());
+    }
+
+    /** This profile for a simulation with other settings. The new ones are 0. */
+    public Profile withSettings(List<Setting> settings) {
+        Map<Setting, Double> changed = new LinkedHashMap<>();
+        settings.forEach(setting -> changed.put(setting, get(setting)));
+        return new Profile(name, changed, changed);
     }
 
     /** This profile with one setting changed. */
@@ -194,25 +235,25 @@ public final class Profile {
         return changed(setting, value);
     }
 
-    private Profile open(Setting setting) {
+    /** This profile without a value for a setting, so that each run can draw its own. */
+    public Profile open(Setting setting) {
         return changed(setting, Double.NaN);
     }
 
     private Profile changed(Setting setting, double value) {
-        Map<Setting, Double> changed = new EnumMap<>(Setting.class);
-        changed.putAll(values);
+        Map<Setting, Double> changed = new LinkedHashMap<>(values);
         changed.put(setting, value);
-        return new Profile(name, changed);
+        return new Profile(name, changed, original);
     }
 
     /** This profile with one setting changed, such as {@code loss=0.2}. */
     public Profile with(String assignment) {
         String[] parts = assignment.split("=", 2);
-        Setting setting = Arrays.stream(Setting.values())
+        Setting setting = settings().stream()
                 .filter(each -> each.option().equals(parts[0]))
                 .findFirst()
                 .orElseThrow(() -> new BadInputException("there is no setting \"" + parts[0] + "\"; the settings are "
-                        + Arrays.stream(Setting.values()).map(Setting::option).collect(Collectors.joining(", "))));
+                        + settings().stream().map(Setting::option).collect(Collectors.joining(", "))));
         try {
             return with(setting, Double.parseDouble(parts.length == 2 ? parts[1] : ""));
         } catch (NumberFormatException e) {
@@ -222,9 +263,8 @@ public final class Profile {
 
     /** The settings that differ from the profile with this name, such as {@code loss=0.2}. */
     public List<String> changes() {
-        Profile original = of(name);
-        return Arrays.stream(Setting.values())
-                .filter(setting -> Double.compare(get(setting), original.get(setting)) != 0)
+        return settings().stream()
+                .filter(setting -> Double.compare(get(setting), original.getOrDefault(setting, 0.0)) != 0)
                 .map(setting -> setting.option() + "=" + get(setting))
                 .toList();
     }
@@ -237,16 +277,17 @@ public final class Profile {
                 .with(Setting.CLIENT_TIMEOUT, get(Setting.CLIENT_TIMEOUT));
     }
 
-    private Profile named(String other) {
-        return new Profile(other, values);
+    /** A new profile with these values. Its {@link #changes} are empty. */
+    public Profile named(String other) {
+        return new Profile(other, values, values);
     }
 
-    /** Whether a setting has no value yet; see {@link #SWARM}. */
+    /** Whether a setting has no value yet; see {@link #open}. */
     public boolean isOpen(Setting setting) {
         return Double.isNaN(get(setting));
     }
 
-    /** The value of a setting. */
+    /** The value of a setting; 0 if it is not among the {@link #settings}. */
     public double get(Setting setting) {
         return values.getOrDefault(setting, 0.0);
     }

@@ -4,7 +4,6 @@ import dev.quorate.checker.check.ResultCache;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.verdict.Result;
-import dev.quorate.harness.simulation.Simulator;
 import dev.quorate.suite.report.Results;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,8 +32,8 @@ public interface Part {
         return Optional.empty();
     }
 
-    /** What it does for {@code quorate simulate --replicas}. */
-    default Optional<Replicas> replicas() {
+    /** Its options for {@code quorate simulate}; a new object at each call. */
+    default Optional<AddedSimulation> simulation() {
         return Optional.empty();
     }
 
@@ -54,16 +53,5 @@ public interface Part {
 
         /** A line for the summary, from the results of all checks. */
         String summary(Results all);
-    }
-
-    /** Simulates whole servers. */
-    interface Replicas {
-        /** Prints the result, and returns the exit status. */
-        int simulate(
-                String protocol,
-                Simulator.Options options,
-                Optional<Path> logs,
-                Optional<Path> history,
-                JsonReport report);
     }
 }

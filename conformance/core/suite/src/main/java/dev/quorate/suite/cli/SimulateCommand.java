@@ -5,7 +5,6 @@ import dev.quorate.checker.verdict.Result;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.check.Simulated;
 import dev.quorate.harness.simulation.Profile;
-import dev.quorate.harness.simulation.Profile.Setting;
 import dev.quorate.harness.simulation.ReadMode;
 import dev.quorate.harness.simulation.Simulator.Options;
 import dev.quorate.harness.walk.Walks;
@@ -42,7 +41,7 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
     @Parameters(paramLabel = "SPEC", description = "The spec whose Java code to run, such as raft.")
     private String spec;
 
-    @Option(names = "--nodes", description = "Number of nodes in each cluster. Default: 5, or 3 with --replicas.")
+    @Option(names = "--nodes", description = "Number of nodes in each cluster. Default: 5.")
     private Integer nodes;
 
     @Option(names = "--seed", description = "Seed for all random choices. Default: a new one, which is printed.")
@@ -69,12 +68,7 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
 
     @Option(
             names = "--profile",
-            description = {
-                "Fault profile: calm, lossy, partitions, crashes or chaos. Default: chaos.",
-                "With --replicas, the default is swarm: each run draws its own settings.",
-                "With --replicas and sick, a minority stays sick while clients write.",
-                "With --replicas and slow, that minority is slow with large snapshots."
-            })
+            description = "Fault profile: calm, lossy, partitions, crashes or chaos. Default: chaos.")
     private String profile;
 
     @Option(
@@ -109,14 +103,11 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
                     + " Default: what the protocol promises for these reads.")
     private Consistency consistency;
 
-    @Option(
-            names = "--replicas",
-            description = {
-                "Simulate whole servers, from the requests of etcd's and ZooKeeper's clients to the disk.",
-                "SPEC is then raft, multi-paxos or zab, and --steps counts client requests.",
-                "--log names a folder; it needs --run."
-            })
-    private boolean replicas;
+    @Mixin
+    private Object added = Part.all().stream()
+            .<Object>flatMap(part -> part.simulation().stream())
+            .findFirst()
+            .orElseGet(NoOptions::new);
 
     @Option(
             names = "--walk",
@@ -132,10 +123,15 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
     @Spec
     private CommandSpec command;
 
+    /** Picocli refuses a mixin without any annotation. */
+    @Command
+    private static final class NoOptions {}
+
     @Override
     public Integer call() {
         if (settings.contains("help")) {
-            Arrays.stream(Setting.values())
+            profile()
+                    .settings()
                     .forEach(setting -> new Console().line("%-16s %s", setting.option(), setting.meaning()));
             return 0;
         } else if (reads.equals("help")) {
@@ -152,14 +148,9 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
         if (walk) {
             return walk();
         }
-        if (replicas) {
-            UnusedOptions.refuse(command, "with --replicas", "--consistency", "--reads", "--run-steps");
-            return Part.all().stream()
-                    .flatMap(part -> part.replicas().stream())
-                    .findFirst()
-                    .orElseThrow(
-                            () -> new BadInputException("--replicas: no module on the class path simulates servers"))
-                    .simulate(spec, options(), Optional.ofNullable(log), Optional.ofNullable(history), json);
+        if (added().isPresent()) {
+            added().get().check(command);
+            return added().get().run(spec, options(), Optional.ofNullable(log), Optional.ofNullable(history), json);
         } else if (run != null) {
             UnusedOptions.refuse(command, "with --run", "--steps");
         }
@@ -235,18 +226,25 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
         return simulated.status().exitStatus();
     }
 
+    /** The simulation of a part, if the user has asked for it. */
+    private Optional<AddedSimulation> added() {
+        return added instanceof AddedSimulation other && other.isGiven() ? Optional.of(other) : Optional.empty();
+    }
+
+    private Profile profile() {
+        Optional<String> name = Optional.ofNullable(profile);
+        return added().map(other -> other.profile(name))
+                .orElseGet(() -> name.map(Profile::of).orElse(Profile.CHAOS));
+    }
+
     private Options options() {
-        int size = nodes != null ? nodes : replicas ? 3 : 5;
+        int size = nodes != null
+                ? nodes
+                : added().map(AddedSimulation::defaultNodes).orElse(5);
         BadInputException.checkRange("--nodes", size, 1, 30);
-        Profile faults = profile != null ? Profile.of(profile) : replicas ? Profile.SWARM : Profile.CHAOS;
-        if (faults.equals(Profile.SWARM) && !replicas) {
-            throw new BadInputException("--profile swarm: needs --replicas");
-        }
+        Profile faults = profile();
         for (String setting : settings) {
             faults = faults.with(setting);
-        }
-        if (faults.get(Setting.SICK) > 0 && !replicas) {
-            throw new BadInputException("a sick minority needs --replicas");
         }
         return new Options(
                 size,

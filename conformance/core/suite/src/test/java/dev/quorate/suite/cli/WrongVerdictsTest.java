@@ -168,7 +168,6 @@ class WrongVerdictsTest {
             check --write-traces --engine tlc raft/small     | --engine has no effect with --write-traces
             check --engine both --workers 2 raft/small       | --workers has no effect
             verify raft --engine steps --tla2tools tools.jar | --engine has no effect
-            simulate raft --replicas --reads lease           | --reads has no effect with --replicas
             conform --workers 2 raft raft.ndjson             | --workers has no effect with logs
             conform --tla2tools a.jar raft raft.ndjson       | For more modules, use --library
             conform --size large raft.itf.json               | --size has no effect with traces

@@ -1,10 +1,11 @@
 package dev.quorate.conformance.server.bugs;
 
 import dev.quorate.conformance.server.replicas.ClusterSimulation;
+import dev.quorate.conformance.server.replicas.ServerProfiles;
+import dev.quorate.conformance.server.replicas.ServerSettings;
 import dev.quorate.conformance.server.tracing.TracedProtocol;
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.simulation.Profile;
-import dev.quorate.harness.simulation.Profile.Setting;
 import dev.quorate.suite.bugs.BugFinding;
 import dev.quorate.suite.bugs.BugSource;
 import dev.quorate.suite.bugs.KnownBug;
@@ -116,13 +117,13 @@ public record BuggyReplicas() implements BugSource.AddedLayer {
     private static ClusterSimulation.Options options(String simulation, int seed) {
         List<String> words = List.of(simulation.split(" ", -1));
         // The slow kinds of runs are only for the bugs that ask for them.
-        Profile profile = Profile.SWARM.with(Setting.SICK, 0).with(Setting.RESIZE, 0);
+        Profile profile = ServerProfiles.SWARM.with(ServerSettings.SICK, 0).with(ServerSettings.RESIZE, 0);
         int size = 3;
         for (String word : words.subList(1, words.size())) {
             if (Character.isDigit(word.charAt(0))) {
                 size = Integer.parseInt(word);
             } else {
-                profile = word.contains("=") ? profile.with(word) : Profile.of(word);
+                profile = word.contains("=") ? profile.with(word) : ServerProfiles.of(word);
             }
         }
         List<NodeId> nodes = IntStream.rangeClosed(1, size)

@@ -6,8 +6,8 @@ import dev.quorate.checker.verdict.Failure;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.conformance.server.replicas.ClusterSimulation;
 import dev.quorate.conformance.server.replicas.ClusterSimulation.Result;
+import dev.quorate.conformance.server.replicas.ServerSettings;
 import dev.quorate.conformance.server.tracing.TracedProtocol;
-import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Simulator.Options;
 import dev.quorate.histories.HistoryWriter;
 import dev.quorate.server.protocols.SupportedProtocols;
@@ -50,8 +50,8 @@ final class ReplicaSimulations {
             throw new BadInputException("--log: only one run can be logged; choose it with --run N");
         } else if (logs.isPresent() && !Files.isDirectory(logs.get())) {
             throw new BadInputException("--log " + logs.get() + ": expected a folder, for one file per replica");
-        } else if (options.profile().get(Profile.Setting.SLOW_DISKS) > 0
-                && options.profile().get(Profile.Setting.SICK) != 1) {
+        } else if (options.profile().get(ServerSettings.SLOW_DISKS) > 0
+                && options.profile().get(ServerSettings.SICK) != 1) {
             throw new BadInputException("slow-disks=1 needs sick=1; --profile slow has both");
         }
         this.protocol = protocol;

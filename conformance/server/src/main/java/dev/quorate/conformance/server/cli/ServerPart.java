@@ -3,6 +3,7 @@ package dev.quorate.conformance.server.cli;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.server.cli.ByteSize;
+import dev.quorate.suite.cli.AddedSimulation;
 import dev.quorate.suite.cli.Part;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,9 +19,8 @@ public final class ServerPart implements Part {
     }
 
     @Override
-    public Optional<Replicas> replicas() {
-        return Optional.of((protocol, options, logs, history, report) ->
-                new ReplicaSimulations(protocol, options, logs).run(history, report));
+    public Optional<AddedSimulation> simulation() {
+        return Optional.of(new ReplicasOption());
     }
 
     @Override

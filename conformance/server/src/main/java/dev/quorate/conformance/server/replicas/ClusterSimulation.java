@@ -10,7 +10,6 @@ import dev.quorate.harness.check.HistoryVerdicts;
 import dev.quorate.harness.simulation.Environment;
 import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Profile.Setting;
-import dev.quorate.harness.simulation.ProgressCheck;
 import dev.quorate.harness.simulation.Statistics;
 import dev.quorate.harness.simulation.Violation;
 import dev.quorate.histories.Checker;
@@ -104,9 +103,9 @@ public final class ClusterSimulation {
         planned = Faults.plan(environment, length, random.split());
         // If sickness is the only fault, a long time before it would only slow the search down.
         boolean isCalm = planned.isEmpty()
-                && Stream.of(Setting.LOSS, Setting.STRAGGLERS, Setting.SLOW_NODES, Setting.RESIZE)
+                && Stream.of(Setting.LOSS, Setting.STRAGGLERS, Setting.SLOW_NODES, ServerSettings.RESIZE)
                         .allMatch(fault -> environment.settings.get(fault) == 0);
-        end = isCalm && environment.settings.get(Setting.SICK) > 0 ? length / 10 : length;
+        end = isCalm && environment.settings.get(ServerSettings.SICK) > 0 ? length / 10 : length;
         cluster = new SimulatedCluster(options.protocol(), environment, random.split());
         faults = new Faults(cluster, clients);
     }
@@ -149,7 +148,7 @@ public final class ClusterSimulation {
         boolean isDecided = true;
         try {
             withFaults(plan);
-            if (environment.settings.get(Setting.SICK) > 0) {
+            if (environment.settings.get(ServerSettings.SICK) > 0) {
                 withASickMinority();
             } else {
                 withABareMajority();
@@ -184,7 +183,8 @@ public final class ClusterSimulation {
         cluster.servers.forEach(SimulatedServer::start);
         for (int i = 0; i < environment.profile().get(Setting.CLIENTS); i++) {
             addClient(
-                    i < environment.profile().get(Setting.READERS) ? Workload.READS : Workload.ALL, cluster::anyServer);
+                    i < environment.profile().get(ServerSettings.READERS) ? Workload.READS : Workload.ALL,
+                    cluster::anyServer);
         }
         plan.forEach(fault -> environment.agenda.in(fault.time(), () -> faults.strike(fault)));
         environment.agenda.in(end, faults::stop);

@@ -28,23 +28,29 @@ final class Faults {
     /** How long a leader may last meanwhile. */
     private static final long MAX_REIGN = SECOND / 2;
 
-    /** The settings that say how often each kind of fault happens. */
-    private static final List<Setting> KINDS = List.of(
-            Setting.PARTITION_EVERY,
-            Setting.HOLD_EVERY,
-            Setting.BREAK_EVERY,
-            Setting.PAUSE_EVERY,
-            Setting.CRASH_EVERY,
-            Setting.DISK_FAULT_EVERY,
-            Setting.TRANSFER_EVERY);
+    enum Kind {
+        PARTITION(Setting.PARTITION_EVERY),
+        HOLD(ServerSettings.HOLD_EVERY),
+        BREAK(Setting.BREAK_EVERY),
+        PAUSE(ServerSettings.PAUSE_EVERY),
+        CRASH(Setting.CRASH_EVERY),
+        DISK_FAULT(ServerSettings.DISK_FAULT_EVERY),
+        TRANSFER(ServerSettings.TRANSFER_EVERY);
+
+        @SuppressWarnings("ImmutableEnumChecker")
+        private final Setting every;
+
+        Kind(Setting every) {
+            this.every = every;
+        }
+    }
 
     /**
      * A planned fault.
      *
-     * @param kind one of {@link #KINDS}
      * @param micros how long it lasts, if it is a partition or a pause
      */
-    record Fault(long time, Setting kind, long micros, long seed) {}
+    record Fault(long time, Kind kind, long micros, long seed) {}
 
     private final SimulatedCluster cluster;
     private final Environment environment;
@@ -74,14 +80,14 @@ final class Faults {
      */
     static List<Fault> plan(Environment environment, long micros, SplittableRandom random) {
         List<Fault> plan = new ArrayList<>();
-        for (Setting kind : KINDS) {
-            long time = environment.faultTime(kind, random);
-            while (environment.settings.micros(kind) > 0 && time < micros) {
-                boolean lasts = kind == Setting.PARTITION_EVERY || kind == Setting.PAUSE_EVERY;
+        for (Kind kind : Kind.values()) {
+            long time = environment.faultTime(kind.every, random);
+            while (environment.settings.micros(kind.every) > 0 && time < micros) {
+                boolean lasts = kind == Kind.PARTITION || kind == Kind.PAUSE;
                 long duration = lasts ? environment.faultTime(Setting.PARTITION_FOR, random) : 0;
                 plan.add(new Fault(time, kind, duration, random.nextLong()));
-                time += kind == Setting.HOLD_EVERY ? MAX_HOLD / 2 : duration;
-                time += environment.faultTime(kind, random);
+                time += kind == Kind.HOLD ? MAX_HOLD / 2 : duration;
+                time += environment.faultTime(kind.every, random);
             }
         }
         plan.sort(Comparator.comparingLong(Fault::time));
@@ -101,21 +107,21 @@ final class Faults {
     void strike(Fault fault) {
         SplittableRandom random = new SplittableRandom(fault.seed());
         SimulatedServer any = cluster.anyServer(random);
-        SimulatedServer target =
-                environment.chance(Setting.AT_LEADER, random) ? cluster.leader().orElse(any) : any;
+        SimulatedServer target = environment.chance(ServerSettings.AT_LEADER, random)
+                ? cluster.leader().orElse(any)
+                : any;
         SimulatedServer other = other(target, random);
         switch (fault.kind()) {
-            case PARTITION_EVERY -> part(target, other, fault.micros(), random);
-            case HOLD_EVERY -> cluster.leader().ifPresent(leader -> hold(target, other, random));
-            case BREAK_EVERY -> {
+            case PARTITION -> part(target, other, fault.micros(), random);
+            case HOLD -> cluster.leader().ifPresent(leader -> hold(target, other, random));
+            case BREAK -> {
                 tell("connections broken", "the connection from %s to %s breaks".formatted(target.id, other.id));
                 cluster.network.link(target.number, other.number).close();
             }
-            case PAUSE_EVERY -> target.life().ifPresent(life -> pause(target, life, fault.micros(), random));
-            case CRASH_EVERY -> crash(target, random);
-            case DISK_FAULT_EVERY -> harm(target, random);
-            case TRANSFER_EVERY -> cluster.leader().ifPresent(leader -> transfer(leader, random));
-            default -> throw new IllegalArgumentException("no fault: " + fault.kind());
+            case PAUSE -> target.life().ifPresent(life -> pause(target, life, fault.micros(), random));
+            case CRASH -> crash(target, random);
+            case DISK_FAULT -> harm(target, random);
+            case TRANSFER -> cluster.leader().ifPresent(leader -> transfer(leader, random));
         }
     }
 
@@ -132,7 +138,7 @@ final class Faults {
                 .findFirst()
                 .orElse(other(leader, random));
         SimulatedServer to = deposed.filter(
-                        former -> !former.equals(leader) && environment.chance(Setting.AGAIN, random))
+                        former -> !former.equals(leader) && environment.chance(ServerSettings.AGAIN, random))
                 .orElse(any);
         deposed = Optional.of(leader);
         tell("transfers", "%s is asked to let %s lead".formatted(leader.id, to.id));
@@ -151,7 +157,7 @@ final class Faults {
                     .forEach(server -> (random.nextInt(4) == 0 ? side : rest).add(server));
         }
         boolean isOneWay = environment.chance(Setting.ONE_WAY, random);
-        boolean holds = environment.chance(Setting.STALLS, random);
+        boolean holds = environment.chance(ServerSettings.STALLS, random);
         boolean isOutward = random.nextBoolean();
         List<SimulatedServer> from = isOutward ? side : rest;
         List<SimulatedServer> to = isOutward ? rest : side;
@@ -173,7 +179,7 @@ final class Faults {
                 }
             }
         }
-        clients.forEach(client -> client.flood((int) environment.profile().get(Setting.BACKLOG)));
+        clients.forEach(client -> client.flood((int) environment.profile().get(ServerSettings.BACKLOG)));
     }
 
     static String names(List<SimulatedServer> servers) {
@@ -253,7 +259,7 @@ final class Faults {
         }
         tell("pauses", "%s pauses for %d ms".formatted(target.id, micros / 1000));
         environment.agenda.in(micros, lasting(life.process.stop()));
-        long timeout = environment.profile().micros(Setting.HANG_UP);
+        long timeout = environment.profile().micros(ServerSettings.HANG_UP);
         if (timeout > 0 && timeout < micros) {
             environment.agenda.in(
                     timeout,

@@ -1,7 +1,5 @@
 package dev.quorate.conformance.server.replicas;
 
-import dev.quorate.harness.simulation.Profile.Setting;
-import dev.quorate.harness.simulation.ProgressCheck;
 import dev.quorate.harness.simulation.Violation;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +31,7 @@ record SickServers(
     private static final int SLOW_BYTES_PER_SECOND = STATE_BYTES / 16;
 
     private boolean hasSlowDisks() {
-        return cluster.environment.settings.get(Setting.SLOW_DISKS) > 0;
+        return cluster.environment.settings.get(ServerSettings.SLOW_DISKS) > 0;
     }
 
     /** Gives slow disks something to write. */
@@ -131,7 +129,7 @@ record SickServers(
                 new HashMap<>(Map.of("has a full disk", this::fillDisk, "has a hanging disk", this::hangDisk));
         own.put("cannot write at all", this::refuseWrites);
         // With the limits of a real server, no run is long enough to need a snapshot.
-        if (cluster.environment.settings.get(Setting.COMPACT_EVERY) > 0) {
+        if (cluster.environment.settings.get(ServerSettings.COMPACT_EVERY) > 0) {
             own.put("has hanging snapshots", this::hangSnapshots);
         }
         return own;

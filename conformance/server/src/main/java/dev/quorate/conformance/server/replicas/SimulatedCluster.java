@@ -4,7 +4,6 @@ import dev.quorate.checker.verdict.Failure;
 import dev.quorate.conformance.server.tracing.TracedProtocol;
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.simulation.Environment;
-import dev.quorate.harness.simulation.Profile.Setting;
 import dev.quorate.harness.simulation.Violation;
 import dev.quorate.server.admin.Request;
 import dev.quorate.server.admin.Response;
@@ -38,10 +37,10 @@ final class SimulatedCluster {
 
     SimulatedCluster(TracedProtocol protocol, Environment environment, SplittableRandom random) {
         this.environment = environment;
-        servesZooKeeper = environment.chance(Setting.ZOOKEEPER, random);
+        servesZooKeeper = environment.chance(ServerSettings.ZOOKEEPER, random);
         canTransfer = protocol.canTransfer();
         network = new SimulatedNetwork(protocol.nodes(), environment, random.split());
-        isResizing = environment.settings.get(Setting.RESIZE) > 0 && protocol.canGrow();
+        isResizing = environment.settings.get(ServerSettings.RESIZE) > 0 && protocol.canGrow();
         founders = isResizing
                 ? random.nextInt(1, protocol.nodes().size())
                 : protocol.nodes().size();

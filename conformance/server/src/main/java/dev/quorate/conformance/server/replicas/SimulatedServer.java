@@ -253,16 +253,17 @@ final class SimulatedServer {
 
     /** The limits of a real server, or so low that short runs reach them. */
     private Replica.Options limits() {
-        int every = (int) environment.settings.get(Setting.COMPACT_EVERY);
-        int applied = (int) environment.settings.get(Setting.APPLIED);
+        int every = (int) environment.settings.get(ServerSettings.COMPACT_EVERY);
+        int applied = (int) environment.settings.get(ServerSettings.APPLIED);
         // The state that many writes leave would take many seconds to send in tiny pieces.
-        boolean isLarge = environment.settings.get(Setting.BACKLOG) > 0 || environment.settings.get(Setting.SICK) > 0;
+        boolean isLarge = environment.settings.get(ServerSettings.BACKLOG) > 0
+                || environment.settings.get(ServerSettings.SICK) > 0;
         int pieceBytes = isLarge ? 1 << 15 : 200;
         Replica.Options limits = every == 0
                 ? Replica.Options.DEFAULT
                 : new Replica.Options(64, 1 << 16, 1000, Math.max(2, every), every / 4, pieceBytes);
         // With a quota, the log is kept for a server that catches up. Other runs need compaction to race with that.
-        limits = environment.settings.get(Setting.SICK) > 0 ? limits.withQuota(64 << 20) : limits;
+        limits = environment.settings.get(ServerSettings.SICK) > 0 ? limits.withQuota(64 << 20) : limits;
         // No spec explains a log that does not begin at the beginning.
         long headStart = protocol.folder().isPresent() ? 0 : (long) environment.settings.get(Setting.HEAD_START);
         return (applied == 0 ? limits : limits.withApplied(applied)).withHeadStart(headStart);
@@ -273,7 +274,7 @@ final class SimulatedServer {
      * server would need a snapshot, and perhaps from a slow disk.
      */
     private int paxosWindow() {
-        return environment.settings.get(Setting.SLOW_DISKS) > 0 ? 8 : SupportedProtocols.PAXOS_WINDOW;
+        return environment.settings.get(ServerSettings.SLOW_DISKS) > 0 ? 8 : SupportedProtocols.PAXOS_WINDOW;
     }
 
     /** The process, unless it is down. */

@@ -15,64 +15,73 @@ final class Swarm {
 
     private final SplittableRandom random;
     private final double density;
+    private Profile drawn;
 
-    private Swarm(SplittableRandom random) {
+    private Swarm(Profile profile, SplittableRandom random) {
+        drawn = profile;
         this.random = random;
         density = oneOf(DENSITIES);
     }
 
     /** This profile with a value for each open setting. */
     static Profile draw(Profile profile, SplittableRandom random) {
-        Swarm swarm = new Swarm(random);
-        Profile drawn = profile;
-        for (Setting setting : Setting.values()) {
-            double value = swarm.draw(setting);
-            drawn = profile.isOpen(setting) ? drawn.with(setting, value) : drawn;
+        return new Swarm(profile, random).draw();
+    }
+
+    /** The order is part of what a seed means. */
+    private Profile draw() {
+        fill(Setting.LOSS, maybe(0.01, 0.1));
+        fill(Setting.DELAY, oneOf(0.2, 2, 5, 20));
+        fill(Setting.STRAGGLERS, maybe(0.01, 0.05));
+        fill(Setting.PARTITION_EVERY, often(500, 2000, 5000));
+        fill(Setting.PARTITION_FOR, oneOf(300, 1500, 3000, 8000));
+        fill(Setting.ONE_WAY, oneOf(0, 0, 0.3));
+        fill(Setting.PARTIAL, oneOf(0, 0, 0.3));
+        fill(ServerSettings.STALLS, oneOf(0, 0.5, 1));
+        fill(ServerSettings.HANG_UP, oneOf(0, 100));
+        fill(Setting.BREAK_EVERY, maybe(300, 3000));
+        fill(Setting.CRASH_EVERY, often(300, 2000, 5000));
+        fill(Setting.CRASH_FOR, oneOf(30, 300, 3000));
+        fill(Setting.CRASH_IN_STEP, oneOf(0, 0.5, 1));
+        fill(Setting.LOST_DISKS, oneOf(0, 0, 0.3));
+        fill(Setting.SLOW_NODES, maybe(0.3));
+        fill(Setting.CLIENTS, oneOf(1, 3, 6));
+        fill(Setting.THINK, oneOf(15, 50, 200));
+        fill(Setting.CLIENT_TIMEOUT, oneOf(100, 500, 3000));
+        fill(Setting.GIVE_UP, oneOf(0, 0, 0.1));
+        fill(ServerSettings.READERS, oneOf(0, 0, 2, 6));
+        fill(ServerSettings.APPLIED, oneOf(0, 0, 1));
+        fill(ServerSettings.COMPACT_EVERY, oneOf(0, 40, 40, 400));
+        fill(ServerSettings.HOLD_EVERY, often(1000));
+        fill(ServerSettings.PAUSE_EVERY, maybe(500, 3000));
+        fill(ServerSettings.TRANSFER_EVERY, maybe(500, 3000));
+        fill(ServerSettings.DISK_FAULT_EVERY, maybe(500, 3000));
+        fill(ServerSettings.AT_LEADER, oneOf(0.3, 1));
+        fill(ServerSettings.AGAIN, oneOf(0, 1));
+        fill(ServerSettings.BACKLOG, maybe(0, 30, 300));
+        fill(ServerSettings.ZOOKEEPER, oneOf(0, 1));
+        // A short run crosses the ends of int and of unsigned int.
+        fill(Setting.HEAD_START, oneOf(0, 0, 0x1p31 - 4, 0x1p32 - 4));
+        // Such runs take much longer.
+        fill(ServerSettings.SICK, random.nextInt(8) == 0 ? 1 : 0);
+        fill(ServerSettings.RESIZE, random.nextInt(8) == 0 ? 1 : 0);
+        fill(ServerSettings.SLOW_DISKS, 0);
+        if (!drawn.settings().equals(ServerSettings.ALL)
+                || drawn.settings().stream().anyMatch(drawn::isOpen)) {
+            throw new IllegalArgumentException("expected a value for each of the ServerSettings");
         }
         return drawn;
     }
 
-    private double draw(Setting setting) {
-        return switch (setting) {
-            case LOSS -> maybe(0.01, 0.1);
-            case STRAGGLERS -> maybe(0.01, 0.05);
-            case SLOW_NODES -> maybe(0.3);
-            case BREAK_EVERY -> maybe(300, 3000);
-            case TRANSFER_EVERY, PAUSE_EVERY, DISK_FAULT_EVERY -> maybe(500, 3000);
-            // These three change the leader, which is what most bugs need.
-            case PARTITION_EVERY -> often(500, 2000, 5000);
-            case CRASH_EVERY -> often(300, 2000, 5000);
-            case HOLD_EVERY -> often(1000);
-            case PARTITION_FOR -> oneOf(300, 1500, 3000, 8000);
-            case ONE_WAY, PARTIAL, LOST_DISKS -> oneOf(0, 0, 0.3);
-            case STALLS, CRASH_IN_STEP -> oneOf(0, 0.5, 1);
-            case HANG_UP -> oneOf(0, 100);
-            case CRASH_FOR -> oneOf(30, 300, 3000);
-            case AT_LEADER -> oneOf(0.3, 1);
-            case AGAIN, ZOOKEEPER -> oneOf(0, 1);
-            case DELAY -> oneOf(0.2, 2, 5, 20);
-            case CLIENTS -> oneOf(1, 3, 6);
-            case READERS -> oneOf(0, 0, 2, 6);
-            case THINK -> oneOf(15, 50, 200);
-            case CLIENT_TIMEOUT -> oneOf(100, 500, 3000);
-            case GIVE_UP -> oneOf(0, 0, 0.1);
-            case BACKLOG -> maybe(0, 30, 300);
-            case APPLIED -> oneOf(0, 0, 1);
-            case COMPACT_EVERY -> oneOf(0, 40, 40, 400);
-            // A short run crosses the ends of int and of unsigned int.
-            case HEAD_START -> oneOf(0, 0, 0x1p31 - 4, 0x1p32 - 4);
-            // Such runs take much longer.
-            case SICK, RESIZE -> random.nextInt(8) == 0 ? 1 : 0;
-            case SLOW_DISKS -> 0;
-            // Only the simulation of the cores has these.
-            case DUPLICATION, SKEW, SESSIONS, SNAPSHOTS -> Profile.CALM.get(setting);
-        };
+    private void fill(Setting setting, double value) {
+        drawn = drawn.isOpen(setting) ? drawn.with(setting, value) : drawn;
     }
 
     private double maybe(double... choices) {
         return random.nextDouble() < density ? oneOf(choices) : 0;
     }
 
+    /** For faults that change the leader, which is what most bugs need. */
     private double often(double... choices) {
         return random.nextDouble() < density + 0.25 ? oneOf(choices) : 0;
     }

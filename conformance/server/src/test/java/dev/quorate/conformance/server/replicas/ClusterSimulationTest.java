@@ -35,7 +35,7 @@ class ClusterSimulationTest {
 
     static Result run(String protocol, Profile profile, long seed) {
         // A leader can depend on a slow follower only if two servers may be sick.
-        boolean hasFive = seed % (profile.equals(Profile.SLOW) ? 2 : 5) == 0;
+        boolean hasFive = seed % (profile.equals(ServerProfiles.SLOW) ? 2 : 5) == 0;
         return run(protocol, hasFive ? 5 : 3, seed, profile);
     }
 
@@ -54,7 +54,7 @@ class ClusterSimulationTest {
     @ParameterizedTest
     @CsvSource({"raft, 0", "multi-paxos, 1", "zab, 1"})
     void aSeedRepeatsARun(String protocol, int zookeeper) {
-        Profile profile = Profile.CHAOS.with(Setting.ZOOKEEPER, zookeeper);
+        Profile profile = ServerProfiles.CHAOS.with(ServerSettings.ZOOKEEPER, zookeeper);
         Result first = run(protocol, 3, 1, profile);
         assertEquals(
                 first.statistics().all(),
@@ -67,7 +67,7 @@ class ClusterSimulationTest {
     void aSwarmOfClustersKeepsEveryProperty(String protocol) {
         search(
                 protocol,
-                Profile.SWARM,
+                ServerProfiles.SWARM,
                 List.of(
                         "runs with clients of etcd",
                         "runs with clients of ZooKeeper",
@@ -86,8 +86,8 @@ class ClusterSimulationTest {
     @Test
     void aSeedRepeatsARunWithSlowDisks() {
         assertEquals(
-                run("raft", 3, 1, Profile.SLOW).statistics().all(),
-                run("raft", 3, 1, Profile.SLOW).statistics().all());
+                run("raft", 3, 1, ServerProfiles.SLOW).statistics().all(),
+                run("raft", 3, 1, ServerProfiles.SLOW).statistics().all());
     }
 
     /** Takes runs until each of these things has happened. */
@@ -109,7 +109,7 @@ class ClusterSimulationTest {
     void aHealthyMajorityMakesProgressWhileTheOthersStaySick(String protocol) {
         List<Result> results = search(
                 protocol,
-                Profile.SICK,
+                ServerProfiles.SICK,
                 List.of("disks out of space", "snapshots that hung", "links cut", "leaders restarted"));
         results.forEach(result -> assertEquals(1, result.statistics().of("recoveries")));
     }
@@ -118,7 +118,7 @@ class ClusterSimulationTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     void aHealthyMajorityMakesProgressBesideSlowSnapshots(String protocol) {
-        search(protocol, Profile.SLOW, List.of("messages about a stall"));
+        search(protocol, ServerProfiles.SLOW, List.of("messages about a stall"));
     }
 
     @Tag("long")
@@ -127,7 +127,10 @@ class ClusterSimulationTest {
     void whatReplicasWriteDownIsABehaviourOfTheSpec(String protocol, String profile, @TempDir Path folder) {
         TracedProtocol held = new TracedProtocol(protocol, NODES, Optional.of(folder));
         Result result = ClusterSimulation.run(new Options(
-                held, 7, 20, Profile.of(profile).with(Setting.LOST_DISKS, 0.2).with(Setting.ZOOKEEPER, 0)));
+                held,
+                7,
+                20,
+                ServerProfiles.of(profile).with(Setting.LOST_DISKS, 0.2).with(ServerSettings.ZOOKEEPER, 0)));
         assertEquals(
                 Optional.empty(),
                 result.violation(),
@@ -151,7 +154,7 @@ class ClusterSimulationTest {
     @Test
     void clustersOfRaftAreFoundedAndGrowAndShrink() {
         for (int seed = 1; seed <= (Boolean.getBoolean("quorate.full") ? 100 : 15); seed++) {
-            Result result = run("raft", Profile.SWARM.with(Setting.RESIZE, 1), seed);
+            Result result = run("raft", ServerProfiles.SWARM.with(ServerSettings.RESIZE, 1), seed);
             assertTrue(result.statistics().of("servers removed") > 0, "seed " + seed);
         }
     }

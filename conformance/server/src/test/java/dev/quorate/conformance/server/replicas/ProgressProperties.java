@@ -3,7 +3,6 @@ package dev.quorate.conformance.server.replicas;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.quorate.harness.simulation.Profile;
-import dev.quorate.harness.simulation.ProgressCheck;
 import java.util.SplittableRandom;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -38,9 +37,9 @@ class ProgressProperties {
     @Property(tries = 1)
     void wholeServersKeepEveryProperty(@ForAll("seeds") long first) {
         for (String protocol : TimedCoresTest.protocols()) {
-            search(protocol, Profile.SWARM, first, FULL ? 200 : 8);
-            search(protocol, Profile.SICK, first, FULL ? 100 : 2);
-            search(protocol, Profile.SLOW, first, FULL ? 30 : 1);
+            search(protocol, ServerProfiles.SWARM, first, FULL ? 200 : 8);
+            search(protocol, ServerProfiles.SICK, first, FULL ? 100 : 2);
+            search(protocol, ServerProfiles.SLOW, first, FULL ? 30 : 1);
         }
     }
 

@@ -8,7 +8,6 @@ import dev.quorate.conformance.server.replicas.SimulatedClient.Workload;
 import dev.quorate.conformance.server.tracing.TracedProtocol;
 import dev.quorate.core.NodeId;
 import dev.quorate.harness.simulation.Environment;
-import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Profile.Setting;
 import dev.quorate.harness.simulation.Statistics;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlowLeaderTest {
     private final SplittableRandom random = new SplittableRandom(1);
     private final Environment environment =
-            new Environment(Profile.CALM.with(Setting.CLIENT_TIMEOUT, 5000), new Statistics());
+            new Environment(ServerProfiles.CALM.with(Setting.CLIENT_TIMEOUT, 5000), new Statistics());
     private final List<SimulatedClient> clients = new ArrayList<>();
     private SimulatedCluster cluster;
 

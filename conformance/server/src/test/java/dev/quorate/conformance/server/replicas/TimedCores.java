@@ -9,7 +9,6 @@ import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.simulation.Environment;
 import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Profile.Setting;
-import dev.quorate.harness.simulation.ProgressCheck;
 import dev.quorate.harness.simulation.Statistics;
 import dev.quorate.harness.simulation.Violation;
 import dev.quorate.harness.time.NodeTimers;

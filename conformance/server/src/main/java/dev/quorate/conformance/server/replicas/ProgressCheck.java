@@ -1,5 +1,8 @@
-package dev.quorate.harness.simulation;
+package dev.quorate.conformance.server.replicas;
 
+import dev.quorate.harness.simulation.Environment;
+import dev.quorate.harness.simulation.Profile;
+import dev.quorate.harness.simulation.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -30,9 +33,9 @@ import java.util.stream.IntStream;
  *       missed. The cluster then keeps working if another minority fails.
  * </ul>
  */
-public final class ProgressCheck {
+final class ProgressCheck {
     /** How many election timeouts a cluster gets to recover. It must then work for just as long. */
-    public static final int TIMEOUTS = 10;
+    static final int TIMEOUTS = 10;
 
     /** The longest time between two writes of a cluster that works, in election timeouts. */
     private static final int MAX_GAP = 2;
@@ -58,7 +61,7 @@ public final class ProgressCheck {
     private static final String BROKEN_LINKS = "has broken links";
 
     /** A simulated cluster. Nodes are known by their indices. Each fault returns an action that ends it. */
-    public interface Subject {
+    interface Subject {
         int size();
 
         /** The longest election timeout, in microseconds. */
@@ -99,7 +102,7 @@ public final class ProgressCheck {
 
         /**
          * Lets a node take more than {@link #TIMEOUTS} election timeouts for each snapshot. A follower first falls so far
-         * behind that it needs one. Only for runs with {@link Profile.Setting#SLOW_DISKS}.
+         * behind that it needs one. Only for runs with {@link ServerSettings#SLOW_DISKS}.
          */
         default Runnable slowDown(int node, SplittableRandom random) {
             throw new IllegalStateException("these nodes have no disks");
@@ -139,7 +142,7 @@ public final class ProgressCheck {
      * @return the longest time that the cluster has needed to recover, in microseconds
      * @throws Violation if a property does not hold
      */
-    public static long check(Subject cluster, Environment environment, SplittableRandom random) {
+    static long check(Subject cluster, Environment environment, SplittableRandom random) {
         ProgressCheck progress = new ProgressCheck(cluster, environment, random);
         progress.run();
         return progress.slowest;
@@ -153,7 +156,7 @@ public final class ProgressCheck {
         Optional<BooleanSupplier> hasEnded = cluster.killClient();
         List<Integer> sick = minority(all);
         List<Runnable> cures =
-                environment.settings.get(Profile.Setting.SLOW_DISKS) > 0 ? slowDownAll(sick) : sickenAll(sick);
+                environment.settings.get(ServerSettings.SLOW_DISKS) > 0 ? slowDownAll(sick) : sickenAll(sick);
         for (int left = random.nextInt(MAX_DISTURBANCES + 1); left > 0; left--) {
             demandWrites(without(sick), 1);
             disturb(without(sick));
