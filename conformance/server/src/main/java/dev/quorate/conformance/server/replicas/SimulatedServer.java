@@ -270,7 +270,7 @@ final class SimulatedServer {
     }
 
     /**
-     * A real server keeps more than a window of its log. Suppose that only the log were scaled down. After a mere restart, a
+     * A real server usually keeps a window of its log. Suppose that only the log were scaled down. After a mere restart, a
      * server would need a snapshot, and perhaps from a slow disk.
      */
     private int paxosWindow() {
