@@ -26,6 +26,9 @@ public final class Compaction {
     /** The second half of that growth keeps pace with the snapshot: one byte of log for eight of the snapshot. */
     private static final int SNAPSHOT_TO_LOG = 2 * STATE_TO_LOG;
 
+    /** A log is kept for others only while the disk has this many times its size left, beside two more snapshots. */
+    private static final int FREE_TO_LOG = 4;
+
     private final NodeId node;
     private final AppliedState<?, ?> machine;
     private final SnapshotStore snapshots;
@@ -75,12 +78,20 @@ public final class Compaction {
     }
 
     /**
-     * Whether the log fits into the part of the quota that the state does not use. Without a quota, no memory is known to be
-     * free.
+     * Whether there is room for the log: on the disk, and in the part of the quota that the state does not use. Without a
+     * quota, no memory is known to be free.
      */
     boolean canWait() {
-        return options.quota() < Long.MAX_VALUE
-                && (machine.weight() - replaced) * AppliedState.CHARACTERS < options.quota() - machine.bytes();
+        long logBytes = (machine.weight() - replaced) * AppliedState.CHARACTERS;
+        return options.quota() < Long.MAX_VALUE && logBytes < options.quota() - machine.bytes() && hasSpace(logBytes);
+    }
+
+    /**
+     * Suppose that the log were kept until the disk is nearly full. It could then never be dropped: a checkpoint first copies
+     * it, the next snapshot is due at once, and clients keep writing. One sick follower would fill one leader after the other.
+     */
+    private boolean hasSpace(long logBytes) {
+        return snapshots.freeBytes() > FREE_TO_LOG * logBytes + 2 * machine.bytes();
     }
 
     /**

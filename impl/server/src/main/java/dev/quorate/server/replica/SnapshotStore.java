@@ -136,6 +136,11 @@ public final class SnapshotStore {
         return pieces.sum();
     }
 
+    /** The free space on the disk of the data folder. */
+    long freeBytes() {
+        return folder.disk().freeBytes(folder.path());
+    }
+
     /** Writes at full speed, or at the usual pace again. */
     public void hurry(boolean urgent) {
         pace.hurry(urgent);

@@ -35,6 +35,9 @@ public interface Disk {
     /** Makes the list of files in a folder durable. */
     void forceFolder(Path folder) throws IOException;
 
+    /** How many more bytes this process could write into a folder; 0 if that is unknown. */
+    long freeBytes(Path folder);
+
     /**
      * Takes a lock, which is held until it is closed or the process ends.
      *

@@ -101,6 +101,11 @@ public final class FileDisk implements Disk {
     }
 
     @Override
+    public long freeBytes(Path folder) {
+        return folder.toAbsolutePath().toFile().getUsableSpace();
+    }
+
+    @Override
     public Optional<Closeable> lock(Path file) throws IOException {
         Path key = file.toAbsolutePath().getParent().toRealPath().resolve(file.getFileName());
         if (!LOCKED.add(key)) {

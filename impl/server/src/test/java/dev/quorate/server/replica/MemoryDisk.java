@@ -62,6 +62,11 @@ final class MemoryDisk implements Disk {
     public void forceFolder(Path folder) {}
 
     @Override
+    public long freeBytes(Path folder) {
+        return full || nearlyFull ? 0 : Long.MAX_VALUE;
+    }
+
+    @Override
     public Optional<Closeable> lock(Path file) {
         return Optional.of(() -> {});
     }

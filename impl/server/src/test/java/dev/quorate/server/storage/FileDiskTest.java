@@ -33,6 +33,12 @@ class FileDiskTest {
     @TempDir
     private Path folder;
 
+    @Test
+    void freeSpaceIsKnownOnlyForAFolderThatExists() {
+        assertTrue(disk.freeBytes(folder) > 0);
+        assertEquals(0, disk.freeBytes(folder.resolve("missing")));
+    }
+
     /** Only a power failure would show a missing fsync. So we ask the JVM which ones it has called. */
     @Test
     void filesAndFoldersAreForced() throws IOException {

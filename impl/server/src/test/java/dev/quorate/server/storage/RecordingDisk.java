@@ -66,6 +66,11 @@ final class RecordingDisk implements Disk {
     }
 
     @Override
+    public long freeBytes(Path folder) {
+        return disk.freeBytes(folder);
+    }
+
+    @Override
     public Optional<Closeable> lock(Path file) throws IOException {
         return disk.lock(file);
     }

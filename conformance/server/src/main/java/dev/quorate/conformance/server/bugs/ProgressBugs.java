@@ -115,6 +115,15 @@ public final class ProgressBugs {
     }
 
     @Bug(
+            value = "A leader keeps its log for a follower that never catches up, until its own disk is full.",
+            in = Compaction.class,
+            method = "hasSpace",
+            simulate = "raft sick")
+    public static boolean logFillsDisk(long logBytes) {
+        return true;
+    }
+
+    @Bug(
             value = "A half-connected leader stays although its only quorum needs a server that fetches a snapshot.",
             in = StalledLeaderCheck.class,
             method = "mustResign",

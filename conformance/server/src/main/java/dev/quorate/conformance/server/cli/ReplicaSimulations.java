@@ -53,6 +53,9 @@ final class ReplicaSimulations {
         } else if (options.profile().get(ServerSettings.SLOW_DISKS) > 0
                 && options.profile().get(ServerSettings.SICK) != 1) {
             throw new BadInputException("slow-disks=1 needs sick=1; --profile slow has both");
+        } else if (options.profile().get(ServerSettings.SMALL_DISKS) > 0
+                && options.profile().get(ServerSettings.SICK) != 1) {
+            throw new BadInputException("small-disks=1 needs sick=1, or --profile sick");
         }
         this.protocol = protocol;
         this.options = options;

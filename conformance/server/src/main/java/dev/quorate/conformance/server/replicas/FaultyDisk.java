@@ -205,6 +205,11 @@ public final class FaultyDisk implements Disk {
     }
 
     @Override
+    public synchronized long freeBytes(Path folder) {
+        return Math.max(0, capacity - usedBytes());
+    }
+
+    @Override
     public synchronized Optional<Closeable> lock(Path path) throws IOException {
         open(path).close();
         int now = life;

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
  *       keep succeeding. While a node leads that only some can reach, one healthy node is enough.
  *   <li>{@code LeaderStays}: from then on, the majority begins no new term.
  *   <li>{@code SessionsEnd}: the lease or session of a dead client ends, even if no leader runs that long at a stretch.
+ *   <li>{@code DisksSuffice}: however much the clients write, the majority needs only the space that its state calls for.
  *   <li>{@code CatchUp}: a node that recovers catches up under load, in a time that depends only on the bytes that it has
  *       missed. The cluster then keeps working if another minority fails.
  * </ul>
@@ -57,6 +58,9 @@ final class ProgressCheck {
 
     /** The longest of these faults, in election timeouts. It is enough for the others to elect a leader. */
     private static final int LONGEST_DISTURBANCE = 4;
+
+    /** With more entries between two snapshots, no run is long enough to fill a disk. */
+    private static final int SHORT_LOG = 2000;
 
     private static final String BROKEN_LINKS = "has broken links";
 
@@ -105,6 +109,16 @@ final class ProgressCheck {
          * behind that it needs one. Only for runs with {@link ServerSettings#SLOW_DISKS}.
          */
         default Runnable slowDown(int node, SplittableRandom random) {
+            throw new IllegalStateException("these nodes have no disks");
+        }
+
+        /** Keeps a node down until it needs a snapshot. Only for runs with small or slow disks. */
+        default void fallBehind(int node) {
+            throw new IllegalStateException("these nodes have no disks");
+        }
+
+        /** Checks {@code DisksSuffice}. Only for runs with {@link ServerSettings#SMALL_DISKS}. */
+        default void demandSpace(List<Integer> healthy) {
             throw new IllegalStateException("these nodes have no disks");
         }
 
@@ -166,6 +180,10 @@ final class ProgressCheck {
             throw cluster.stuck("SessionsEnd", "a dead client still has its lease or session");
         }
 
+        if (hasSmallDisks()) {
+            delayLinks(DELAYS[0]);
+            cluster.demandSpace(without(sick));
+        }
         // It is hardest to catch up over slow links with what was written over fast ones.
         delayLinks(MAX_DELAY);
         cluster.tell("recoveries", "all are healthy again");
@@ -183,6 +201,11 @@ final class ProgressCheck {
             cluster.killClient().ifPresent(this::pauseUntil);
         }
         isWriting = false;
+    }
+
+    private boolean hasSmallDisks() {
+        double log = environment.settings.get(ServerSettings.COMPACT_EVERY);
+        return environment.settings.get(ServerSettings.SMALL_DISKS) > 0 && log > 0 && log <= SHORT_LOG;
     }
 
     /** Restarts each leader after it has worked for one election timeout. */
@@ -266,6 +289,11 @@ final class ProgressCheck {
     }
 
     private List<Runnable> sickenAll(List<Integer> nodes) {
+        if (hasSmallDisks()) {
+            // The others keep things for a node that catches up. Its fault begins before or during that.
+            nodes.forEach(cluster::fallBehind);
+            environment.await(() -> false, random.nextBoolean() ? 0 : random.nextLong(timeout));
+        }
         // The links of several nodes can break in many ways, and few of them do harm. So they get more runs.
         boolean onlyLinks = nodes.size() > 1 && random.nextInt(3) == 0;
         return nodes.stream()

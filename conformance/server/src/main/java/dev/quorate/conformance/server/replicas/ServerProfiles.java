@@ -23,6 +23,7 @@ public final class ServerProfiles {
     static final Profile SICK = CALM.with(ServerSettings.SICK, 1)
             .with(Setting.CLIENTS, 1)
             .open(ServerSettings.COMPACT_EVERY)
+            .open(ServerSettings.SMALL_DISKS)
             .named("sick");
 
     /** The sick minority needs a long time for each snapshot. */

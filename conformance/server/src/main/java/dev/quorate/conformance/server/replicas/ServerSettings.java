@@ -40,6 +40,8 @@ public final class ServerSettings {
             new Setting("resize", 0, 1, "1 if some servers of Raft found the cluster, which then grows and shrinks");
     public static final Setting SLOW_DISKS = new Setting(
             "slow-disks", 0, 1, "with sick=1: 1 if the state is large, and the minority is slow or far behind");
+    public static final Setting SMALL_DISKS = new Setting(
+            "small-disks", 0, 1, "with sick=1, compact-every=1 to 2000: 1 if clients write more than a disk holds");
 
     private static final Set<Setting> ONLY_OF_CORES =
             Set.of(Setting.DUPLICATION, Setting.SKEW, Setting.SESSIONS, Setting.SNAPSHOTS);
@@ -63,7 +65,8 @@ public final class ServerSettings {
                             ZOOKEEPER,
                             SICK,
                             RESIZE,
-                            SLOW_DISKS))
+                            SLOW_DISKS,
+                            SMALL_DISKS))
             .toList();
 
     private ServerSettings() {}

@@ -24,6 +24,9 @@ record SickServers(
     /** Longer than any run, in microseconds. */
     private static final long FOR_EVER = Long.MAX_VALUE / 2;
 
+    /** So many bytes count as one entry towards the next snapshot. */
+    private static final int ENTRY_BYTES = 256;
+
     // The sizes in runs with slow disks. They are a hundredth of real ones, so that a run takes about a second.
     private static final int STATE_BYTES = 2 << 20;
     private static final int VALUE_BYTES = 32 << 10;
@@ -50,7 +53,7 @@ record SickServers(
             if (i == 60 * 500) {
                 throw stuck("Progress", "a healthy majority does not store a few megabytes in 60 election timeouts");
             }
-            writers.get(i % size()).loadLong(keys.apply(i), VALUE_BYTES);
+            writers.get(i % size()).loadLong(keys.apply(i), valueBytes());
         }
     }
 
@@ -144,11 +147,7 @@ record SickServers(
     public Runnable slowDown(int node, SplittableRandom random) {
         SimulatedServer server = server(node);
         if (!server.leads()) {
-            tell("a node is far behind", name(node) + " is down until it needs a snapshot");
-            long last = server.life().orElseThrow().status().lastIndex();
-            Runnable restart = switchOff(node);
-            writeValuesUntil(key -> "load", leader -> leader.status().snapshotIndex() > last);
-            restart.run();
+            fallBehind(node);
             if (random.nextInt(3) == 0) {
                 slowDownLoading(server);
             }
@@ -156,6 +155,15 @@ record SickServers(
         tell("a node has a slow disk", name(node) + " has a slow disk");
         server.life().orElseThrow().background.limitTo(SLOW_BYTES_PER_SECOND);
         return server::repair;
+    }
+
+    @Override
+    public void fallBehind(int node) {
+        tell("a node is far behind", name(node) + " is down until it needs a snapshot");
+        long last = server(node).life().orElseThrow().status().lastIndex();
+        Runnable restart = switchOff(node);
+        writeValuesUntil(key -> "load", leader -> leader.status().snapshotIndex() > last);
+        restart.run();
     }
 
     /** Lets the snapshot arrive at full speed. The server then has the best log, but no state. */
@@ -216,6 +224,46 @@ record SickServers(
             cluster.environment.await(holds, electionTimeout() / 50);
             idle = sick.leads() && loadDone() == before ? idle + 1 : 0;
         }
+    }
+
+    /** A sickness may last for ever, but a run is short. So the disks shrink, and clients try to write twice their size. */
+    @Override
+    public void demandSpace(List<Integer> healthy) {
+        tell("runs with small disks", "the disks of the majority are small, and clients write long values");
+        List<SimulatedServer> servers = healthy.stream().map(this::server).toList();
+        // What they have kept while there was more space must be copied before it can go.
+        long least =
+                3 * servers.stream().mapToLong(SimulatedServer::usedBytes).max().orElseThrow();
+        long writes = 2 * Math.max(least, advisedDiskBytes()) / valueBytes();
+        for (int i = 0; i < writes; i++) {
+            long size = Math.max(least, advisedDiskBytes());
+            servers.forEach(server -> server.limitDisk(size - server.usedBytes()));
+            writers.get(healthy.get(i % healthy.size())).loadLong("load", valueBytes());
+            if (cluster.environment.await(
+                    () -> servers.stream().anyMatch(SimulatedServer::hasRunOut),
+                    ProgressCheck.TIMEOUTS * electionTimeout() / writes)) {
+                throw stuck("DisksSuffice", "a healthy server has filled a disk of %,d bytes".formatted(size));
+            }
+        }
+        servers.forEach(server -> server.limitDisk(Long.MAX_VALUE));
+    }
+
+    private int valueBytes() {
+        return hasSlowDisks() ? VALUE_BYTES : usualLogBytes() / 8;
+    }
+
+    private int usualLogBytes() {
+        return ENTRY_BYTES * (int) cluster.environment.settings.get(ServerSettings.COMPACT_EVERY);
+    }
+
+    /** The size that {@code OPERATIONS.md} asks for, with the shorter logs of this run. */
+    private long advisedDiskBytes() {
+        long state = cluster.servers.stream()
+                .flatMap(server -> server.life().stream())
+                .mapToLong(life -> life.parts.machine().summary().bytes())
+                .max()
+                .orElseThrow();
+        return 6 * state + 8L * Math.max(usualLogBytes(), SimulatedServer.SEGMENT_BYTES);
     }
 
     private long loadDone() {

@@ -40,6 +40,9 @@ import java.util.function.LongSupplier;
  * can crash and start again.
  */
 final class SimulatedServer {
+    /** The size of a file of the log. */
+    static final int SEGMENT_BYTES = 1 << 16;
+
     private static final Path FOLDER = Path.of("/data");
 
     /** The time of day at which every run begins. */
@@ -117,7 +120,7 @@ final class SimulatedServer {
                     config(),
                     new Host(
                             disk,
-                            new dev.quorate.server.storage.Options(1 << 16, 1 << 14, 1 << 24, own::nextLong),
+                            new dev.quorate.server.storage.Options(SEGMENT_BYTES, 1 << 14, 1 << 24, own::nextLong),
                             paxosWindow(),
                             background,
                             () -> background,
@@ -287,10 +290,18 @@ final class SimulatedServer {
         return hasBegun;
     }
 
+    long usedBytes() {
+        return disk.usedBytes();
+    }
+
+    /** Whether the disk has refused a write since its limit was set. */
+    boolean hasRunOut() {
+        return disk.hasRunOut();
+    }
+
     /** A refused snapshot is not enough. The log may have space for many seconds, in which the server leads as before. */
     boolean isOutOfSpace() {
-        return disk.hasRunOut()
-                && life.map(up -> up.parts.replica().isImpaired()).orElse(true);
+        return hasRunOut() && life.map(up -> up.parts.replica().isImpaired()).orElse(true);
     }
 
     boolean leads() {

@@ -110,7 +110,12 @@ class ClusterSimulationTest {
         List<Result> results = search(
                 protocol,
                 ServerProfiles.SICK,
-                List.of("disks out of space", "snapshots that hung", "links cut", "leaders restarted"));
+                List.of(
+                        "disks out of space",
+                        "snapshots that hung",
+                        "links cut",
+                        "leaders restarted",
+                        "runs with small disks"));
         results.forEach(result -> assertEquals(1, result.statistics().of("recoveries")));
     }
 
