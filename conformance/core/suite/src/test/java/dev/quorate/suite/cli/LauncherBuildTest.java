@@ -16,11 +16,13 @@ class LauncherBuildTest {
             set -euo pipefail
             shopt -s nullglob
             home=$PWD
-            mkdir -p impl/m/src/main/java conformance/core specs/abstract
+            mkdir -p impl/m/src/{main,test}/java conformance/core specs/abstract
             echo '<version>1</version>' > pom.xml
             touch quorate {impl,impl/m,conformance,conformance/core}/pom.xml specs/abstract/TraceLog.tla
-            code=impl/m/src/main/java/Code target=impl/m/target
+            src=impl/m/src code=impl/m/src/main/java/Code target=impl/m/target
             echo first > $code && echo older > backup && touch -t 200001010000 backup
+            cp -R impl/m/src other && echo other > other/main/java/Code
+            touch far && ln -s $home/far impl/m/src/main/java/Link
             source "$1"
             # The clock of a file system may tick only every few milliseconds.
             tick() { touch mark; until touch now && [[ $(find now -newer mark) ]]; do :; done; }
@@ -51,6 +53,9 @@ class LauncherBuildTest {
             build | :                  | cp -p backup $code                | built, built, older
             build | :                  | touch specs/abstract/TraceLog.tla | built, built, first
             build | :                  | touch $code                       | built, built, first
+            build | :                  | touch impl/m/src/test/java/Test   | built, first
+            build | :                  | touch far                         | built, built, first
+            build | :                  | mv $src old && mv other $src      | built, built, other
             mvn   | :                  | :                                 | built, first
             mvn   | echo newer > $code | :                                 | built, built, newer
             mvn   | echo newer > $code | cp $code $target/classes/*.class  | built, built, newer

@@ -62,13 +62,17 @@ class LauncherTest {
     }
 
     private String launch(String command) throws Exception {
+        return launch(command, 0);
+    }
+
+    private String launch(String command, int status) throws Exception {
         ProcessBuilder script = new ProcessBuilder("bash", "-c", "bash quorate " + command).directory(folder.toFile());
         script.environment().put("JAVA_HOME", folder.toString());
         script.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
         script.environment().remove("CI");
         Process process = script.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), output);
+        assertEquals(status, process.waitFor(), output);
         return output;
     }
 
@@ -76,6 +80,12 @@ class LauncherTest {
         String output = launch(command);
         assertEquals(trains, output.contains("preparing a faster start"), output);
         assertEquals(hasArchive, output.contains("-XX:SharedArchiveFile"), output);
+    }
+
+    /** It could be {@code verify}, which would say ok without the proofs. */
+    @Test
+    void aCommandInAFileIsRefused() throws Exception {
+        assertTrue(launch("@arguments", 2).contains("name the command before @arguments"));
     }
 
     /** If its script has a time limit, the training would be killed each time, and the client would never run. */
