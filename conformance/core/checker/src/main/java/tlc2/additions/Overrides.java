@@ -39,6 +39,9 @@ import util.UniqueString;
  * of the same name keeps its meaning. We recognise a definition by its {@linkplain #fingerprint fingerprint}.
  */
 public final class Overrides {
+    /** Begins each refusal of a spec that may be right. TLC passes on only the text of an error, not its type. */
+    public static final String UNSUPPORTED = "The bundled TLC cannot evaluate ";
+
     private static final List<Class<?>> CODE =
             List.of(CollectionOperators.class, GraphOperators.class, FileOperators.class, SearchOperators.class);
 
@@ -186,8 +189,7 @@ public final class Overrides {
 
     /** Ends an evaluation that needs something which only a newer TLC has. */
     static RuntimeException unsupported(String what) {
-        return new Assert.TLCRuntimeException(
-                "The bundled TLC cannot evaluate " + what + ". Choose an official TLC with --tla2tools.");
+        return new Assert.TLCRuntimeException(UNSUPPORTED + what + ". Choose an official TLC with --tla2tools.");
     }
 
     /** An operator that fails when it is evaluated. A spec may still import it, or use it in other definitions. */

@@ -87,7 +87,8 @@ public final class SearchOperators {
     /** Each worker has its own registers. After the search, TLC would silently show those of the first. */
     private static Value register(Value key) {
         if (NewKeywords.isAfterSearch() && TLCGlobals.getNumWorkers() > 1) {
-            throw new IllegalStateException("a postcondition can read registers only with --workers 1");
+            throw new IllegalStateException(
+                    Overrides.UNSUPPORTED + "this postcondition: it can read registers only with --workers 1");
         }
         return TLC.TLCGet(key);
     }

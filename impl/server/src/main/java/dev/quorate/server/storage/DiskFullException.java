@@ -5,9 +5,12 @@ package dev.quorate.server.storage;
  * the checkpoint was not saved. The storage can still be used.
  */
 public final class DiskFullException extends RuntimeException {
+    /** Begins each message, so that a program can find it in a server's log. */
+    public static final String PREFIX = "disk full: ";
+
     private static final long serialVersionUID = 1;
 
     DiskFullException(String message, NoSpaceException cause) {
-        super(message, cause);
+        super(PREFIX + message, cause);
     }
 }

@@ -80,7 +80,7 @@ public final class Storage implements AutoCloseable {
                             + " is in use by another server; stop that server, or use another folder"));
             return openLocked(new Folder(disk, folder), identity, options, lock);
         } catch (NoSpaceException e) {
-            throw new DiskFullException("disk full: cannot create data folder " + folder + "; free some space", e);
+            throw new DiskFullException("cannot create data folder " + folder + "; free some space", e);
         } catch (IOException e) {
             throw new DiskException(
                     "data folder " + folder + " cannot be opened (" + e
@@ -124,8 +124,7 @@ public final class Storage implements AutoCloseable {
             MembersFile.save(folder, secret, members);
         } catch (NoSpaceException e) {
             throw new DiskFullException(
-                    "disk full: could not save the members of the cluster in " + folder.path() + "; free some space",
-                    e);
+                    "could not save the members of the cluster in " + folder.path() + "; free some space", e);
         } catch (IOException e) {
             throw fail("save the members of the cluster", e);
         }
@@ -206,7 +205,7 @@ public final class Storage implements AutoCloseable {
             refusedBytes = bytes;
             batch.clear();
             throw new DiskFullException(
-                    "disk full: " + records + " records were not written to " + folder.path() + "; free some space", e);
+                    records + " records were not written to " + folder.path() + "; free some space", e);
         } catch (IOException e) {
             throw fail("write the log", e);
         }
@@ -267,8 +266,7 @@ public final class Storage implements AutoCloseable {
             try {
                 startSegment();
             } catch (NoSpaceException e) {
-                throw new DiskFullException(
-                        "disk full: cannot start a log segment in " + folder.path() + "; free some space", e);
+                throw new DiskFullException("cannot start a log segment in " + folder.path() + "; free some space", e);
             } catch (IOException e) {
                 throw fail("start a log segment", e);
             }
@@ -296,8 +294,7 @@ public final class Storage implements AutoCloseable {
             checkpoint = position;
             Checkpoints.deleteOlder(folder, position);
         } catch (NoSpaceException e) {
-            throw new DiskFullException(
-                    "disk full: a checkpoint was not saved in " + folder.path() + "; free some space", e);
+            throw new DiskFullException("a checkpoint was not saved in " + folder.path() + "; free some space", e);
         } catch (IOException e) {
             throw fail("save a checkpoint", e);
         }

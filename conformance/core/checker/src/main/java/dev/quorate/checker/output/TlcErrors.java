@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tlc2.additions.Overrides;
 import tlc2.tool.ErrorReplay;
 
 /**
@@ -39,15 +40,15 @@ final class TlcErrors {
     private static final Set<Integer> UNSUPPORTED = Set.of(2115, 2213, 2214, 2249, 2253);
 
     /** The same for operators: the spec may be right. */
-    private static final Pattern MISSING = Pattern.compile(
-            "The bundled TLC cannot evaluate|does not support action composition|only with --workers 1");
+    private static final Pattern MISSING =
+            Pattern.compile(Pattern.quote(Overrides.UNSUPPORTED) + "|does not support action composition");
 
     /** Memory, the disk, and bugs of TLC. */
     private static final Set<Integer> SYSTEM =
             Set.of(1001, 1002, 1003, 2125, 2126, 2127, 2128, 2129, 2161, 2162, 2163, 2167, 2174, 2175, 2254);
 
     private static final Pattern RESOURCES = Pattern.compile(
-            "OutOfMemoryError|Java heap space|GC overhead|ran out of memory|No space left|exception was a java\\.n?io");
+            "lang\\.OutOfMemoryError|Java heap space|GC overhead|ran out of memory|No space left|exception was a java\\.n?io");
     private static final Pattern EVALUATION = Pattern.compile("Attempted to|In evaluation|Overflow|StackOverflowError");
     private static final String ASSERT = "The first argument of Assert evaluated to FALSE";
 

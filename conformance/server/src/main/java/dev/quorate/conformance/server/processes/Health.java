@@ -1,6 +1,7 @@
 package dev.quorate.conformance.server.processes;
 
 import dev.quorate.checker.model.Folders;
+import dev.quorate.server.storage.DiskFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ final class Health {
     private static final Pattern ERROR = Pattern.compile("ERROR|Exception in thread|OutOfMemoryError");
 
     /** A server must report a full disk, and this is a fault of the run. */
-    private static final String FULL_DISK = "disk full";
+    private static final String FULL_DISK = DiskFullException.PREFIX;
 
     private Health() {}
 
