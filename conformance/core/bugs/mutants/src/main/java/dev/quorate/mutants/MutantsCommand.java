@@ -35,14 +35,14 @@ import picocli.CommandLine.Spec;
             "A mutant of the Java code survives if it still does what the spec does.",
             "A mutant of a spec survives if it violates no property and has as many states,",
             "and the code still does what it says.",
-            "Storage and histories have no spec. Their mutants survive if all tests pass.",
+            "A mutant of code without a spec survives if all its tests pass.",
             "specs/mutants.yaml explains known survivors. If any other survives, the command fails."
         })
 final class MutantsCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME",
-            description = "A spec, such as raft; or storage or histories; or one class of these two, such as"
-                    + " storage/Recovery. Default: all that were measured before.")
+            description = "A spec, such as raft; or code without one, such as histories; or one class, such as"
+                    + " histories/Window. Default: all that were measured before.")
     private List<String> names = List.of();
 
     @Option(names = "--only", paramLabel = "WHAT", description = "Change only this: code or spec. Default: both.")
@@ -78,7 +78,7 @@ final class MutantsCommand implements Callable<Integer> {
                 .filter(spec -> Binding.of(spec).isPresent())
                 .toList();
         List<String> known = Stream.concat(
-                        coded.stream(), Arrays.stream(TestedCode.values()).map(TestedCode::toString))
+                        coded.stream(), TestedCode.all(Inputs.home()).stream().map(TestedCode::toString))
                 .toList();
         names.forEach(name -> check(name, known));
         Explanations explanations = Explanations.read(home.resolve("mutants.yaml"));
@@ -107,7 +107,7 @@ final class MutantsCommand implements Callable<Integer> {
     }
 
     private void check(String name, List<String> known) {
-        Optional<TestedCode> tested = TestedCode.of(name);
+        Optional<TestedCode> tested = TestedCode.of(name, Inputs.home());
         if (tested.isEmpty() && !known.contains(name)) {
             throw new BadInputException(
                     "there is no Java code for \"" + name + "\"; expected one of " + String.join(", ", known));
@@ -120,13 +120,14 @@ final class MutantsCommand implements Callable<Integer> {
     private List<Target> targets(String name) {
         return Arrays.stream(Target.values())
                 .filter(target -> only == null || target == only)
-                .filter(target -> target == Target.CODE || TestedCode.of(name).isEmpty())
+                .filter(target -> target == Target.CODE
+                        || TestedCode.of(name, Inputs.home()).isEmpty())
                 .toList();
     }
 
     private Mutation mutate(String name, Target target, Catalog catalog, Explanations explanations) {
         Consumer<String> progress = line -> console.progress(name + ": " + line);
-        return TestedCode.of(name)
+        return TestedCode.of(name, Inputs.home())
                 .map(code -> code.mutate(
                         name,
                         Inputs.home(),

@@ -1,38 +1,46 @@
 package dev.quorate.mutants;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.ModelFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Code that has no spec, so that its tests must notice its mutants. Maven runs PIT, because it knows these tests. */
-public enum TestedCode {
-    /** The write-ahead log of the server. The tests that lose power are in the module that has the faulty disk. */
-    STORAGE("impl/server/src/main/java/dev/quorate/server/storage", "conformance/server"),
+/**
+ * Code that has no spec, so that its tests must notice its mutants. Maven runs PIT, because it knows these tests.
+ *
+ * @param sources the folder of a package, from the root of the repository; its last name is that of the code
+ * @param module the module with the tests, and with a profile {@code mutants-NAME}
+ */
+record TestedCode(Path sources, Path module) {
+    /** In this file, a module names such folders. */
+    private static final String FILE = "tested-code";
 
-    /** The checker of histories. */
-    HISTORIES("conformance/core/histories/src/main/java/dev/quorate/histories", "conformance/core/histories");
-
-    private final String sources;
-    private final String module;
-
-    TestedCode(String sources, String module) {
-        this.sources = sources;
-        this.module = module;
+    /** What the modules of a clone have registered. */
+    static List<TestedCode> all(Path home) {
+        return Stream.of(home.resolve("conformance/core"), home.resolve("conformance"))
+                .filter(Files::isDirectory)
+                .flatMap(folder -> Catalog.list(folder).stream())
+                .filter(module -> Files.exists(module.resolve(FILE)))
+                .flatMap(module -> ModelFile.readText(module.resolve(FILE))
+                        .lines()
+                        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                        .map(line -> new TestedCode(Path.of(line), home.relativize(module))))
+                .toList();
     }
 
-    /** The code that a name such as {@code storage} or {@code storage/Recovery} is about. */
-    public static Optional<TestedCode> of(String name) {
-        return Arrays.stream(values())
+    /** The code that a name such as {@code histories} or {@code histories/Window} is about. */
+    static Optional<TestedCode> of(String name, Path home) {
+        return all(home).stream()
                 .filter(code -> name.equals(code.toString()) || name.startsWith(code + "/"))
                 .findFirst();
     }
@@ -43,7 +51,7 @@ public enum TestedCode {
      * @param home the clone of the repository
      * @throws BadInputException if they do not
      */
-    public void check(String name, Path home) {
+    void check(String name, Path home) {
         if (!Files.isDirectory(home.resolve(sources))) {
             throw new BadInputException(
                     "mutants of " + this + " need its tests; run this in a clone of the repository");
@@ -61,7 +69,7 @@ public enum TestedCode {
      *
      * @param log the file for what Maven prints
      */
-    public Mutation mutate(String name, Path home, Path log, Explanations explanations, Consumer<String> progress) {
+    Mutation mutate(String name, Path home, Path log, Explanations explanations, Consumer<String> progress) {
         Path report = home.resolve(module).resolve("target/pit-reports/mutations.xml");
         List<String> command = List.of(
                 "mvn",
@@ -70,7 +78,7 @@ public enum TestedCode {
                 "-Pmutants-" + this,
                 "-Dmutants.classes=" + type(name).orElse("*"),
                 "-pl",
-                module,
+                module.toString(),
                 "-am",
                 "process-test-classes");
         try {
@@ -133,6 +141,6 @@ public enum TestedCode {
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return sources.getFileName().toString();
     }
 }

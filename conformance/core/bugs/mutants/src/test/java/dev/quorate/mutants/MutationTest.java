@@ -97,10 +97,12 @@ class MutationTest {
                         List.of(),
                         List.of(new Survivor("Bits.has: replaced true #3", "Bits.java:30", "")),
                         List.of("Bits$Inner.gone: a change")),
-                TestedCode.HISTORIES.judge(
-                        "histories/Bits",
-                        PitReport.read(report),
-                        new Explanations(Map.of("histories", Map.of("code", explained)))));
+                TestedCode.of("histories/Bits", Repository.ROOT)
+                        .orElseThrow()
+                        .judge(
+                                "histories/Bits",
+                                PitReport.read(report),
+                                new Explanations(Map.of("histories", Map.of("code", explained)))));
     }
 
     @Test

@@ -28,9 +28,8 @@ public record KnownBug(String name, Bug about, Planted family, Method code) {
     private static final List<String> PROTOCOLS =
             List.of("paxos.", "raft.", "replication.", "zab.", "bugs.protocols.", "suite.");
 
-    /** The same for the state machines. */
-    private static final List<String> MACHINES =
-            List.of("etcd.", "forwarding.", "kv.", "zab.", "zookeeper.", "bugs.protocols.", "suite.");
+    /** The same for the state machines of the core. Any other is copied with the package of {@link Planted#in}. */
+    private static final List<String> MACHINES = List.of("forwarding.", "kv.", "zab.", "bugs.protocols.", "suite.");
 
     static KnownBug of(Method code) {
         Planted family = code.getDeclaringClass().getAnnotation(Planted.class);
@@ -71,7 +70,7 @@ public record KnownBug(String name, Bug about, Planted family, Method code) {
     private Class<?> load(Class<?> user, List<String> packages) throws ClassNotFoundException {
         List<String> copied = Stream.concat(
                         packages.stream().map(OURS::concat),
-                        Stream.of(user, code.getDeclaringClass()).map(type -> type.getPackageName() + "."))
+                        Stream.of(user, code.getDeclaringClass(), family.in()).map(type -> type.getPackageName() + "."))
                 .toList();
         return plant().loader(type -> copied.stream().anyMatch(type::startsWith))
                 .loadClass(user.getName());

@@ -59,8 +59,7 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
             names = "--model",
             paramLabel = "MODEL",
             description = "Type of the object: register, cas-register, key-value or consensus."
-                    + " Default: the first of these that has all operations of the history."
-                    + " etcd or zookeeper: what clients of this service saw, with the events of their watches.")
+                    + " Default: the first of these that has all operations of the history.")
     private String model;
 
     @Option(

@@ -26,9 +26,11 @@ record Place(Path file, int line) {
 
     /** The place of a failed check: in the Java code if that has failed and this is a clone of the repository. */
     static Optional<Place> of(Result result, Path home) {
-        Optional<Place> code = Stream.of("impl/consensus", "impl/machines")
-                .map(module -> home.resolve(
-                        module + "/src/main/java/" + result.fact("code").replace('.', '/') + ".java"))
+        Optional<Place> code = Stream.of(home.resolve("impl"))
+                .filter(Files::isDirectory)
+                .flatMap(impl -> Catalog.list(impl).stream())
+                .map(module ->
+                        module.resolve("src/main/java/" + result.fact("code").replace('.', '/') + ".java"))
                 .filter(Files::isRegularFile)
                 .findFirst()
                 .map(source -> new Place(source, handler(source, result.fact("event"))));
