@@ -66,7 +66,7 @@
       -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
       -XX:NewRatio=1 -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=256m
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages
-      -Dkeystore.pkcs12.keyPbeIterationCount=1
+      -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dquorate.shortRuns=true
     </surefire.jvm>
     <!-- The source files that the published Javadoc of a library describes: those that its users call. -->
     <javadoc.files>**</javadoc.files>

@@ -34,4 +34,7 @@ public final class Savings {
     public static String unrecorded(String message) {
         return message;
     }
+
+    /** The same for the numbers of states. */
+    public static void unrecordedProgress() {}
 }

@@ -52,7 +52,9 @@ public final class TlcRun {
     private final TlcOptions options;
     private Consumer<String> progress = line -> {};
     private Consumer<String> printed = line -> {};
-    private boolean isShort;
+
+    /** Our first two tiers of tests set this property. Most of their models have a few states, and do not say so. */
+    private boolean isShort = Boolean.getBoolean("quorate.shortRuns");
 
     /** TLC's options for random choices. */
     private List<String> random = List.of("-seed", "0");

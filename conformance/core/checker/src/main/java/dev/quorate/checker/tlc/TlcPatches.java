@@ -136,6 +136,7 @@ public final class TlcPatches {
             call(VALUE + "MethodValue.<init>(", "java/lang/invoke/MethodHandle.asSpreader", SAVINGS + "spreader", "md"),
             call(VALUE + "MethodValue.apply([", "java/lang/Throwable.getMessage", SAVINGS + "message"),
             body("util/TLAFlightRecorder.message(", SAVINGS + "unrecorded", "message"),
+            body("util/TLAFlightRecorder.progress(", SAVINGS + "unrecordedProgress"),
             // No bug: the check of a log does not list the values of a quantifier.
             call(TOOL + "getActionsAppl(", TOOL + "contexts", "tlc2/tool/impl/ActionSplitting.contexts"),
             // No bugs: this class would not notice the engine's hidden values.
