@@ -35,7 +35,8 @@ public record QuorateProgram(
     public static final String MAIN = ServerCommands.class.getName();
 
     /** The garbage collector for servers, as in {@code impl/server/server.jvm}. */
-    public static final List<String> COLLECTOR = List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50");
+    public static final List<String> COLLECTOR =
+            List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50", "-XX:G1HeapRegionSize=4m");
 
     private static final String DEFAULT_NAME = "quorate";
 
