@@ -26,7 +26,7 @@ final class Persistence<S, E, M> {
     private final Pace pace;
     private final BackgroundTask<Boolean> writing;
     private final Encoder encoder = new Encoder();
-    private boolean hasAbandonedRecords;
+    private boolean wantsCheckpoint;
 
     /** @param pace how fast checkpoints are written */
     Persistence(
@@ -54,7 +54,7 @@ final class Persistence<S, E, M> {
             S restarted = adapter.protocol()
                     .step(state.get(), adapter.log().restart(node))
                     .state();
-            hasAbandonedRecords = adapter.codec().abandonsRecords(state.get(), restarted);
+            wantsCheckpoint = adapter.codec().abandonsRecords(state.get(), restarted);
             return restarted;
         } catch (MalformedException | IllegalArgumentException e) {
             throw new DiskException("cannot restore " + node + ": its records are intact, but they are not from "
@@ -73,15 +73,19 @@ final class Persistence<S, E, M> {
     /** Records what a step has changed. After the next {@link #sync}, either all of it is on disk or nothing. */
     void stepped(S before, E event, S after) {
         adapter.codec().changes(before, event, after, encoder.clear());
-        hasAbandonedRecords |= adapter.codec().abandonsRecords(before, after);
+        wantsCheckpoint |= adapter.codec().abandonsRecords(before, after);
         if (encoder.view().hasRemaining()) {
             storage.append(encoder.view());
         }
     }
 
+    void requestCheckpoint() {
+        wantsCheckpoint = true;
+    }
+
     /** Whether a checkpoint would free space, even without a new snapshot. */
-    boolean hasAbandonedRecords() {
-        return hasAbandonedRecords && storage.position() > 0;
+    boolean wantsCheckpoint() {
+        return wantsCheckpoint && storage.position() > 0;
     }
 
     void sync() {
@@ -103,7 +107,7 @@ final class Persistence<S, E, M> {
         }
         try {
             long position = storage.roll();
-            hasAbandonedRecords = false;
+            wantsCheckpoint = false;
             writing.start(() -> {
                 storage.saveCheckpoint(position, records(state));
                 return true;

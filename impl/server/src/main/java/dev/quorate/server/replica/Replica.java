@@ -561,8 +561,11 @@ public final class Replica<S, E, M> implements Turns {
         if (loaded) {
             cleanup.turn(this::neededSnapshots);
         }
+        if (cleanup.havePiledUp()) {
+            disk.requestCheckpoint();
+        }
         long snapshot = driver.status().snapshotIndex();
-        if ((snapshot > checkpointed || (!silent && disk.hasAbandonedRecords())) && disk.checkpoint(state)) {
+        if ((snapshot > checkpointed || (!silent && disk.wantsCheckpoint())) && disk.checkpoint(state)) {
             checkpointed = snapshot;
         }
     }

@@ -21,10 +21,26 @@ final class SnapshotCleanup {
     private final BackgroundTask<Boolean> deleting;
     private boolean due;
 
+    /** How many snapshots the last cleanup has left, or {@link #havePiledUp} has reported. */
+    private int known = 1;
+
     SnapshotCleanup(NodeId node, SnapshotStore snapshots, BackgroundTask<Boolean> deleting) {
         this.node = node;
         this.snapshots = snapshots;
         this.deleting = deleting;
+    }
+
+    /**
+     * Whether two more snapshots have come without a cleanup; true once for each two. Usually, a new snapshot replaces a part
+     * of the log, and a checkpoint follows. But one that was fetched may be out of date before it is used, again and again.
+     */
+    boolean havePiledUp() {
+        int count = snapshots.count();
+        if (count < known + 2) {
+            return false;
+        }
+        known = count;
+        return true;
     }
 
     /** A new checkpoint is on disk. */
@@ -46,6 +62,7 @@ final class SnapshotCleanup {
             // If a synchronization of Zab has broken off, the next one needs the same snapshot.
             snapshots.newest().ifPresent(kept::add);
             snapshots.keep(kept);
+            known = snapshots.count();
             deleting.start(() -> {
                 snapshots.deleteRemoved();
                 return true;

@@ -190,6 +190,10 @@ public final class SnapshotStore {
         return loading.stream().anyMatch(FileStream::isAtEnd);
     }
 
+    int count() {
+        return present.size();
+    }
+
     /** The snapshot that covers the most. */
     Optional<Command> newest() {
         return present.stream()

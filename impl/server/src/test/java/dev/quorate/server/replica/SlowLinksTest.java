@@ -8,8 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request.DeleteRange;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +66,22 @@ class SlowLinksTest {
             for (int i = 0; i < 100; i++) {
                 write(cluster);
                 assertTrue(logLength(cluster) <= 60, "entries: " + logLength(cluster));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aServerThatNeedsOneSnapshotAfterTheOtherDeletesTheOldOnes(TestAdapters engines) {
+        try (Replicas cluster = new Replicas(engines, SHORT_LOG.withQuota(1_600_000), 1)) {
+            MemoryDisk disk = cluster.disks.get(cluster.id(returnUnderLoad(cluster)));
+            Set<String> seen = new HashSet<>();
+            for (int i = 0; seen.size() < 8; i++) {
+                write(cluster);
+                List<String> files = disk.list(Path.of("data/snapshots"));
+                seen.addAll(files);
+                assertTrue(files.size() <= 4, files::toString);
+                assertTrue(i < 5000, "it fetches again and again");
             }
         }
     }
