@@ -234,9 +234,9 @@ record SickServers(
         // What they have kept while there was more space must be copied before it can go.
         long least =
                 3 * servers.stream().mapToLong(SimulatedServer::usedBytes).max().orElseThrow();
-        long writes = 2 * Math.max(least, advisedDiskBytes()) / valueBytes();
+        long writes = 2 * Math.max(least, smallDiskBytes()) / valueBytes();
         for (int i = 0; i < writes; i++) {
-            long size = Math.max(least, advisedDiskBytes());
+            long size = Math.max(least, smallDiskBytes());
             servers.forEach(server -> server.limitDisk(size - server.usedBytes()));
             writers.get(healthy.get(i % healthy.size())).loadLong("load", valueBytes());
             if (cluster.environment.await(
@@ -256,8 +256,8 @@ record SickServers(
         return ENTRY_BYTES * (int) cluster.environment.settings.get(ServerSettings.COMPACT_EVERY);
     }
 
-    /** The size that {@code OPERATIONS.md} asks for, with the shorter logs of this run. */
-    private long advisedDiskBytes() {
+    /** The size that {@code OPERATIONS.md} asks for, but with the state for the quota, and with shorter logs. */
+    private long smallDiskBytes() {
         long state = cluster.servers.stream()
                 .flatMap(server -> server.life().stream())
                 .mapToLong(life -> life.parts.machine().summary().bytes())
