@@ -151,7 +151,7 @@ public final class Compaction {
         return !writing.isIdle();
     }
 
-    /** The last snapshot, which may not be complete yet. */
+    /** The last snapshot, until it is {@link #done}. It may not be complete yet. */
     Optional<SnapshotReference> last() {
         return last;
     }
@@ -165,5 +165,6 @@ public final class Compaction {
     void done() {
         replaced = machine.weight() - machine.sinceMark();
         written = Optional.empty();
+        last = Optional.empty();
     }
 }

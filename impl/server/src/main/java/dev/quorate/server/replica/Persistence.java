@@ -79,6 +79,10 @@ final class Persistence<S, E, M> {
         }
     }
 
+    boolean isWritingCheckpoint() {
+        return !writing.isIdle();
+    }
+
     void requestCheckpoint() {
         wantsCheckpoint = true;
     }
@@ -102,7 +106,7 @@ final class Persistence<S, E, M> {
      * or the disk is full.
      */
     boolean checkpoint(S state) {
-        if (!writing.isIdle()) {
+        if (isWritingCheckpoint()) {
             return false;
         }
         try {

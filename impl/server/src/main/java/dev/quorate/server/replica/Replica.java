@@ -314,6 +314,7 @@ public final class Replica<S, E, M> implements Turns {
             // Its refusals would keep a leader in office that can commit nothing.
             stuckAt = machine.applied();
             takeBack("no space for a snapshot");
+            cleanup.ranOutOfSpace();
         }
         try {
             resignIfStalled(now);
@@ -471,14 +472,11 @@ public final class Replica<S, E, M> implements Turns {
         helping = !others.isEmpty();
     }
 
-    /** Whether the state is complete. If another replica's snapshot has replaced the log, it must be loaded first. */
-    private boolean isLoaded() {
-        long index = driver.status().snapshotIndex();
+    private void load() {
         // A snapshot that is being written needs the old state. Together with the new one, that is too much memory.
-        if (!loader.hasReached(index) && !compaction.isWriting()) {
-            loader.load(index, adapter.log().snapshot(driver.state()));
+        if (mustLoad() && !compaction.isWriting()) {
+            loader.load(driver.status().snapshotIndex(), adapter.log().snapshot(driver.state()));
         }
-        return index <= machine.applied();
     }
 
     private Set<Command> neededSnapshots() {
@@ -544,8 +542,7 @@ public final class Replica<S, E, M> implements Turns {
 
     private void apply() {
         S state = driver.state();
-        boolean loaded = isLoaded();
-        if (loaded) {
+        if (loader.hasReached(driver.status().snapshotIndex())) {
             long start = machine.weight();
             while (isBehind() && machine.weight() - start < options.applied()) {
                 Optional<Command> command = adapter.log().command(state, machine.applied() + 1);
@@ -555,18 +552,29 @@ public final class Replica<S, E, M> implements Turns {
             again |= isBehind();
         }
         transfers.cancelIf(snapshot -> machine.hasPassed(snapshot) && !held.needs(snapshot, state));
+        cleanUp();
+        load();
+        checkpoint(state);
+    }
+
+    /** Also between two loads: each snapshot may be replaced before it is loaded. */
+    private void cleanUp() {
         if (disk.hasNewCheckpoint()) {
             cleanup.checkpointed();
         }
-        if (loaded) {
+        if (loader.loading().isIdle()) {
             cleanup.turn(this::neededSnapshots);
         }
-        if (cleanup.havePiledUp()) {
+    }
+
+    private void checkpoint(S state) {
+        if (!disk.isWritingCheckpoint() && cleanup.havePiledUp()) {
             disk.requestCheckpoint();
         }
         long snapshot = driver.status().snapshotIndex();
         if ((snapshot > checkpointed || (!silent && disk.wantsCheckpoint())) && disk.checkpoint(state)) {
             checkpointed = snapshot;
+            cleanup.checkpointing(adapter.log().snapshots(state));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -24,6 +25,10 @@ final class SnapshotCleanup {
     /** How many snapshots the last cleanup has left, or {@link #havePiledUp} has reported. */
     private int known = 1;
 
+    // The snapshots that the checkpoint on disk refers to, and the one that is being written.
+    private List<List<Command>> ofCheckpoint = List.of();
+    private List<List<Command>> ofNextCheckpoint = List.of();
+
     SnapshotCleanup(NodeId node, SnapshotStore snapshots, BackgroundTask<Boolean> deleting) {
         this.node = node;
         this.snapshots = snapshots;
@@ -43,8 +48,19 @@ final class SnapshotCleanup {
         return true;
     }
 
-    /** A new checkpoint is on disk. */
+    /** No more snapshots fit, so {@link #havePiledUp} must not wait for them. */
+    void ranOutOfSpace() {
+        known = 1;
+    }
+
+    /** A checkpoint is being written that refers to these snapshots. */
+    void checkpointing(List<List<Command>> references) {
+        ofNextCheckpoint = references;
+    }
+
+    /** That checkpoint is on disk. */
     void checkpointed() {
+        ofCheckpoint = ofNextCheckpoint;
         due = true;
     }
 
@@ -59,6 +75,8 @@ final class SnapshotCleanup {
         if (due && deleting.isIdle()) {
             due = false;
             Set<Command> kept = new HashSet<>(needed.get());
+            ofCheckpoint.forEach(kept::addAll);
+            ofNextCheckpoint.forEach(kept::addAll);
             // If a synchronization of Zab has broken off, the next one needs the same snapshot.
             snapshots.newest().ifPresent(kept::add);
             snapshots.keep(kept);

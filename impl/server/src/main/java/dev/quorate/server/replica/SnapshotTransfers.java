@@ -387,7 +387,7 @@ final class SnapshotTransfers implements Service {
                 one.written = saved.get().until();
                 one.lastNews = now;
                 progressed = true;
-                if (store.has(List.of(one.snapshot.command()))) {
+                if (one.written == one.size || store.has(List.of(one.snapshot.command()))) {
                     fetch = Optional.empty();
                 }
             }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.etcd.Request.Put;
 import dev.quorate.etcd.State;
@@ -72,12 +73,48 @@ class SnapshotStoreTest {
                 new SnapshotFile<>(new SnapshotFile.Header(2 * COMMANDS, machine.summary(state)), state);
         store.write(machine, contents);
         store.write(machine, newer);
-        SnapshotCleanup cleanup =
-                new SnapshotCleanup(new NodeId("1"), store, new BackgroundTask<>(Runnable::run, () -> {}));
+        SnapshotCleanup cleanup = cleanupOf(store);
         cleanup.checkpointed();
         cleanup.turn(Set::of);
         assertFalse(open(data).has(List.of(snapshot.command())));
         assertTrue(open(data).has(List.of(newer.header().reference().command())));
+    }
+
+    @Test
+    void aCleanupKeepsWhatTheCheckpointRefersToUntilTheNextOne() {
+        SnapshotStore store = withThreeSnapshots();
+        SnapshotCleanup cleanup = cleanupOf(store);
+        List<Command> oldest = List.of(snapshot.command());
+        cleanup.checkpointing(List.of(oldest));
+        cleanup.checkpointed();
+        cleanup.checkpointing(List.of());
+        cleanup.turn(Set::of);
+        assertTrue(store.has(oldest));
+        cleanup.checkpointed();
+        cleanup.turn(Set::of);
+        assertFalse(store.has(oldest));
+    }
+
+    @Test
+    void aPileIsReportedOnceAndAgainWhenNoSnapshotFits() {
+        SnapshotCleanup cleanup = cleanupOf(withThreeSnapshots());
+        assertTrue(cleanup.havePiledUp());
+        assertFalse(cleanup.havePiledUp());
+        cleanup.ranOutOfSpace();
+        assertTrue(cleanup.havePiledUp());
+    }
+
+    private SnapshotStore withThreeSnapshots() {
+        SnapshotStore store = open(data);
+        for (long i = 1; i <= 3; i++) {
+            store.write(
+                    machine, new SnapshotFile<>(new SnapshotFile.Header(i * COMMANDS, machine.summary(state)), state));
+        }
+        return store;
+    }
+
+    private static SnapshotCleanup cleanupOf(SnapshotStore store) {
+        return new SnapshotCleanup(new NodeId("1"), store, new BackgroundTask<>(Runnable::run, () -> {}));
     }
 
     @Test
