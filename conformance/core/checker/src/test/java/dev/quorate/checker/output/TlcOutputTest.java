@@ -35,7 +35,7 @@ class TlcOutputTest {
             ERROR     | 75  | 1000 | Attempted to apply the record r to nonexistent record field No space left.
             ERROR     | 75  | 2169 | The first argument of < should be an integer, but instead it is: "No space left"
             ERROR     | 75  | 1000 | Attempted to compare 1 with "The first argument of Assert evaluated to FALSE"
-            VIOLATED  | 76  | 2111 | The first argument of Assert evaluated to FALSE; it was: "only with --workers 1"
+            VIOLATED  | 76  | 2111 | The first argument of Assert evaluated to FALSE; it was: "The bundled TLC cannot evaluate x"
             """)
     void theFirstErrorDecides(Verdict verdict, int status, int code, String text) {
         assertEquals(verdict, read(STARTED + message(code + ":1", text), status).verdict());
