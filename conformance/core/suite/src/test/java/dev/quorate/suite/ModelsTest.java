@@ -92,12 +92,15 @@ public class ModelsTest {
 
     /**
      * Checks the smallest model of each spec with the engine and with TLC. If the spec has Java code, compares the
-     * results of {@code conform}, too.
+     * results of {@code conform}, too. TLC is slow, so CI takes only the three textbook protocols and one state machine.
      */
     @Tag("long")
+    @Tag("sized")
     @TestFactory
     protected Stream<DynamicTest> theEngineFindsWhatTlcFinds() {
+        Set<String> inCi = Set.of("multi-paxos", "raft", "zab", "sessions");
         List<Model> smallest = specs().stream()
+                .filter(spec -> Boolean.getBoolean("quorate.full") || inCi.contains(spec))
                 .map(spec -> Repository.CATALOG.select(List.of(spec), Size.SMALL).stream()
                         .filter(model -> model.spec().equals(spec))
                         .filter(model -> model.expectation().violates().isEmpty())

@@ -17,9 +17,15 @@ class RestartTest {
 
     private static final Replica.Options USUAL = Replica.Options.DEFAULT;
 
+    @Test
+    void aRestartedLeaderNeedsNoSnapshot() {
+        assertFalse(needsSnapshot(USUAL.kept(), 8000));
+    }
+
+    @Tag("full")
     @ParameterizedTest
-    @ValueSource(ints = {1000, 8000, 100_000, 1_000_000})
-    void aRestartedLeaderNeedsNoSnapshot(int valueBytes) {
+    @ValueSource(ints = {1000, 100_000, 1_000_000})
+    void norWithOtherValues(int valueBytes) {
         assertFalse(needsSnapshot(USUAL.kept(), valueBytes));
     }
 
