@@ -2,7 +2,6 @@ package dev.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.lang.ref.Reference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,7 @@ class HeapTest {
 
         public static void main(String[] arguments) {
             for (int bytes : new int[] {1 << 19, 1 << 20, (4 << 20) / 3}) {
-                Reference.reachabilityFence(new byte[(140 << 20) / bytes][bytes]);
+                System.out.println(new byte[(140 << 20) / bytes][bytes].length + " values fit");
             }
         }
     }
