@@ -1,6 +1,7 @@
 package dev.quorate.harness;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -10,6 +11,10 @@ import com.tngtech.archunit.lang.ArchRule;
 /** The harness reaches TLC only through the checker. */
 @AnalyzeClasses(packages = "dev.quorate.harness", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+    @ArchTest
+    static final ArchRule NO_CYCLES =
+            slices().matching("dev.quorate.harness.(*)..").should().beFreeOfCycles();
+
     @ArchTest
     static final ArchRule NOTHING_USES_TLC =
             noClasses().should().dependOnClassesThat().resideInAnyPackage("tlc2..", "tla2sany..", "util..");

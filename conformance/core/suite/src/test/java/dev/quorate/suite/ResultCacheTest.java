@@ -129,15 +129,21 @@ class ResultCacheTest {
     @Test
     void aLogIsCheckedAgainIfItsSpecHasChanged() throws IOException {
         Files.writeString(cfg.resolveSibling("TraceCounters.cfg"), "CONSTANT Node <- LogCluster");
-        simulation().store(List.of());
-        assertTrue(simulation().results().isPresent());
+        simulation(Simulated.class).store(List.of());
+        assertTrue(simulation(Simulated.class).results().isPresent());
         Files.writeString(folder.resolve("Counters.tla"), "\n\\* More.", StandardOpenOption.APPEND);
-        assertTrue(simulation().results().isEmpty());
+        assertTrue(simulation(Simulated.class).results().isEmpty());
     }
 
-    private ResultCache.Stored simulation() {
+    @Test
+    void theCodeOfAUserIsAlwaysChecked() {
+        simulation(Test.class).store(List.of());
+        assertTrue(simulation(Test.class).results().isEmpty());
+    }
+
+    private ResultCache.Stored simulation(Class<?> code) {
         Checks plain = new Checks(List.of(folder, cfg.getParent()), TlcOptions.DEFAULT, folder);
-        return new ResultCache(folder.resolve("checked"), true, plain).simulation("abd", 100, Simulated.class);
+        return new ResultCache(folder.resolve("checked"), true, plain).simulation("abd", 100, code);
     }
 
     private ResultCache.Stored replays(Binding<?, ?, ?> binding, Path trace) {

@@ -96,6 +96,9 @@ final class MutantsCommand implements Callable<Integer> {
                 mutations.add(mutation);
             }
         }
+        if (mutations.stream().allMatch(mutation -> mutation.mutants() == 0)) {
+            throw new BadInputException("this selection has no mutants");
+        }
         Status status = mutations.stream().allMatch(Mutation::isExplained) ? Status.OK : Status.FAILED;
         double seconds = (System.nanoTime() - start) / 1e9;
         json.write("mutants", status, new Report(seconds, mutations));

@@ -264,6 +264,11 @@ final class ContentHash {
      * by which a copy of TLC loads classes.
      */
     private String classes(Class<?> root) {
+        if (!root.getName().startsWith("dev.quorate.")
+                || !System.getenv().getOrDefault("QUORATE_CLASSPATH", "").isEmpty()) {
+            // A user's code can depend on anything, so no key may equal another.
+            return UUID.randomUUID().toString();
+        }
         Map<String, String> found = new TreeMap<>();
         Deque<String> todo = new ArrayDeque<>(List.of(root.getName().replace('.', '/')));
         while (!todo.isEmpty()) {

@@ -94,9 +94,8 @@ final class ConformCommand implements Callable<Integer> {
         Catalog catalog = inputs.catalog();
         List<Model> selected = inputs.modelsWithBindings(catalog);
         List<Model> models = selected.stream().filter(CodeChecks::canConform).toList();
-        if (models.isEmpty()) {
-            throw new BadInputException(reason(selected.get(0)));
-        }
+        inputs.selectors().forEach(name -> requireCode(catalog.select(List.of(name), inputs.size())));
+        requireCode(selected);
         Console console = new Console();
         console.text("""
                 Comparing the Java code with each edge of the spec's state graph. Many edges share a local transition:
@@ -112,6 +111,12 @@ final class ConformCommand implements Callable<Integer> {
                 results.sum("divergences"),
                 results.seconds());
         return results.status().exitStatus();
+    }
+
+    private static void requireCode(List<Model> named) {
+        if (named.stream().noneMatch(CodeChecks::canConform)) {
+            throw new BadInputException(reason(named.get(0)));
+        }
     }
 
     /** Why code cannot be checked against a model. */

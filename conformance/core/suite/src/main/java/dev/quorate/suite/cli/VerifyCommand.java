@@ -115,6 +115,9 @@ final class VerifyCommand implements Callable<Integer> {
         inputs.json().write("verify", results);
         summarize(results, confirmed);
         parts.forEach(part -> console.text(part.summary(results)));
+        if (parts.isEmpty() && models.stream().anyMatch(model -> model.name().equals("proof"))) {
+            console.line("proofs           not run, because the module of `quorate prove` is not on the class path");
+        }
         report.write(results, claims(), Inputs.home(), inputs, console);
         console.line("verify: %s, %.1f s", results.status().word(), results.seconds());
         return results.status().exitStatus();

@@ -133,6 +133,7 @@ class CommandLineTest {
                 "unknown field \"x\"");
         assertEnds(2, replay(trace.replace("\"spec\": \"raft\"", "\"spec\": \"graft\"")), "no Java code is bound");
         assertEnds(2, run("conform", folder.resolve("none.itf.json").toString()), "there is no such trace");
+        assertEnds(2, run("conform", "raft/tiny-elections", "voting"), "no Java code for the spec \"voting\"");
     }
 
     @Test
