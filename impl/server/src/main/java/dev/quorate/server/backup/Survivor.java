@@ -8,12 +8,14 @@ import dev.quorate.server.replica.SnapshotReference;
 import dev.quorate.server.replica.SnapshotStore;
 import dev.quorate.server.service.Backup;
 import dev.quorate.server.service.ClientMachine;
+import dev.quorate.server.storage.Disk;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.FolderIdentity;
 import dev.quorate.server.storage.StoppedFolder;
 import dev.quorate.server.wire.Decoder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,6 +31,10 @@ import java.util.function.Consumer;
  * effect.
  *
  * <p>A damaged log is read up to the damage. A server must refuse it, but it may be all that is left of a cluster.
+ *
+ * <p>Every snapshot in the folder is committed, so the log counts only if it leads to the newest one. Suppose that a deposed
+ * leader had 150 entries that were overwritten later, and the damage lies between the two. Its log is then longer than
+ * the snapshot, and still wrong.
  */
 public final class Survivor {
 
@@ -36,6 +42,10 @@ public final class Survivor {
     private final StoppedFolder folder;
     private final FolderIdentity identity;
     private final Consumer<String> report;
+    private boolean isDamaged;
+
+    /** The state of a source, and whether a damaged part of it was left out. */
+    public record Salvage(Backup<?> backup, boolean isDamaged) {}
 
     private Survivor(Path path, StoppedFolder folder, Consumer<String> report) throws IOException {
         this.path = path;
@@ -48,11 +58,13 @@ public final class Survivor {
      * Reads a data folder.
      *
      * @param report receives lines that say what was found, and what may have been lost
-     * @throws DiskException if the folder is in use or without data, or its snapshot is damaged
+     * @throws DiskException if the folder is in use, or has no intact data
      */
-    public static Backup<?> read(Path path, Consumer<String> report) throws IOException {
-        try (StoppedFolder folder = StoppedFolder.open(path)) {
-            return new Survivor(path, folder, report).read();
+    public static Salvage read(Disk disk, Path path, Consumer<String> report) throws IOException {
+        try (StoppedFolder folder = StoppedFolder.open(disk, path)) {
+            Survivor survivor = new Survivor(path, folder, report);
+            Backup<?> backup = survivor.read();
+            return new Salvage(backup, survivor.isDamaged);
         } catch (Decoder.MalformedException | IllegalArgumentException e) {
             throw new DiskException("the records in " + path + " are intact, but make no sense: " + e.getMessage(), e);
         }
@@ -69,46 +81,100 @@ public final class Survivor {
             throws IOException {
         NodeId id = new NodeId(identity.node());
         AtomicReference<N> replayed = new AtomicReference<>(adapter.protocol().initial(id));
-        boolean isWhole = folder.replay(
+        isDamaged = !folder.replay(
                 record -> replayed.set(adapter.codec().replayAll(replayed.get(), new Decoder(record))), report);
         N node = adapter.protocol()
                 .step(replayed.get(), adapter.log().restart(id))
                 .state();
         Status log = adapter.log().status(id, node);
-        Optional<S> latest = isWhole
-                ? Optional.empty()
-                : SnapshotStore.latest(folder.disk(), path).map(one -> snapshot(machine, List.of(one.command())));
-        if (log.lastIndex() == 0 && latest.isEmpty()) {
-            throw new DiskException(
-                    "data folder " + path + " has no data: its log is empty; use that of another server");
-        }
-        S state = snapshot(machine, adapter.log().snapshot(node));
-        long last = log.snapshotIndex();
-        while (last < log.lastIndex() && !adapter.features().isHole(node, last + 1)) {
-            Optional<Command> command = adapter.log().command(node, ++last);
-            state = command.isPresent() ? machine.apply(state, command.get()).state() : state;
-        }
-        report(log, last);
-        if (latest.isPresent() && machine.revision(latest.get()) > machine.revision(state)) {
-            state = latest.get();
-            say("LOST: all entries after the latest snapshot, which is used in place of the log");
-        } else if (!isWhole) {
-            say("LOST: all entries after entry %d. They may have been acknowledged", last);
-        }
-        return new Backup<>(identity.cluster(), machine, state);
-    }
-
-    private <S> S snapshot(ClientMachine<?, ?, S> machine, List<Command> reference) {
-        return reference.isEmpty()
-                ? machine.initial()
-                : SnapshotStore.read(folder.disk(), path, machine, SnapshotReference.parse(reference))
-                        .state();
-    }
-
-    private void report(Status log, long last) {
         say(
                 "%s: server %s of cluster %s (%s), term %d, last entry %d",
                 path, identity.node(), identity.cluster(), identity.protocol(), log.term(), log.lastIndex());
+        if (log.recovering()) {
+            say("warning: this server had replaced a lost disk, and had not caught up yet");
+        }
+        List<SnapshotReference> missed = new ArrayList<>(SnapshotStore.newestFirst(folder.disk(), path));
+        Optional<Reached<S>> reached =
+                log.lastIndex() == 0 ? Optional.empty() : apply(adapter, node, log, machine, missed);
+        for (SnapshotReference snapshot : missed) {
+            Optional<S> state = snapshot(machine, snapshot);
+            if (state.isPresent()) {
+                say(
+                        "kept: the snapshot of %d commands. The log does not lead to it, and is not used",
+                        snapshot.applied());
+                say("%s: all writes after that snapshot", isDamaged ? "LOST" : "may be lost");
+                return new Backup<>(identity.cluster(), machine, state.get());
+            }
+        }
+        if (reached.isEmpty()) {
+            String why = isDamaged ? "all are damaged" : "its log is empty";
+            throw new DiskException("data folder " + path + " has no data: " + why + "; use that of another server");
+        }
+        report(log, reached.get().index());
+        if (isDamaged) {
+            say(
+                    "LOST: all entries after entry %d. They may have been acknowledged",
+                    reached.get().index());
+        }
+        return new Backup<>(identity.cluster(), machine, reached.get().state());
+    }
+
+    /** The state after a log entry. */
+    private record Reached<S>(long index, S state) {}
+
+    /**
+     * Applies the log up to its end or its first hole. Empty if the snapshot with which it begins is damaged.
+     *
+     * @param missed loses each snapshot that the log passes, with all older ones
+     */
+    private <N, S> Optional<Reached<S>> apply(
+            ProtocolAdapter<N, ?, ?> adapter,
+            N node,
+            Status log,
+            ClientMachine<?, ?, S> machine,
+            List<SnapshotReference> missed) {
+        List<Command> reference = adapter.log().snapshot(node);
+        S state = machine.initial();
+        long commands = 0;
+        if (!reference.isEmpty()) {
+            SnapshotReference first = SnapshotReference.parse(reference);
+            Optional<S> loaded = snapshot(machine, first);
+            if (loaded.isEmpty()) {
+                missed.remove(first);
+                return Optional.empty();
+            }
+            state = loaded.get();
+            commands = first.applied();
+        }
+        for (long index = log.snapshotIndex(); ; index++) {
+            int passed = missed.indexOf(
+                    new SnapshotReference(commands, machine.summary(state).digest()));
+            if (passed >= 0) {
+                missed.subList(passed, missed.size()).clear();
+            }
+            if (index == log.lastIndex() || adapter.features().isHole(node, index + 1)) {
+                return Optional.of(new Reached<>(index, state));
+            }
+            Optional<Command> command = adapter.log().command(node, index + 1);
+            if (command.isPresent()) {
+                state = machine.apply(state, command.get()).state();
+                commands++;
+            }
+        }
+    }
+
+    private <S> Optional<S> snapshot(ClientMachine<?, ?, S> machine, SnapshotReference reference) {
+        try {
+            return Optional.of(
+                    SnapshotStore.read(folder.disk(), path, machine, reference).state());
+        } catch (DiskException damage) {
+            isDamaged = true;
+            say("DAMAGED: %s", damage.finding());
+            return Optional.empty();
+        }
+    }
+
+    private void report(Status log, long last) {
         if (last > log.snapshotIndex()) {
             say(
                     "kept: entries %d to %d, which are not known to be committed. They may include writes that no client saw succeed",
@@ -116,9 +182,6 @@ public final class Survivor {
         }
         if (last < log.lastIndex()) {
             say("dropped: entries %d to %d, because this server lacks the first of them", last + 1, log.lastIndex());
-        }
-        if (log.recovering()) {
-            say("warning: this server had replaced a lost disk, and had not caught up yet");
         }
         say("may be lost: writes that the other servers acknowledged without this one");
     }

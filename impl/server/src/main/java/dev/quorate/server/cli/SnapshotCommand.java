@@ -9,9 +9,11 @@ import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.backup.BackupFile;
 import dev.quorate.server.backup.NewCluster;
 import dev.quorate.server.backup.Survivor;
+import dev.quorate.server.backup.Survivor.Salvage;
 import dev.quorate.server.service.Backup;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFullException;
+import dev.quorate.server.storage.FileDisk;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -82,7 +84,9 @@ final class SnapshotCommand {
         }
         return attempt(() -> {
             checkOutside(from, file);
-            write(file, read(from)::write);
+            Salvage found = read(from);
+            write(file, found.backup()::write);
+            checkWhole(from, found);
         });
     }
 
@@ -104,7 +108,11 @@ final class SnapshotCommand {
 
     @Command(mixinStandardHelpOptions = true, description = "Check that a backup or a data folder can be restored.")
     int verify(@Parameters(paramLabel = "SOURCE") Path source) {
-        return attempt(() -> ServerCommands.say("%s: %s", source, read(source).description()));
+        return attempt(() -> {
+            Salvage found = read(source);
+            ServerCommands.say("%s: %s", source, found.backup().description());
+            checkWhole(source, found);
+        });
     }
 
     @Command(
@@ -151,7 +159,8 @@ final class SnapshotCommand {
         return attempt(() -> {
             checkOutside(source, data);
             checkEmpty(data);
-            Backup<?> old = read(source);
+            Salvage found = read(source);
+            Backup<?> old = found.backup();
             if (old.cluster().equals(name)) {
                 throw new UsageException(
                         "--name " + name
@@ -163,6 +172,7 @@ final class SnapshotCommand {
             ServerCommands.say("restored %s: %s", start.machine().name(), start.description());
             ServerCommands.say("move each folder in %s to its server, and start it with:", data);
             ServerCommands.say("  --name %s --protocol %s --cluster %s", name, protocol, cluster);
+            checkWhole(source, found);
         });
     }
 
@@ -182,13 +192,15 @@ final class SnapshotCommand {
         return revision + bump;
     }
 
-    private static Backup<?> read(Path source) {
+    private static Salvage read(Path source) {
         if (Files.exists(source) && !Files.isDirectory(source) && !Files.isRegularFile(source)) {
             // A backup is read twice, which a pipe does not allow.
             throw new UsageException("cannot read " + source + ": it is neither a file nor a folder");
         }
         try {
-            return Files.isDirectory(source) ? Survivor.read(source, System.out::println) : BackupFile.read(source);
+            return Files.isDirectory(source)
+                    ? Survivor.read(FileDisk.forReading(), source, System.out::println)
+                    : new Salvage(BackupFile.read(source), false);
         } catch (IOException e) {
             throw new UsageException("cannot read " + source + ": " + e, e);
         } catch (OutOfMemoryError e) {
@@ -196,6 +208,14 @@ final class SnapshotCommand {
                     "the state in " + source
                             + " does not fit into the heap; give this command as much as a server has, for example with JAVA_TOOL_OPTIONS=-Xmx4g",
                     e);
+        }
+    }
+
+    /** The work is done by now, because these data may be all that is left. But no script may go on as if all were well. */
+    private static void checkWhole(Path source, Salvage found) {
+        if (found.isDamaged()) {
+            throw new DiskException(
+                    source + " is damaged; use what was salvaged only if no other folder or backup has more");
         }
     }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
@@ -87,12 +88,19 @@ public final class SnapshotStore {
         return store.read(machine, snapshot);
     }
 
-    /** The latest snapshot in a data folder, whether or not its log refers to it. */
-    public static Optional<SnapshotReference> latest(Disk disk, Path data) throws IOException {
-        return new Folder(disk, data.resolve(FOLDER))
-                .names().stream()
-                        .flatMap(name -> named(name).stream())
-                        .max(Comparator.comparingLong(SnapshotReference::applied));
+    /** The snapshots in a data folder, whether or not its log refers to them. */
+    public static List<SnapshotReference> newestFirst(Disk disk, Path data) throws IOException {
+        try {
+            return new Folder(disk, data.resolve(FOLDER))
+                    .names().stream()
+                            .flatMap(name -> named(name).stream())
+                            .sorted(Comparator.comparingLong(SnapshotReference::applied)
+                                    .reversed())
+                            .toList();
+        } catch (NoSuchFileException e) {
+            // A copy may lack the empty folder.
+            return List.of();
+        }
     }
 
     private static String name(SnapshotReference snapshot) {

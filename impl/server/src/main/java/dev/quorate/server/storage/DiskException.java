@@ -44,7 +44,7 @@ public final class DiskException extends RuntimeException {
     }
 
     /** The message without that advice. */
-    String finding() {
+    public String finding() {
         return getMessage().replace(RESTORE, "");
     }
 

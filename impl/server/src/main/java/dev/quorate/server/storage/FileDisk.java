@@ -43,7 +43,7 @@ public final class FileDisk implements Disk {
     }
 
     /** The file system for readers. It opens and locks only existing files, and needs no permission to write them. */
-    static FileDisk forReading() {
+    public static FileDisk forReading() {
         return new FileDisk(false);
     }
 

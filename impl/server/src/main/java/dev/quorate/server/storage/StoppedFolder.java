@@ -24,8 +24,8 @@ public final class StoppedFolder implements Closeable {
      *
      * @throws DiskException if it is in use, or is no data folder
      */
-    public static StoppedFolder open(Path path) throws IOException {
-        Folder folder = new Folder(FileDisk.forReading(), path);
+    public static StoppedFolder open(Disk disk, Path path) throws IOException {
+        Folder folder = new Folder(disk, path);
         List<String> names = folder.names();
         if (!names.contains(FileNames.IDENTITY)) {
             throw new DiskException(path + " is not a data folder: it has no file '" + FileNames.IDENTITY + "'");

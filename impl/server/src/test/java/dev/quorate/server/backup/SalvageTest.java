@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.etcd.State;
 import dev.quorate.server.etcd.EtcdClient;
+import dev.quorate.server.storage.FileDisk;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -65,7 +66,8 @@ class SalvageTest {
 
     /** Checks that the folder yields the first keys without a gap, and returns how many. */
     private static int salvaged(Path data, List<String> report) throws IOException {
-        State state = (State) Survivor.read(data, report::add).state();
+        State state = (State)
+                Survivor.read(FileDisk.forReading(), data, report::add).backup().state();
         List<String> keys = List.copyOf(state.store().keys().keySet());
         assertEquals(IntStream.range(0, keys.size()).mapToObj(SalvageTest::key).toList(), keys);
         return keys.size();
@@ -77,8 +79,9 @@ class SalvageTest {
         Path data = fill(protocol, 20);
         Path log = file(data, "log");
         flip(log, Files.readString(log, ISO_8859_1).indexOf(key(12)));
+        assertTrue(Site.run(1, "snapshot", "verify", data).contains("12 keys"));
         try (Site young = new Site(folder, "young", protocol, 1)) {
-            String output = young.restore(0, data);
+            String output = young.restore(1, data);
             assertTrue(output.contains("DAMAGED: " + log + " is corrupt at byte"), output);
             assertTrue(output.matches("(?s).*LOST: all entries after entry \\d+.*"), output);
             Matcher lost =

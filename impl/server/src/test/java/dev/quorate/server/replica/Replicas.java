@@ -10,6 +10,7 @@ import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Request.Put;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
+import dev.quorate.server.backup.ClusterKind;
 import dev.quorate.server.etcd.EtcdMachine;
 import dev.quorate.server.replica.Input.Priority;
 import dev.quorate.server.service.Executed;
@@ -148,8 +149,9 @@ final class Replicas implements AutoCloseable {
         Running(NodeId id) {
             this.id = id;
             Options sizes = new Options(1 << 20, 1 << 16, 1 << 28, random::nextLong);
+            ClusterKind kind = new ClusterKind(engines.protocol(), tree ? new TreeMachine() : new EtcdMachine());
             storage = Storage.open(
-                    disks.get(id), Path.of("data"), new FolderIdentity("test", id.name(), engines.name()), sizes);
+                    disks.get(id), Path.of("data"), new FolderIdentity("test", id.name(), kind.name()), sizes);
             Mailbox<Input> mailbox = options.mailbox();
             Replica.Network network = (to, payload) -> send(id, to, payload);
             service = new ForwardingService<>(

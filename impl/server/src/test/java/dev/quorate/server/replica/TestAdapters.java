@@ -26,7 +26,10 @@ enum TestAdapters {
     }
 
     ProtocolAdapter<?, ?, ?> large(LongSupplier boots, UnaryOperator<List<Command>> condense) {
-        String name = name().toLowerCase(Locale.ROOT).replace('_', '-');
-        return SupportedProtocols.named(name, Set.copyOf(NODES), boots, condense);
+        return SupportedProtocols.named(protocol(), Set.copyOf(NODES), boots, condense);
+    }
+
+    String protocol() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.server.storage;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A storage on this machine's disk. Power failures are tested in conformance/server, with a simulated disk. */
 class StorageTest {
@@ -555,6 +558,62 @@ class StorageTest {
             String message = assertThrows(DiskException.class, call).getMessage();
             assertTrue(message.contains("was closed"), message);
         }
+    }
+
+    // ---------------------------------------------------------------------------------------------------------------
+    // The folder of a stopped server.
+
+    @Test
+    void aStoppedFolderIsLockedWhileItIsRead() throws IOException {
+        assertThrows(DiskException.class, () -> StoppedFolder.open(FileDisk.forReading(), temporary));
+        try (Storage storage = open()) {
+            sync(storage, "a");
+            assertThrows(DiskException.class, this::salvaged);
+        }
+        Disk disk = FileDisk.forReading();
+        try (StoppedFolder stopped = StoppedFolder.open(disk, folder())) {
+            assertEquals(IDENTITY, stopped.identity());
+            assertEquals(disk, stopped.disk());
+            assertThrows(DiskException.class, this::open);
+        }
+        open().close();
+        Files.delete(folder().resolve("lock"));
+        assertEquals("a; whole", salvaged(), "a copy without the file");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | log-0000000000000000001        | two   | one; DAMAGED; LOST: records 2 to 5 of the log
+            true  | log-0000000000000000003        | four  | both; three; DAMAGED; LOST: records 4 to 5 of the log
+            true  | log-0000000000000000003        | ''    | both; DAMAGED; LOST: records 3 to the end of the log
+            true  | log-0000000000000000003        | five  | both; three; four; dropped; whole
+            true  | checkpoint-0000000000000000002 | both  | DAMAGED; LOST: the rest of the checkpoint, and the whole log after it
+            """)
+    void aStoppedFolderIsReadUpToItsDamage(boolean hasCheckpoint, String name, String record, String expected)
+            throws IOException {
+        try (Storage storage = open()) {
+            sync(storage, "one", "two");
+            if (hasCheckpoint) {
+                storage.saveCheckpoint(storage.roll(), records("both"));
+            }
+            List.of("three", "four", "five").forEach(one -> sync(storage, one));
+        }
+        Path file = folder().resolve(name);
+        damage(file, Files.readString(file, ISO_8859_1).indexOf(record));
+        assertEquals(expected, salvaged());
+    }
+
+    /** The records, and then the report without its details. */
+    private String salvaged() throws IOException {
+        List<String> found = new ArrayList<>();
+        List<String> report = new ArrayList<>();
+        try (StoppedFolder stopped = StoppedFolder.open(FileDisk.forReading(), folder())) {
+            if (stopped.replay(record -> found.add(UTF_8.decode(record).toString()), report::add)) {
+                report.add("whole");
+            }
+        }
+        report.forEach(line -> found.add(line.replaceFirst("^(DAMAGED|dropped).*", "$1")));
+        return String.join("; ", found);
     }
 
     // ---------------------------------------------------------------------------------------------------------------

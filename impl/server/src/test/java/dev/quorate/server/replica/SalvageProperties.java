@@ -1,0 +1,114 @@
+package dev.quorate.server.replica;
+
+import static dev.quorate.server.replica.Replicas.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.core.NodeId;
+import dev.quorate.etcd.KeyValue;
+import dev.quorate.etcd.State;
+import dev.quorate.server.backup.Survivor;
+import dev.quorate.server.etcd.EtcdMachine;
+import dev.quorate.server.storage.DiskException;
+import dev.quorate.server.storage.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+
+/**
+ * Salvages the folder of a deposed leader, whose log has entries that were never committed. The folder is copied at many
+ * moments, and each copy is damaged at many places.
+ */
+class SalvageProperties {
+    private static final Path DATA = Path.of("data");
+    private static final int DAMAGES = 12;
+
+    @Property(tries = 12, shrinking = ShrinkingMode.OFF)
+    void noIntactSnapshotIsGivenUpForTheLog(@ForAll TestAdapters protocol, @ForAll long seed) throws IOException {
+        SplittableRandom random = new SplittableRandom(seed);
+        Replica.Options options = new Replica.Options(4096, 4 << 20, 20_000, 20, random.nextInt(1, 10), 256 << 10);
+        try (Replicas replicas = new Replicas(protocol, options, seed)) {
+            write(replicas, "early", random.nextInt(1, 25));
+            NodeId deposed = replicas.id(replicas.leader());
+            replicas.isolate(deposed);
+            for (int i = random.nextInt(60); i > 0; i--) {
+                replicas.at(deposed).submit(replicas.put("uncommitted" + i, "v"), () -> {});
+                replicas.passExactly(100);
+            }
+            write(replicas, "meanwhile", random.nextInt(1, 30));
+            replicas.heal();
+            replicas.pass(2 * SECOND);
+            for (int moment = 0; moment < 8; moment++) {
+                write(replicas, "late" + moment, 3);
+                assertContains(replicas.at(deposed).state(), replicas.disk(deposed), "no damage");
+                for (int i = 0; i < DAMAGES; i++) {
+                    MemoryDisk disk = replicas.disk(deposed);
+                    String damage = damage(disk, random);
+                    for (State committed : intactSnapshots(disk)) {
+                        assertContains(committed, disk, damage);
+                    }
+                }
+            }
+        }
+    }
+
+    private static void write(Replicas replicas, String prefix, int count) {
+        for (int i = 0; i < count; i++) {
+            replicas.apply(replicas.put(prefix + "/" + i, "v"));
+        }
+    }
+
+    /** Flips a bit in a log, a checkpoint or a snapshot, but not among the zeros at its end. */
+    private static String damage(MemoryDisk disk, SplittableRandom random) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Path folder : List.of(DATA, DATA.resolve("snapshots"))) {
+            disk.list(folder).stream()
+                    .filter(name -> name.contains("-"))
+                    .forEach(name -> files.add(folder.resolve(name)));
+        }
+        Path path = files.get(random.nextInt(files.size()));
+        try (DiskFile file = disk.open(path)) {
+            byte[] bytes = new byte[(int) file.size()];
+            file.read(ByteBuffer.wrap(bytes), 0);
+            int end = bytes.length;
+            while (bytes[end - 1] == 0) {
+                end--;
+            }
+            int at = random.nextInt(end);
+            bytes[at] ^= 1;
+            file.write(ByteBuffer.wrap(bytes), 0);
+            return path + " at " + at;
+        }
+    }
+
+    private static List<State> intactSnapshots(MemoryDisk disk) throws IOException {
+        List<State> states = new ArrayList<>();
+        for (SnapshotReference snapshot : SnapshotStore.newestFirst(disk, DATA)) {
+            try {
+                states.add(SnapshotStore.read(disk, DATA, new EtcdMachine(), snapshot)
+                        .state());
+            } catch (DiskException damaged) {
+                // Nothing is demanded of this one.
+            }
+        }
+        return states;
+    }
+
+    private static void assertContains(State committed, MemoryDisk disk, String damage) throws IOException {
+        List<String> report = new ArrayList<>();
+        State salvaged = (State) Survivor.read(disk, DATA, report::add).backup().state();
+        for (KeyValue kv : committed.store().keys().values()) {
+            assertEquals(
+                    kv.createRevision(),
+                    salvaged.store().get(kv.key()).createRevision(),
+                    () -> kv + "; " + damage + "; " + report);
+        }
+        assertTrue(salvaged.revision() >= committed.revision(), damage);
+    }
+}
