@@ -43,6 +43,7 @@
     <jacoco.version>0.8.15</jacoco.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jmh.version>1.37</jmh.version>
+    <jol.version>0.17</jol.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.4</junit.version>
     <lincheck.version>3.7</lincheck.version>
@@ -289,6 +290,12 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-pkitesting</artifactId>
         <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Measures the memory of objects. -->
+        <groupId>org.openjdk.jol</groupId>
+        <artifactId>jol-core</artifactId>
+        <version>${jol.version}</version>
       </dependency>
       <dependency>
         <!-- Finds races, by trying how threads may interleave. -->

@@ -14,6 +14,9 @@ public record State(Store store, Leases leases, Connections connections) {
 
     private static final long STATE = 4;
 
+    /** Memory of a lease without keys, with its silence. */
+    private static final long LEASE_BYTES = 224;
+
     /** The revision of the last change. */
     public long revision() {
         return store.revision();
@@ -29,7 +32,9 @@ public record State(Store store, Leases leases, Connections connections) {
                 .end();
         // Adds nothing to a state from before the first takeover.
         long kept = rest * leases.term() + leases.stamp() + leases.silent().digest();
-        return store.summary().plus(new StateSummary(0, rest + kept + leases.digest() + connections.digest()));
+        return store.summary()
+                .plus(new StateSummary(
+                        LEASE_BYTES * leases.byId().size(), rest + kept + leases.digest() + connections.digest()));
     }
 
     /** The state after a leader has taken over. */

@@ -39,6 +39,12 @@ public record Store(
     /** Memory of an event besides the key before it. */
     private static final int EVENT_OVERHEAD = 32;
 
+    /** Memory of the record that says that a key did not exist. */
+    private static final int ABSENT = 56;
+
+    /** Memory of a key's place among those of its lease. */
+    private static final int ATTACHED = 40;
+
     /**
      * Creates a store.
      *
@@ -149,6 +155,11 @@ public record Store(
         return revision();
     }
 
+    /** By how many bytes a put can let a store grow. The old value moves into the history. */
+    public static long growth(String key, String value) {
+        return (long) EVENT_OVERHEAD + ABSENT + ATTACHED + KEY_OVERHEAD + key.length() + value.length();
+    }
+
     /** The memory that events take besides the present keys. */
     private static long bytes(List<Event> events) {
         long bytes = 0;
@@ -159,7 +170,9 @@ public record Store(
     }
 
     private static long bytes(KeyValue kv) {
-        return kv.exists() ? kv.key().length() + kv.value().length() + KEY_OVERHEAD : 0;
+        return kv.exists()
+                ? kv.key().length() + kv.value().length() + KEY_OVERHEAD + (kv.lease() == 0 ? 0 : ATTACHED)
+                : ABSENT;
     }
 
     private static StateSummary summary(KeyValue kv) {

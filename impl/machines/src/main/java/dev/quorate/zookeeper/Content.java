@@ -18,6 +18,10 @@ public record Content(
         long mtime,
         int version,
         int aversion) {
+    public Content {
+        acl = acl.equals(Acl.OPEN) ? Acl.OPEN : acl;
+    }
+
     /** The content of a new znode. */
     public static Content created(Optional<String> data, List<Acl> acl, Lifetime lifetime, long zxid, long time) {
         return new Content(data, acl, lifetime, zxid, time, zxid, time, 0, 0);

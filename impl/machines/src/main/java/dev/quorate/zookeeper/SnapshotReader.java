@@ -31,7 +31,7 @@ public final class SnapshotReader {
     /** The last znode, its parent, and so on up to the root. More children may follow. */
     private final Deque<Open> line = new ArrayDeque<>();
 
-    private record Open(String path, Content content, int created, long pzxid, SortedMap<String, Node> children) {
+    private record Open(String name, Content content, int created, long pzxid, SortedMap<String, Node> children) {
         Node node() {
             return Node.of(content, created, pzxid, TreePMap.fromSortedMap(children));
         }
@@ -73,20 +73,19 @@ public final class SnapshotReader {
         close(znode.depth());
         Content content = znode.content();
         Optional<Open> parent = Optional.ofNullable(line.peek());
-        String path = parent.map(open -> Path.child(open.path, znode.name())).orElse(Path.ROOT);
         if (!(content.lifetime() instanceof Lifetime.Persistent)) {
             long owner = content.lifetime() instanceof Ephemeral ephemeral ? ephemeral.session() : 0;
-            temporary.computeIfAbsent(owner, none -> new ArrayList<>()).add(path);
+            temporary.computeIfAbsent(owner, none -> new ArrayList<>()).add(path(znode.name()));
         }
         Content shared = parent.map(open -> content.sharing(open.content)).orElse(content);
-        line.push(new Open(path, shared, znode.created(), znode.pzxid(), new TreeMap<>()));
+        line.push(new Open(znode.name(), shared, znode.created(), znode.pzxid(), new TreeMap<>()));
     }
 
     /** Completes the znodes at this depth and below. */
     private void close(int depth) {
         while (line.size() > Math.max(depth, 1)) {
             Open child = line.pop();
-            line.element().children.put(Path.name(child.path), child.node());
+            line.element().children.put(child.name, child.node());
         }
     }
 
@@ -108,6 +107,14 @@ public final class SnapshotReader {
             }
         }
         throw new IllegalArgumentException("the snapshot does not match its digest");
+    }
+
+    /** The open znodes do not keep their paths: in a deep tree, those take far more memory than the tree. */
+    private String path(String name) {
+        StringBuilder path = new StringBuilder();
+        line.descendingIterator()
+                .forEachRemaining(open -> path.append(open.name).append('/'));
+        return path.append(name).toString();
     }
 
     private PSortedSet<String> paths(long owner) {

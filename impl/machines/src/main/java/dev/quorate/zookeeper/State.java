@@ -28,7 +28,10 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
     static final List<String> SPECIAL = List.of("/", "/zookeeper", "/zookeeper/quota", CONFIGURATION);
 
     /** Memory of a znode besides its name and its data. */
-    private static final long OVERHEAD = 256;
+    private static final long OVERHEAD = 288;
+
+    /** Memory of a path in an index, besides its characters. */
+    private static final long INDEX_OVERHEAD = 96;
 
     private static final long STATE = 5;
 
@@ -55,6 +58,8 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
         return sum.names()
                 + sum.data()
                 + sum.acls()
+                + INDEX_OVERHEAD * sum.indexed()
+                + Character.BYTES * sum.paths()
                 + OVERHEAD * (sum.znodes() + (long) sessions.byId().size());
     }
 

@@ -7,12 +7,14 @@ import java.util.List;
  * Sums over znodes. A change updates them without a look at the rest of the tree.
  *
  * @param znodes the number of znodes
- * @param names the length of their names
+ * @param names the memory of their names
  * @param data the length of their data
  * @param acls the memory that their ACLs take, approximately
+ * @param indexed the number of those that are not persistent. An index has the whole path of each
+ * @param paths the length of these paths, from the top of this subtree
  * @param digest a 64-bit hash of everything that clients can see. Servers compare it to detect accidents
  */
-record Summary(int znodes, long names, long data, long acls, long digest) {
+record Summary(int znodes, long names, long data, long acls, int indexed, long paths, long digest) {
     // Different kinds of parts have different hashes, even if they contain the same values.
     private static final long CONTENT = 1;
     private static final long CHILDREN = 2;
@@ -31,33 +33,46 @@ record Summary(int znodes, long names, long data, long acls, long digest) {
                         .add(acl.identity().scheme())
                         .add(acl.identity().id()));
         content.data().ifPresent(hash::add);
-        return new Summary(1, 0, content.length(), bytes(content.acl()), hash.end());
+        int indexed = content.lifetime() instanceof Lifetime.Persistent ? 0 : 1;
+        return new Summary(1, 0, content.length(), bytes(content.acl()), indexed, 0, hash.end());
     }
 
-    /** The usual ACL counts as a part of the znode itself. */
+    /** All znodes with the usual ACL share one list. */
     private static long bytes(List<Acl> acl) {
         return acl.equals(Acl.OPEN)
                 ? 0
                 : acl.stream()
                         .mapToLong(entry -> ACL_OVERHEAD
                                 + entry.identity().scheme().length()
-                                + entry.identity().id().length())
+                                + bytes(entry.identity().id()))
                         .sum();
+    }
+
+    /** One character beyond Latin-1 makes the JVM use two bytes for each. */
+    private static long bytes(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) > 0xff) {
+                return 2L * text.length();
+            }
+        }
+        return text.length();
     }
 
     /** The numbers that a znode keeps about its children. */
     static Summary of(int created, long pzxid) {
         return new Summary(
-                0, 0, 0, 0, new Hash(CHILDREN).add(created).add(pzxid).end());
+                0, 0, 0, 0, 0, 0, new Hash(CHILDREN).add(created).add(pzxid).end());
     }
 
     /** This subtree as a part of its parent's. */
     Summary named(String name) {
         return new Summary(
                 znodes,
-                names + name.length(),
+                names + bytes(name),
                 data,
                 acls,
+                indexed,
+                paths + indexed * (1L + name.length()),
                 new Hash(CHILD).add(name).add(digest).end());
     }
 
@@ -67,6 +82,8 @@ record Summary(int znodes, long names, long data, long acls, long digest) {
                 names + other.names,
                 data + other.data,
                 acls + other.acls,
+                indexed + other.indexed,
+                paths + other.paths,
                 digest + other.digest);
     }
 
@@ -76,6 +93,8 @@ record Summary(int znodes, long names, long data, long acls, long digest) {
                 names - other.names,
                 data - other.data,
                 acls - other.acls,
+                indexed - other.indexed,
+                paths - other.paths,
                 digest - other.digest);
     }
 }

@@ -143,6 +143,10 @@ final class EtcdSnapshot {
                 KeyValue before = KEYS.read(in);
                 KeyValue after = past.getOrDefault(before.key(), keys.get(before.key()));
                 boolean deletes = after == null || !after.exists();
+                if (!deletes && !before.exists()) {
+                    // The quota does not count this copy of the key.
+                    before = KeyValue.absent(after.key());
+                }
                 events.add(new Event(deletes ? KeyValue.deleted(before.key(), revision) : after, before));
                 past.put(before.key(), before);
             }

@@ -42,26 +42,27 @@ final class HistoryLimit implements Chores<Submission, State> {
         this.quota = quota;
     }
 
-    private boolean isLarge(Store store) {
-        return store.summary().bytes() / TENTHS >= quota / 10;
+    private boolean isLarge(State state) {
+        return state.summary().bytes() / TENTHS >= quota / 10;
     }
 
-    private boolean isCrowded(Store store) {
-        return isLarge(store) && store.historyBytes() >= quota - store.summary().bytes();
+    private boolean isCrowded(State state) {
+        return isLarge(state)
+                && state.store().historyBytes() >= quota - state.summary().bytes();
     }
 
     @Override
     public boolean isUrgent(State state) {
         Store store = state.store();
-        return isCrowded(store) && requested <= store.compacted() && store.compacted() < store.revision();
+        return isCrowded(state) && requested <= store.compacted() && store.compacted() < store.revision();
     }
 
     @Override
     public List<Submission> due(State state, long millis) {
         Store store = state.store();
-        long revision = isCrowded(store) ? store.revisionThatFrees(store.historyBytes() / 4) : 0;
+        long revision = isCrowded(state) ? store.revisionThatFrees(store.historyBytes() / 4) : 0;
         if (millis >= oldAt) {
-            revision = Math.max(revision, isLarge(store) ? aging : 0);
+            revision = Math.max(revision, isLarge(state) ? aging : 0);
             aging = store.revision();
             oldAt = millis + OLD_MILLIS;
         }

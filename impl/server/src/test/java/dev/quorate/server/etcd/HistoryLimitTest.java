@@ -55,6 +55,19 @@ class HistoryLimitTest {
         }
     }
 
+    @Test
+    void leasesLeaveLessRoomForTheHistory() {
+        HistoryLimit limit = new HistoryLimit(QUOTA);
+        State state = StateMachine.initial();
+        for (int lease = 1; lease <= 250; lease++) {
+            state = apply(state, new Request.Grant(lease, 60));
+        }
+        for (int i = 0; i < 200; i++) {
+            state = tidy(limit, apply(state, Put.of("key", "v".repeat(500))), 0);
+            assertTrue(state.summary().bytes() < QUOTA, "after " + i);
+        }
+    }
+
     private static State tidy(HistoryLimit limit, State state, long millis) {
         List<Submission> due = limit.due(state, millis);
         return due.isEmpty() ? state : apply(state, due.get(0).request());
