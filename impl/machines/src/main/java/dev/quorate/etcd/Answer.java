@@ -24,6 +24,12 @@ public sealed interface Answer {
     /** A transaction was executed: an answer for each operation of {@code success} or {@code failure}. */
     record Executed(long revision, boolean succeeded, List<Answer> answers) implements Answer {}
 
+    /**
+     * An operation was executed without its reads; see {@link StateMachine#applyWithoutReads}. A {@link Transaction} on
+     * {@code before} gives the whole answer.
+     */
+    record Unread(long revision, State before) implements Answer {}
+
     /** The request was done, and there is nothing more to say: compaction, and the end of a lease. */
     record Done(long revision) implements Answer {}
 

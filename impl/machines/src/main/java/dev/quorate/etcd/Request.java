@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A request of a client or of the leader. Everything that changes the state is in the log. */
 public sealed interface Request {
@@ -49,7 +50,21 @@ public sealed interface Request {
     record DeleteRange(KeyRange keys, boolean returnsPrevious) implements Operation {}
 
     /** If all conditions hold, executes {@code success}, otherwise {@code failure}. All changes get the same revision. */
-    record Txn(List<Compare> conditions, List<Operation> success, List<Operation> failure) implements Operation {}
+    record Txn(List<Compare> conditions, List<Operation> success, List<Operation> failure) implements Operation {
+        /** The operations of both lists. Each inner transaction is followed by its own. */
+        public Stream<Operation> allOperations() {
+            return Stream.concat(success.stream(), failure.stream())
+                    .flatMap(one -> one instanceof Txn inner
+                            ? Stream.concat(Stream.of(one), inner.allOperations())
+                            : Stream.of(one));
+        }
+
+        /** The conditions, with those of inner transactions. */
+        public Stream<Compare> allConditions() {
+            return Stream.concat(Stream.of(this), allOperations())
+                    .flatMap(one -> one instanceof Txn txn ? txn.conditions.stream() : Stream.empty());
+        }
+    }
 
     /** Forgets what nobody needs in order to read this revision and later ones. */
     record Compact(long revision) implements Request {}

@@ -5,6 +5,7 @@ import dev.quorate.etcd.Answer.Failed;
 import dev.quorate.etcd.Answer.Granted;
 import dev.quorate.etcd.Answer.Ignored;
 import dev.quorate.etcd.Answer.Opened;
+import dev.quorate.etcd.Answer.Unread;
 import dev.quorate.etcd.Request.Compact;
 import dev.quorate.etcd.Request.Expire;
 import dev.quorate.etcd.Request.Grant;
@@ -84,7 +85,7 @@ public final class StateMachine {
 
     static Applied execute(State s, Request request) {
         if (request instanceof Operation operation) {
-            return new Transaction(s).execute(operation);
+            return Transaction.withoutReads(s).execute(operation);
         } else if (request instanceof Compact compact) {
             return compact(s, compact.revision());
         } else if (request instanceof Grant grant) {
@@ -101,8 +102,23 @@ public final class StateMachine {
         return new Applied(s, new Ignored(s.revision()));
     }
 
-    /** Applies a command of the log. */
+    /** Applies a command of the log, and computes its whole answer. */
     public static Applied apply(State s, Submission submission) {
+        Applied applied = applyWithoutReads(s, submission);
+        if (applied.answer() instanceof Unread unread) {
+            Transaction again = new Transaction(unread.before(), Reads::range);
+            return new Applied(
+                    applied.state(),
+                    again.execute((Operation) submission.request()).answer());
+        }
+        return applied;
+    }
+
+    /**
+     * Applies a command as a replica does: if it reads keys, the answer is {@link Unread}. Suppose that every replica
+     * computed every answer. One that is too large would stop all of them, and again at each restart (etcd #18667).
+     */
+    public static Applied applyWithoutReads(State s, Submission submission) {
         long connection = submission.connection();
         if (connection == 0) {
             return execute(s, submission.request());

@@ -3,6 +3,7 @@ package dev.quorate.etcd;
 import dev.quorate.etcd.Answer.Deleted;
 import dev.quorate.etcd.Answer.Executed;
 import dev.quorate.etcd.Answer.Failed;
+import dev.quorate.etcd.Answer.Unread;
 import dev.quorate.etcd.Answer.Written;
 import dev.quorate.etcd.Request.DeleteRange;
 import dev.quorate.etcd.Request.Operation;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -21,8 +23,13 @@ import java.util.stream.Stream;
  *
  * @param before the state before the first operation. All conditions are about this state, also those of transactions
  *     inside of others
+ * @param reader answers each read, in the state that the operations before it have left
  */
-public record Transaction(State before) {
+public record Transaction(State before, BiFunction<State, Range, Answer> reader) {
+    static Transaction withoutReads(State before) {
+        return new Transaction(before, (s, range) -> new Unread(s.revision(), before));
+    }
+
     private Stream<Operation> parts(Operation operation) {
         return operation instanceof Txn txn ? chosen(txn).stream().flatMap(this::parts) : Stream.of(operation);
     }
@@ -32,13 +39,14 @@ public record Transaction(State before) {
      * put's key before its lease.
      */
     private Optional<ErrorCode> error(Operation operation) {
-        Stream<ErrorCode> puts = parts(operation)
+        List<Operation> parts = parts(operation).toList();
+        Stream<ErrorCode> puts = parts.stream()
                 .filter(Put.class::isInstance)
                 .map(Put.class::cast)
                 .flatMap(put -> operation == put
                         ? Stream.concat(leaseError(put), keyError(put))
                         : Stream.concat(keyError(put), leaseError(put)));
-        Stream<ErrorCode> ranges = parts(operation)
+        Stream<ErrorCode> ranges = parts.stream()
                 .filter(Range.class::isInstance)
                 .flatMap(range -> Reads.unreadable(before, ((Range) range).revision()).stream());
         return Stream.concat(puts, ranges).findFirst();
@@ -77,8 +85,9 @@ public record Transaction(State before) {
 
     private Applied put(State s, Put put) {
         KeyValue old = s.store().get(put.key());
+        // All versions of a key share one string with its lease.
         KeyValue now = new KeyValue(
-                put.key(),
+                old.key(),
                 put.keepsValue() ? old.value() : put.value(),
                 old.exists() ? old.createRevision() : revision(),
                 revision(),
@@ -100,12 +109,16 @@ public record Transaction(State before) {
     private Applied txn(State s, Txn txn) {
         State t = s;
         List<Answer> answers = new ArrayList<>();
-        for (Operation operation : chosen(txn)) {
+        boolean holds = holds(txn);
+        for (Operation operation : holds ? txn.success() : txn.failure()) {
             Applied next = run(t, operation);
             t = next.state();
             answers.add(next.answer());
         }
-        return new Applied(t, new Executed(t.revision(), holds(txn), List.copyOf(answers)));
+        boolean isUnread = answers.stream().anyMatch(Unread.class::isInstance);
+        return new Applied(
+                t,
+                isUnread ? new Unread(t.revision(), before) : new Executed(t.revision(), holds, List.copyOf(answers)));
     }
 
     private Applied run(State s, Operation operation) {
@@ -114,13 +127,13 @@ public record Transaction(State before) {
         } else if (operation instanceof DeleteRange delete) {
             return deleteRange(s, delete);
         } else if (operation instanceof Range range) {
-            return new Applied(s, Reads.range(s, range));
+            return new Applied(s, reader.apply(s, range));
         }
         return txn(s, (Txn) operation);
     }
 
     /** Executes an operation, or nothing at all if a part of it is impossible. */
-    Applied execute(Operation operation) {
+    public Applied execute(Operation operation) {
         Optional<ErrorCode> error = RequestValidation.error(operation).or(() -> error(operation));
         return error.map(code -> new Applied(before, new Failed(before.revision(), code)))
                 .orElseGet(() -> run(before, operation));

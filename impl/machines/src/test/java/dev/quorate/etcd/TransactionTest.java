@@ -24,7 +24,7 @@ class TransactionTest {
     private State state = StateMachine.initial();
 
     private Answer execute(Request request) {
-        StateMachine.Applied applied = StateMachine.execute(state, request);
+        StateMachine.Applied applied = StateMachine.apply(state, new Submission(0, 0, request));
         state = applied.state();
         return applied.answer();
     }

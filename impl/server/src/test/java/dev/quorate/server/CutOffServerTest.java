@@ -9,11 +9,14 @@ import com.google.protobuf.ByteString;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.testing.Await;
+import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchRequest;
@@ -38,6 +41,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -124,6 +128,7 @@ class CutOffServerTest {
                                 () -> KVGrpc.newBlockingStub(demanding).range(STALE_READ))
                         .getMessage());
         assertEquals(0, KVGrpc.newBlockingStub(patient).range(STALE_READ).getCount());
+        onlyTransactionsThatAskForItAreStale(patient);
         assertFalse(waiting.end.isDone());
         assertTrue(send(request("/v3/maintenance/status")
                         .header("Grpc-Metadata-Hasleader", "true")
@@ -134,6 +139,27 @@ class CutOffServerTest {
         assertTrue(get("/readyz").startsWith("503"));
         assertEquals("200 ok\n", get("/livez"));
         assertEquals(ServingStatus.NOT_SERVING, health(patient));
+    }
+
+    private static void onlyTransactionsThatAskForItAreStale(Channel channel) throws Exception {
+        KVGrpc.KVFutureStub keys = KVGrpc.newFutureStub(channel);
+        TxnRequest compares = TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder().setKey(KEY))
+                .build();
+        TxnRequest nested = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestTxn(compares))
+                .build();
+        TxnRequest stale = compares.toBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestRange(STALE_READ))
+                .build();
+        assertTrue(keys.txn(stale).get().getSucceeded());
+        for (var answer : List.of(keys.txn(compares), keys.txn(nested))) {
+            assertEquals(
+                    NO_LEADER,
+                    assertThrows(ExecutionException.class, answer::get)
+                            .getCause()
+                            .getMessage());
+        }
     }
 
     private static ServingStatus health(Channel channel) {

@@ -48,6 +48,10 @@ final class Errors {
         return of(Code.RESOURCE_EXHAUSTED, "too many requests");
     }
 
+    static StatusException tooManyOperations() {
+        return of(Code.INVALID_ARGUMENT, "too many operations in txn request");
+    }
+
     static StatusException noSpace() {
         return of(Code.RESOURCE_EXHAUSTED, "mvcc: database space exceeded");
     }

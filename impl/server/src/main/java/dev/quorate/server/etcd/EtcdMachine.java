@@ -135,7 +135,7 @@ public final class EtcdMachine implements ClientMachine<Submission, Answer, Stat
 
     @Override
     public Applied<State, Executed<Submission, Answer>> execute(State state, Submission submission) {
-        StateMachine.Applied next = StateMachine.apply(state, submission);
+        StateMachine.Applied next = StateMachine.applyWithoutReads(state, submission);
         return new Applied<>(next.state(), new Executed<>(submission, next.answer()));
     }
 

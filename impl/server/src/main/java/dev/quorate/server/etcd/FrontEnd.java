@@ -5,6 +5,7 @@ import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.ErrorCode;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.State;
+import dev.quorate.etcd.Store;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.StatusException;
@@ -88,6 +89,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     private final Set<Waiting> waiting = new LinkedHashSet<>();
 
+    /** How many bytes the waiting requests can add to the state. */
+    private long pendingGrowth;
+
     /** Reads that do not wait for the leader yet, because others may come at the same time. */
     private List<Consumer<State>> reads = new ArrayList<>();
 
@@ -97,15 +101,19 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** A request that waits for the cluster. A call may have several, so they are compared by identity. */
     private final class Waiting {
         private final Call call;
+        private final long growth;
 
-        Waiting(Call call) {
+        Waiting(Call call, long growth) {
             this.call = call;
+            this.growth = growth;
+            pendingGrowth += growth;
             waiting.add(this);
         }
 
         /** Continues the call, unless an interruption has failed it. */
         void end(Runnable answer) {
             if (waiting.remove(this)) {
+                pendingGrowth -= growth;
                 call.attempt(answer);
             }
         }
@@ -155,6 +163,8 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
                     submitted = 0;
                     List<Postponed> all = postponed;
                     postponed = new ArrayList<>();
+                    // A client that has left may have repeated its request elsewhere, seconds ago.
+                    all.removeIf(one -> one.call().hasEnded());
                     all.forEach(one -> one.call().attempt(one.request()));
                 }));
     }
@@ -201,6 +211,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             connection = Optional.empty();
             List<Waiting> all = List.copyOf(waiting);
             waiting.clear();
+            pendingGrowth = 0;
             reads.clear();
             all.forEach(one -> one.call.fail(Errors.unknownOutcome()));
             listeners.forEach(Listener::interrupted);
@@ -257,12 +268,26 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     void submit(Request request, Call call, Consumer<Answer> answered) {
         RequestChecks.checkWrite(request, isFull());
         whenServing(call, () -> {
+            Waiting one = admit(request, call);
             submitted++;
             Submission submission = new Submission(connection.orElseThrow(), submitted, request);
-            Waiting one = new Waiting(call);
             replica.request(() -> service.submit(
                     submission, answer -> replica.afterTurn(() -> one.end(() -> answered.accept(checked(answer))))));
         });
+    }
+
+    private Waiting admit(Request request, Call call) {
+        Store store = state().store();
+        if (request instanceof Request.Txn txn) {
+            RequestCost.checkConditions(txn, store);
+        }
+        long growth = RequestCost.growth(request, store);
+        if (growth > RequestCost.MAX_GROWTH) {
+            throw RequestChecks.tooLarge();
+        } else if (pendingGrowth + growth > RequestCost.MAX_GROWTH) {
+            throw Errors.tooManyRequests();
+        }
+        return new Waiting(call, growth);
     }
 
     private Answer checked(Answer answer) {
@@ -278,7 +303,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** Reads a state that includes everything that any client knew to be done when this method was called. */
     void read(Call call, Consumer<State> read) {
         whenServing(call, () -> {
-            Waiting one = new Waiting(call);
+            Waiting one = new Waiting(call, 0);
             reads.add(state -> one.end(() -> read.accept(state)));
             if (reads.size() == 1) {
                 thread.execute(this::sync);
@@ -344,6 +369,10 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** Does something after everything that the thread does now. */
     void soon(Runnable task) {
         thread.execute(task);
+    }
+
+    long nanos() {
+        return host.nanos();
     }
 
     RandomGenerator random() {

@@ -2,11 +2,12 @@ package dev.quorate.server.etcd;
 
 import com.google.protobuf.MessageLite;
 import dev.quorate.etcd.Answer;
+import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Request.Operation;
 import dev.quorate.etcd.State;
-import dev.quorate.etcd.StateMachine;
-import dev.quorate.etcd.Submission;
+import dev.quorate.etcd.Store;
+import dev.quorate.etcd.Transaction;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.Methods;
 import io.etcd.jetcd.api.CompactionRequest;
@@ -16,7 +17,7 @@ import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.TxnRequest;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads and writes keys. */
@@ -35,9 +36,7 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
     }
 
     private void range(RangeRequest request, Call call) {
-        Request.Range range = Messages.request(request);
-        RequestChecks.checkValid(range);
-        read(request.getSerializable(), !range.keys().isSingleKey(), call, state -> pages.range(state, range));
+        read(request.getSerializable(), Messages.request(request), call);
     }
 
     private void put(PutRequest request, Call call) {
@@ -51,16 +50,11 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
     private void txn(TxnRequest request, Call call) {
         Request.Txn txn = Messages.request(request);
 
-        if (isRead(txn)) {
-            RequestChecks.checkValid(txn);
-            read(isSerializable(request), false, call, state -> execute(state, txn));
+        if (txn.allOperations().allMatch(one -> one instanceof Request.Range || one instanceof Request.Txn)) {
+            read(isSerializable(request), txn, call);
         } else {
             write(request, txn, call);
         }
-    }
-
-    private static Answer execute(State state, Request.Txn txn) {
-        return StateMachine.apply(state, new Submission(0, 0, txn)).answer();
     }
 
     private void compact(CompactionRequest request, Call call) {
@@ -70,19 +64,18 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
                 answer -> call.reply(CompactionResponse.newBuilder().setHeader(frontEnd.header(answer.revision()))));
     }
 
-    /** @param readsMany whether the read takes long if there are many keys */
-    private void read(boolean isSerializable, boolean readsMany, Call call, Function<State, Answer> read) {
-        Consumer<State> answer = state -> {
-            if (readsMany && state.store().keys().size() > MANY_KEYS) {
-                frontEnd.aside(call, () -> response(read.apply(state)));
-            } else {
-                call.reply(response(read.apply(state)));
+    private void read(boolean isSerializable, Operation operation, Call call) {
+        RequestChecks.checkValid(operation);
+        Consumer<State> read = state -> {
+            if (operation instanceof Request.Txn txn) {
+                RequestCost.checkConditions(txn, state.store());
             }
+            answer(state, operation, new AnswerBudget(call.maxAnswerBytes(), false), call);
         };
         if (isSerializable) {
-            answer.accept(frontEnd.state());
+            read.accept(frontEnd.state());
         } else {
-            frontEnd.read(call, answer);
+            frontEnd.read(call, read);
         }
     }
 
@@ -92,27 +85,59 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
             RequestChecks.checkValid(operation);
             throw RequestChecks.tooLarge();
         }
-        frontEnd.submit(operation, call, answer -> call.reply(response(answer)));
+        frontEnd.submit(operation, call, answer -> {
+            AnswerBudget budget = new AnswerBudget(call.maxAnswerBytes(), true);
+            if (answer instanceof Answer.Unread unread) {
+                answer(unread.before(), operation, budget, call);
+            } else {
+                call.reply(response(budget.checked(answer)));
+            }
+        });
+    }
+
+    /** Executes an operation only for its answer. */
+    private void answer(State state, Operation operation, AnswerBudget budget, Call call) {
+        Supplier<MessageLite> response = () -> response(budget.checked(
+                operation instanceof Request.Range range
+                        ? pages.range(state, range)
+                        : new Transaction(state, budget::read)
+                                .execute(operation)
+                                .answer()));
+        if (takesLong(operation, state.store())) {
+            frontEnd.aside(call, response);
+        } else {
+            call.reply(response.get());
+        }
+    }
+
+    private static boolean takesLong(Operation operation, Store store) {
+        if (operation instanceof Request.Txn txn) {
+            return txn.allOperations().count() > MANY_KEYS
+                    || txn.allConditions().anyMatch(condition -> isLarge(condition.keys(), store))
+                    || txn.allOperations().anyMatch(one -> !(one instanceof Request.Txn) && takesLong(one, store));
+        } else if (operation instanceof Request.Range range) {
+            return isLarge(range.keys(), store)
+                    || (range.revision() > 0
+                            && store.eventsSince(range.revision()).size() > MANY_KEYS);
+        }
+        return operation instanceof Request.DeleteRange delete && isLarge(delete.keys(), store);
+    }
+
+    private static boolean isLarge(KeyRange keys, Store store) {
+        return !keys.isSingleKey() && store.keys(keys).size() > MANY_KEYS;
     }
 
     private MessageLite response(Answer answer) {
         return Messages.response(Errors.checked(answer), frontEnd.header(answer.revision()));
     }
 
-    private static Stream<Operation> parts(Request.Txn txn) {
-        return Stream.concat(txn.success().stream(), txn.failure().stream());
-    }
-
-    private static boolean isRead(Operation operation) {
-        return operation instanceof Request.Range
-                || (operation instanceof Request.Txn txn && parts(txn).allMatch(KeyService::isRead));
-    }
-
-    /** Whether all reads of a transaction may be answered from a state that lags behind. */
+    /**
+     * Whether the client has asked for a state that may lag behind: the transaction has reads, and all of them say so. In
+     * etcd, one with nothing but conditions may be stale, too, although its client cannot ask for anything else.
+     */
     private static boolean isSerializable(TxnRequest txn) {
-        return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
-                .allMatch(part -> part.hasRequestRange()
-                        ? part.getRequestRange().getSerializable()
-                        : isSerializable(part.getRequestTxn()));
+        return txn.getSuccessCount() + txn.getFailureCount() > 0
+                && Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                        .allMatch(part -> part.getRequestRange().getSerializable());
     }
 }

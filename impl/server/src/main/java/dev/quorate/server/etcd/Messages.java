@@ -115,7 +115,7 @@ final class Messages {
     private static Request.Txn request(TxnRequest txn, int limit) {
         int largest = Math.max(txn.getCompareCount(), Math.max(txn.getSuccessCount(), txn.getFailureCount()));
         if (largest > limit) {
-            throw Errors.of(Code.INVALID_ARGUMENT, "too many operations in txn request");
+            throw Errors.tooManyOperations();
         }
         int rest = limit - largest;
         List<Compare> conditions =

@@ -5,7 +5,6 @@ import dev.quorate.etcd.RequestValidation;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.grpc.StatusException;
 import io.grpc.Status.Code;
-import java.util.stream.Stream;
 
 /** Refuses requests before they reach the log. Each method throws a {@link StatusException} to refuse. */
 final class RequestChecks {
@@ -34,8 +33,6 @@ final class RequestChecks {
     private static boolean needsSpace(Request request) {
         return request instanceof Request.Put
                 || request instanceof Request.Grant
-                || (request instanceof Request.Txn txn
-                        && Stream.concat(txn.success().stream(), txn.failure().stream())
-                                .anyMatch(RequestChecks::needsSpace));
+                || (request instanceof Request.Txn txn && txn.allOperations().anyMatch(Request.Put.class::isInstance));
     }
 }

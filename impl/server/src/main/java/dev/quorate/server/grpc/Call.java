@@ -26,6 +26,11 @@ public interface Call {
         return false;
     }
 
+    /** How much memory an answer may take. Sending it takes as much again. */
+    default long maxAnswerBytes() {
+        return Runtime.getRuntime().maxMemory() / 8;
+    }
+
     /** Runs a step of the call. If it fails, the call fails. */
     default void attempt(Runnable step) {
         try {

@@ -242,6 +242,12 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             return Optional.ofNullable(headers.get("grpc-metadata-" + name));
         }
 
+        /** On its way to JSON, a message is copied several times. */
+        @Override
+        public long maxAnswerBytes() {
+            return Call.super.maxAnswerBytes() / 4;
+        }
+
         @Override
         public boolean hasEnded() {
             return hasEnded;

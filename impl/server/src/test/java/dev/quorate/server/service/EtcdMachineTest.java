@@ -22,6 +22,7 @@ import dev.quorate.etcd.Request.Revoke;
 import dev.quorate.etcd.Request.Txn;
 import dev.quorate.etcd.Sorting;
 import dev.quorate.etcd.State;
+import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.etcd.EtcdMachine;
 import dev.quorate.server.replica.Machine;
@@ -147,8 +148,9 @@ class EtcdMachineTest {
                 .parseHex("020000" + "060004" + "020261023100000000" + "0002610000010000000000000000" + "00");
         var applied = new EtcdMachine()
                 .apply(new EtcdMachine().initial(), new Command(new String(bytes, StandardCharsets.ISO_8859_1)));
-        var found = (Answer.Found)
-                ((Answer.Executed) applied.answer().answer()).answers().get(1);
+        State before = ((Answer.Unread) applied.answer().answer()).before();
+        Answer answer = StateMachine.apply(before, applied.answer().command()).answer();
+        var found = (Answer.Found) ((Answer.Executed) answer).answers().get(1);
         assertEquals(List.of("1"), found.keys().stream().map(KeyValue::value).toList());
     }
 }

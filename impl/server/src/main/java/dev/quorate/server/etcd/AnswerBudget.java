@@ -1,0 +1,91 @@
+package dev.quorate.server.etcd;
+
+import dev.quorate.etcd.Answer;
+import dev.quorate.etcd.KeyValue;
+import dev.quorate.etcd.Reads;
+import dev.quorate.etcd.Request.Range;
+import dev.quorate.etcd.State;
+import dev.quorate.etcd.Store;
+import dev.quorate.server.grpc.StatusException;
+import io.grpc.Status.Code;
+import java.util.List;
+
+/** Bounds the memory and the time that the answer to one request takes at the client's own server. */
+final class AnswerBudget {
+    /** The memory of a key in a message, besides its characters. */
+    private static final int KEY_OVERHEAD = 128;
+
+    /** A transaction may read the whole store as often as one without nested lists can. */
+    private static final long MAX_PASSES = 128;
+
+    /** In a small store, it may look at this many keys and events. */
+    private static final long FREE_STEPS = 1_000_000;
+
+    private final long maxBytes;
+    private final boolean isWrite;
+    private long bytesRead;
+    private long steps;
+
+    /** @param isWrite whether the request was applied. An error must then say so */
+    AnswerBudget(long maxBytes, boolean isWrite) {
+        this.maxBytes = maxBytes;
+        this.isWrite = isWrite;
+    }
+
+    /** One read of a transaction. Fails the call as soon as the reads so far are too many. */
+    Answer read(State state, Range range) {
+        Store store = state.store();
+        Answer answer = Reads.range(state, range);
+        bytesRead += bytes(answer);
+        steps += store.keys(range.keys()).size();
+        steps += range.revision() > 0 ? store.eventsSince(range.revision()).size() : 0;
+        if (bytesRead > maxBytes) {
+            throw tooLarge();
+        } else if (steps
+                > FREE_STEPS
+                        + MAX_PASSES * (store.keys().size() + store.events().size())) {
+            throw exceeded("the reads cover too many keys");
+        }
+        return answer;
+    }
+
+    /** Returns a whole answer, or fails the call if its message would be too large. */
+    Answer checked(Answer answer) {
+        if (bytes(answer) > maxBytes) {
+            throw tooLarge();
+        }
+        return answer;
+    }
+
+    private static long bytes(Answer answer) {
+        if (answer instanceof Answer.Executed executed) {
+            return executed.answers().stream().mapToLong(AnswerBudget::bytes).sum();
+        } else if (answer instanceof Answer.Found found) {
+            return bytes(found.keys());
+        } else if (answer instanceof Answer.Deleted deleted) {
+            return bytes(deleted.previous());
+        }
+        return answer instanceof Answer.Written written
+                ? written.previous().map(AnswerBudget::bytes).orElse(0L)
+                : 0;
+    }
+
+    private static long bytes(List<KeyValue> keys) {
+        return keys.stream().mapToLong(AnswerBudget::bytes).sum();
+    }
+
+    private static long bytes(KeyValue kv) {
+        return (long) KEY_OVERHEAD + kv.key().length() + kv.value().length();
+    }
+
+    private StatusException tooLarge() {
+        return exceeded("the answer needs more than " + (maxBytes >> 20) + " MB");
+    }
+
+    /** Clients take an exhausted resource for a refusal, and might repeat the write. */
+    private StatusException exceeded(String why) {
+        return isWrite
+                ? Errors.of(Code.UNKNOWN, "the request was executed, but " + why)
+                : Errors.of(Code.RESOURCE_EXHAUSTED, why + "; read fewer keys at once");
+    }
+}
