@@ -46,6 +46,54 @@ etcd/seen-changes:
   distinct: 2
   depth: 2
 
+etcd-locks/any-key:
+  about: >-
+    Planted bug: a call grants the lock with a key that another call has created, and may withdraw.
+  like: small
+  with: MaxCalls = 3  IsQueued <- AnyKey  INVARIANT HolderIsFirst
+  size: large
+  violates: HolderIsFirst
+  distinct: 113988
+  depth: 17
+
+etcd-locks/late-deletion:
+  about: >-
+    Planted bug: the deletion of a failed call takes effect after its client has got the lock elsewhere.
+  like: small
+  with: Succeeds <- Unconditional  INVARIANT MutualExclusion
+  size: medium
+  violates: MutualExclusion
+  distinct: 8104
+  depth: 11
+
+etcd-locks/late-put:
+  about: >-
+    Planted bug: a failed call deletes the key that it has written last, although its write came late.
+  like: small
+  with: OtherCalls = 0  Withdrawal <- IfWrittenLast  INVARIANT HolderIsFirst
+  violates: HolderIsFirst
+  distinct: 442
+  depth: 9
+
+etcd-locks/late-unlock:
+  about: >-
+    A limit of etcd's protocol: a client locks again while its Unlock is still on its way to a server.
+  like: small
+  with: OtherCalls = 0  MayLock <- AtAnyTime  INVARIANT HolderIsFirst
+  violates: HolderIsFirst
+  distinct: 376
+  depth: 7
+
+etcd-locks/only-creator:
+  about: >-
+    Planted bug: a repeated call leaves its key in the queue.
+  like: small
+  with: Withdrawal <- IfCreated  INVARIANT NoAbandonedWaiter
+  size: medium
+  violates: NoAbandonedWaiter
+  distinct: 6208
+  depth: 11
+
 etcd-watches/back-in-time:
   about: >-
     Planted bug: a watch that falls behind sends old events again (etcd #15271).

@@ -4,6 +4,7 @@ import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Compare;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.KeyValue;
+import dev.quorate.etcd.LockRecipe;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Request.Operation;
 import dev.quorate.etcd.State;
@@ -25,7 +26,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Elections for clients that do not want to implement them on keys and leases. */
 final class ElectionService implements FrontEnd.Listener {
@@ -85,7 +85,7 @@ final class ElectionService implements FrontEnd.Listener {
                 return;
             }
             Optional<KeyValue> leader =
-                    NameClaims.owner(state, request.orElseThrow().getName());
+                    LockRecipe.owner(state, Messages.text(request.orElseThrow().getName()));
             if (leader.isPresent()) {
                 call.send(response(leader.get()));
             }
@@ -120,7 +120,7 @@ final class ElectionService implements FrontEnd.Listener {
     private void leader(LeaderRequest request, Call call) {
         frontEnd.read(
                 call,
-                state -> call.reply(response(NameClaims.owner(state, request.getName())
+                state -> call.reply(response(LockRecipe.owner(state, Messages.text(request.getName()))
                         .orElseThrow(() -> new StatusException(Code.UNKNOWN, "election: no leader")))));
     }
 
@@ -133,8 +133,8 @@ final class ElectionService implements FrontEnd.Listener {
                 false,
                 false,
                 false);
-        asLeader(leader, put, call, answer -> {
-            if (!answer.succeeded()) {
+        frontEnd.submit(asLeader(leader, put), call, answer -> {
+            if (!((Answer.Executed) answer).succeeded()) {
                 throw new StatusException(Code.UNKNOWN, "election: not leader");
             }
             call.reply(ProclaimResponse.newBuilder().setHeader(frontEnd.header(answer.revision())));
@@ -143,21 +143,20 @@ final class ElectionService implements FrontEnd.Listener {
 
     private void resign(ResignRequest request, Call call) {
         KeyRange key = KeyRange.of(Messages.text(request.getLeader().getKey()));
-        asLeader(
-                request.getLeader(),
-                new Request.DeleteRange(key, false),
+        claims.release(
+                key.key(),
+                asLeader(request.getLeader(), new Request.DeleteRange(key, false)),
                 call,
                 answer -> call.reply(ResignResponse.newBuilder().setHeader(frontEnd.header(answer.revision()))));
     }
 
     /** Does something if the client still has the key with which it was elected. */
-    private void asLeader(LeaderKey leader, Operation operation, Call call, Consumer<Answer.Executed> answered) {
+    private static Request.Txn asLeader(LeaderKey leader, Operation operation) {
         Compare isSame = new Compare.Metadata(
                 KeyRange.of(Messages.text(leader.getKey())),
                 Compare.Result.EQUAL,
                 Compare.Field.CREATE_REVISION,
                 leader.getRev());
-        Request.Txn txn = new Request.Txn(List.of(isSame), List.of(operation), List.of());
-        frontEnd.submit(txn, call, answer -> answered.accept((Answer.Executed) answer));
+        return new Request.Txn(List.of(isSame), List.of(operation), List.of());
     }
 }

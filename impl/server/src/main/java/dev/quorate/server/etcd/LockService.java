@@ -31,7 +31,8 @@ record LockService(FrontEnd frontEnd, NameClaims claims) {
 
     private void unlock(UnlockRequest request, Call call) {
         KeyRange key = KeyRange.of(Messages.text(request.getKey()));
-        frontEnd.submit(
+        claims.release(
+                key.key(),
                 new Request.DeleteRange(key, false),
                 call,
                 answer -> call.reply(UnlockResponse.newBuilder().setHeader(frontEnd.header(answer.revision()))));

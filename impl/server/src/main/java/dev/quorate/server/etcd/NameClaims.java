@@ -1,15 +1,17 @@
 package dev.quorate.server.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.quorate.etcd.KeyRange;
+import com.google.protobuf.MessageLite;
+import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.KeyValue;
-import dev.quorate.etcd.Request;
+import dev.quorate.etcd.LockRecipe;
+import dev.quorate.etcd.Request.Operation;
 import dev.quorate.etcd.State;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.Receiver;
 import dev.quorate.server.grpc.StatusException;
 import io.grpc.Status.Code;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,81 +19,93 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * Clients that claim a name, to hold a lock or to lead. Each has a key {@code NAME/LEASE}, and the one whose key was created
- * first owns the name. Clients that do this themselves, such as {@code etcdctl lock}, use the same keys.
- */
+/** Runs the {@link LockRecipe} for the clients that claim a name, to hold a lock or to lead. */
 final class NameClaims implements FrontEnd.Listener {
+    /**
+     * An older release is not tried again. Suppose that it has waited at a server that was cut off, also from its client. The
+     * client's library may have repeated it elsewhere, and the key may now be that of the client's next turn.
+     */
+    private static final long RETRY_NANOS = 500_000_000;
+
     private final FrontEnd frontEnd;
     private final Set<Claim> waiting = new LinkedHashSet<>();
+
+    /** The claims whose withdrawal has failed. Their keys would block the other clients as long as the lease lasts. */
+    private final List<Claim> abandoned = new ArrayList<>();
 
     NameClaims(FrontEnd frontEnd) {
         this.frontEnd = frontEnd;
     }
 
-    /** The keys of all clients that claim a name. */
-    static KeyRange keys(ByteString name) {
-        String prefix = Messages.text(name);
-        // The character after the slash.
-        return new KeyRange(prefix + "/", prefix + "0");
-    }
-
-    /** The key that was created first. */
-    static Optional<KeyValue> owner(State state, ByteString name) {
-        return state.store().keys(keys(name)).values().stream().min(Comparator.comparingLong(KeyValue::createRevision));
-    }
-
-    /** Whether nothing has changed for a key, except maybe its value. */
-    static boolean isSame(State state, KeyValue kv) {
-        return state.store().get(kv.key()).createRevision() == kv.createRevision();
-    }
-
-    /** The claim of one client. */
+    /** The claim of one call. */
     final class Claim {
-        private final ByteString name;
+        private final LockRecipe recipe;
         private final Call call;
         private final Consumer<KeyValue> owned;
-        private final String key;
-        private Optional<KeyValue> own = Optional.empty();
+        private long written;
         private Optional<KeyValue> predecessor = Optional.empty();
-        private boolean isDone;
 
-        private Claim(ByteString name, long lease, Call call, Consumer<KeyValue> owned) {
-            this.name = name;
+        private Claim(LockRecipe recipe, Call call, Consumer<KeyValue> owned) {
+            this.recipe = recipe;
             this.call = call;
             this.owned = owned;
-            key = Messages.text(name) + "/" + Long.toHexString(lease);
         }
 
-        private void check(State state) {
-            KeyValue now = state.store().get(key);
-            if (!now.exists() || own.filter(before -> !isSame(state, before)).isPresent()) {
-                isDone = true;
+        private void enter(long revision) {
+            written = revision;
+            waiting.add(this);
+            look(frontEnd.state());
+        }
+
+        private void look(State state) {
+            predecessor = recipe.predecessor(state);
+            if (call.hasEnded()) {
+                close();
+            } else if (!recipe.isQueued(state, written)) {
+                waiting.remove(this);
                 throw new StatusException(Code.UNKNOWN, "the lease has ended, or somebody has deleted the key");
-            }
-            own = Optional.of(now);
-            predecessor = state.store().keys(keys(name)).values().stream()
-                    .filter(other -> other.createRevision() < now.createRevision())
-                    .max(Comparator.comparingLong(KeyValue::createRevision));
-            if (predecessor.isEmpty()) {
-                isDone = true;
-                owned.accept(now);
+            } else if (predecessor.isEmpty()) {
+                waiting.remove(this);
+                owned.accept(state.store().get(recipe.key()));
             }
         }
 
+        /** Saves a walk through the queue for each waiting client and each write. */
         private boolean hasNews(State state) {
-            return predecessor.filter(before -> isSame(state, before)).isEmpty()
-                    || own.filter(before -> isSame(state, before)).isEmpty();
+            KeyValue before = predecessor.orElseThrow();
+            return state.store().get(before.key()).createRevision() != before.createRevision()
+                    || !recipe.isQueued(state, written);
         }
 
-        /** Gives up a claim for which the client does not wait any more. */
-        private void end() {
-            waiting.remove(this);
-            if (!isDone) {
-                isDone = true;
-                Request.DeleteRange delete = new Request.DeleteRange(KeyRange.of(key), false);
-                call.attempt(() -> frontEnd.submit(delete, call, answer -> {}));
+        private void close() {
+            if (waiting.remove(this)) {
+                withdraw();
             }
+        }
+
+        private void withdraw() {
+            Call own = new CleanUp(() -> abandoned.add(this));
+            recipe.withdrawal(frontEnd.state(), written)
+                    .ifPresent(request -> own.attempt(() -> frontEnd.submit(request, own, answer -> {})));
+        }
+    }
+
+    /** A call of the server itself. */
+    private record CleanUp(Runnable failed) implements Call {
+        @Override
+        public void send(MessageLite message) {}
+
+        @Override
+        public void end() {}
+
+        @Override
+        public void fail(StatusException why) {
+            failed.run();
+        }
+
+        @Override
+        public boolean isReady() {
+            return true;
         }
     }
 
@@ -107,7 +121,7 @@ final class NameClaims implements FrontEnd.Listener {
 
             @Override
             public void closed() {
-                claim.ifPresent(Claim::end);
+                claim.ifPresent(Claim::close);
             }
         };
     }
@@ -122,24 +136,44 @@ final class NameClaims implements FrontEnd.Listener {
         if (lease == 0) {
             throw Errors.of(Code.INVALID_ARGUMENT, "a lease is needed");
         }
-        Claim claim = new Claim(name, lease, call, owned);
-        Request.Put put = new Request.Put(claim.key, Messages.text(value), lease, false, false, false);
-        frontEnd.submit(put, call, answer -> {
-            if (!claim.isDone) {
-                claim.check(frontEnd.state());
-                if (!claim.isDone) {
-                    waiting.add(claim);
-                }
+        // The withdrawal contains the name four times, and must fit into the log.
+        if (name.size() > KeyService.MAX_BYTES / 5) {
+            throw RequestChecks.tooLarge();
+        }
+        Claim claim = new Claim(new LockRecipe(Messages.text(name), lease), call, owned);
+        frontEnd.submit(claim.recipe.put(Messages.text(value)), call, answer -> claim.enter(answer.revision()));
+        return claim;
+    }
+
+    /** Executes the deletion of a client's key. If this server has seen an old key, it tries again. */
+    void release(String key, Operation deletion, Call call, Consumer<Answer> released) {
+        release(key, deletion, call, released, frontEnd.nanos());
+    }
+
+    private void release(String key, Operation deletion, Call call, Consumer<Answer> released, long since) {
+        KeyValue seen = frontEnd.hasState() ? frontEnd.state().store().get(key) : KeyValue.absent(key);
+        frontEnd.submit(LockRecipe.release(seen, deletion), call, answer -> {
+            if (((Answer.Executed) answer).succeeded()) {
+                released.accept(answer);
+            } else if (call.hasEnded() || frontEnd.nanos() - since > RETRY_NANOS) {
+                throw Errors.of(Code.UNAVAILABLE, "request timed out");
+            } else {
+                release(key, deletion, call, released, since);
             }
         });
-        return claim;
     }
 
     @Override
     public void reached(State state) {
         List<Claim> changed =
                 waiting.stream().filter(claim -> claim.hasNews(state)).toList();
-        changed.forEach(claim -> claim.call.attempt(() -> claim.check(state)));
-        changed.stream().filter(claim -> claim.isDone).forEach(waiting::remove);
+        changed.forEach(claim -> claim.call.attempt(() -> claim.look(state)));
+    }
+
+    @Override
+    public void secondPassed() {
+        List<Claim> all = List.copyOf(abandoned);
+        abandoned.clear();
+        all.forEach(Claim::withdraw);
     }
 }

@@ -37,7 +37,9 @@ public record BuggyReplicas() implements BugSource.AddedLayer {
             "zookeeper",
             "zab",
             "forwarding",
-            "multi-paxos");
+            "multi-paxos",
+            "etcd-locks",
+            "raft zookeeper=0 lockers=3");
 
     @Override
     public String toString() {
@@ -117,7 +119,10 @@ public record BuggyReplicas() implements BugSource.AddedLayer {
     private static ClusterSimulation.Options options(String simulation, int seed) {
         List<String> words = List.of(simulation.split(" ", -1));
         // The slow kinds of runs are only for the bugs that ask for them.
-        Profile profile = ServerProfiles.SWARM.with(ServerSettings.SICK, 0).with(ServerSettings.RESIZE, 0);
+        Profile profile = ServerProfiles.SWARM
+                .with(ServerSettings.SICK, 0)
+                .with(ServerSettings.RESIZE, 0)
+                .with(ServerSettings.LOCKERS, 0);
         int size = 3;
         for (String word : words.subList(1, words.size())) {
             if (Character.isDigit(word.charAt(0))) {

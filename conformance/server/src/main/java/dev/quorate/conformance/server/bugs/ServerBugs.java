@@ -17,6 +17,7 @@ public final class ServerBugs implements BugSource {
                 WatchBugs.class,
                 EtcdBugs.class,
                 EtcdWatchBugs.class,
+                EtcdLockBugs.class,
                 ReplicaBugs.class,
                 RaftCodecBugs.class,
                 DiskBugs.class,

@@ -91,6 +91,7 @@ public final class ClusterSimulation {
     private final SimulatedCluster cluster;
     private final ClientHistory history = new ClientHistory();
     private final List<SimulatedClient> clients = new ArrayList<>();
+    private final LockingClients lockers;
     private final Faults faults;
     private final long end;
     private final List<Faults.Fault> planned;
@@ -107,6 +108,7 @@ public final class ClusterSimulation {
                         .allMatch(fault -> environment.settings.get(fault) == 0);
         end = isCalm && environment.settings.get(ServerSettings.SICK) > 0 ? length / 10 : length;
         cluster = new SimulatedCluster(options.protocol(), environment, random.split());
+        lockers = new LockingClients(cluster);
         faults = new Faults(cluster, clients);
     }
 
@@ -186,6 +188,9 @@ public final class ClusterSimulation {
                     i < environment.profile().get(ServerSettings.READERS) ? Workload.READS : Workload.ALL,
                     cluster::anyServer);
         }
+        for (int i = 0; i < environment.profile().get(ServerSettings.LOCKERS) && !cluster.servesZooKeeper; i++) {
+            lockers.add(random.split());
+        }
         plan.forEach(fault -> environment.agenda.in(fault.time(), () -> faults.strike(fault)));
         environment.agenda.in(end, faults::stop);
         if (cluster.isResizing) {
@@ -247,12 +252,13 @@ public final class ClusterSimulation {
     private void withAllServers() {
         cluster.servers.forEach(server -> server.switchOff(false));
         clients.forEach(SimulatedClient::drain);
+        lockers.drain();
         long deadline = environment.now() + MAX_SETTLING;
         while (!isSettled()) {
             if (environment.now() > deadline) {
                 throw cluster.stuck(
                         "Liveness",
-                        "after a minute without faults, the servers differ, or a silent client still has its session");
+                        "after a minute without faults, the servers differ, a client waits for a lock, or a silent client still has its session");
             }
             environment.await(() -> false, SECOND / 10);
         }
@@ -260,6 +266,7 @@ public final class ClusterSimulation {
 
     private boolean isSettled() {
         return clients.stream().allMatch(SimulatedClient::isDone)
+                && lockers.isDone()
                 && cluster.servers.stream().allMatch(server -> server.life().isPresent())
                 && cluster.servers.stream()
                                 .map(server -> server.life()

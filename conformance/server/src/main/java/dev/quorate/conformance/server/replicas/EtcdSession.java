@@ -11,8 +11,6 @@ import dev.quorate.kv.Operation.CompareAndSet;
 import dev.quorate.kv.Operation.Delete;
 import dev.quorate.kv.Operation.Outcome;
 import dev.quorate.kv.Operation.Put;
-import dev.quorate.server.grpc.Call;
-import dev.quorate.server.grpc.Receiver;
 import dev.quorate.server.grpc.StatusException;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
@@ -31,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-/** A client of etcd with a lease. Its requests enter a server as parsed messages of gRPC. */
+/** A client of etcd with a lease. */
 final class EtcdSession implements ClientSession {
     private ClientLink link;
     private long lease;
@@ -130,51 +128,13 @@ final class EtcdSession implements ClientSession {
     private void call(
             String method, Message request, Consumer<MessageLite> answered, Consumer<StatusException> failed) {
         ClientLink used = link;
-        Call call = new Call() {
-            private boolean hasEnded;
-
-            @Override
-            public void send(MessageLite message) {
-                if (!hasEnded) {
-                    used.toClient(() -> answered.accept(message));
-                }
+        EtcdCall call = new EtcdCall(used, answer -> used.toClient(() -> answered.accept(answer)), why -> {
+            if (why.status() != Code.UNAVAILABLE) {
+                throw new Violation("NoInternalError", "a valid request is refused", method + ": " + why.getMessage());
             }
-
-            @Override
-            public void end() {
-                hasEnded = true;
-            }
-
-            @Override
-            public void fail(StatusException why) {
-                if (why.status() != Code.UNAVAILABLE) {
-                    throw new Violation(
-                            "NoInternalError", "a valid request is refused", method + ": " + why.getMessage());
-                } else if (!hasEnded) {
-                    used.toClient(() -> failed.accept(why));
-                }
-                end();
-            }
-
-            @Override
-            public boolean isReady() {
-                return true;
-            }
-
-            @Override
-            public void attempt(Runnable step) {
-                try {
-                    step.run();
-                } catch (StatusException e) {
-                    fail(e);
-                }
-            }
-        };
-        used.toServer(() -> call.attempt(() -> {
-            Receiver<Message> receiver = used.life.etcd.begin("etcdserverpb." + method, call);
-            receiver.received(request);
-            receiver.finished();
-        }));
+            used.toClient(() -> failed.accept(why));
+        });
+        call.begin("etcdserverpb." + method, request);
     }
 
     @Override

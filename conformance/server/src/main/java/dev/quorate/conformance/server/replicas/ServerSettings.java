@@ -42,6 +42,8 @@ public final class ServerSettings {
             "slow-disks", 0, 1, "with sick=1: 1 if the state is large, and the minority is slow or far behind");
     public static final Setting SMALL_DISKS = new Setting(
             "small-disks", 0, 1, "with sick=1, compact-every=1 to 2000: 1 if clients write more than a disk holds");
+    public static final Setting LOCKERS = new Setting(
+            "lockers", 0, 1000, "number of further clients that compete for a lock, if the cluster serves etcd's");
 
     private static final Set<Setting> ONLY_OF_CORES =
             Set.of(Setting.DUPLICATION, Setting.SKEW, Setting.SESSIONS, Setting.SNAPSHOTS);
@@ -66,7 +68,8 @@ public final class ServerSettings {
                             SICK,
                             RESIZE,
                             SLOW_DISKS,
-                            SMALL_DISKS))
+                            SMALL_DISKS,
+                            LOCKERS))
             .toList();
 
     private ServerSettings() {}

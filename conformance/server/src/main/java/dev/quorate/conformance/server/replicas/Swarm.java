@@ -67,6 +67,7 @@ final class Swarm {
         fill(ServerSettings.RESIZE, random.nextInt(8) == 0 ? 1 : 0);
         fill(ServerSettings.SLOW_DISKS, 0);
         fill(ServerSettings.SMALL_DISKS, oneOf(0, 0, 0, 1));
+        fill(ServerSettings.LOCKERS, oneOf(0, 0, 2, 3));
         if (!drawn.settings().equals(ServerSettings.ALL)
                 || drawn.settings().stream().anyMatch(drawn::isOpen)) {
             throw new IllegalArgumentException("expected a value for each of the ServerSettings");

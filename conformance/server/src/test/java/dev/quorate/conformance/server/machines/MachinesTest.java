@@ -44,12 +44,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MachinesTest {
     /** A bug of each state machine, and a small model that shows it. */
     private static final Map<String, String> FAULTS = Map.of(
-            "etcd/skipped-version", "etcd/submissions",
-            "etcd-watches/back-in-time", "etcd-watches/one-server",
-            "forwarding/former-life", "forwarding/restart",
-            "sessions/uncounted-no-op", "sessions/one-session",
-            "tree/partial-multi", "tree/multi",
-            "watches/path-of-watch", "watches/cache");
+            "etcd/skipped-version",
+            "etcd/submissions",
+            "etcd-locks/late-put",
+            "etcd-locks/small",
+            "etcd-watches/back-in-time",
+            "etcd-watches/one-server",
+            "forwarding/former-life",
+            "forwarding/restart",
+            "sessions/uncounted-no-op",
+            "sessions/one-session",
+            "tree/partial-multi",
+            "tree/multi",
+            "watches/path-of-watch",
+            "watches/cache");
 
     private final CodeChecks checks =
             new CodeChecks(Repository.checks(TlcOptions.DEFAULT.withWorkers(1)), Repository.TRACES);
@@ -65,6 +73,9 @@ class MachinesTest {
                 "etcd | Compact Done, Compact Failed, DeleteRange Deleted, Expire Done, Expire Failed, Expire Ignored,"
                         + " Grant Failed, Grant Granted, Init, KeepLeases Done, Open Opened, Put Failed, Put Ignored,"
                         + " Put Written, Range Failed, Range Found, Restored, Revoke Done, Revoke Failed, Txn Executed, Txn Failed",
+                "etcd-locks | Commit Lock Delete, Commit Lock Delete fails, Commit Lock Put, Commit Lock Put fails,"
+                        + " Commit Unlock Delete, Commit Unlock Delete fails, Look granted, Look lost, Look waits,"
+                        + " Withdraw Delete, Withdraw None",
                 "etcd-watches | Advance, Advance compacted, Advance remains, Advance with progress,"
                         + " Advance without progress, CatchUp with progress, CatchUp without progress,"
                         + " FallBehind without progress, Notify with progress, ReadAgain, Watch with progress,"
@@ -153,7 +164,7 @@ class MachinesTest {
         Files.createSymbolicLink(
                 folder.resolve("specs"), Repository.ROOT.resolve("specs").toAbsolutePath());
         Path report = folder.resolve("report");
-        quorate("verify").assertEnds(0, "0 protocols and 6 state machines");
+        quorate("verify").assertEnds(0, "Specs: 7, with code for 7");
         quorate("verify").assertEnds(0, "unchanged since");
         for (String bug : FAULTS.keySet()) {
             BugCatalog.find(bug).orElseThrow().plant().writeTo(folder.resolve("classes"));
