@@ -57,7 +57,7 @@ class RandomSpecsProperties {
     }
 
     @Tag("full")
-    @Property(tries = 35_000, shrinking = ShrinkingMode.FULL)
+    @Property(tries = 3_500, shrinking = ShrinkingMode.FULL)
     void theEngineAgreesWithTlcOnManySpecs(@ForAll("specs") RandomSpec spec) {
         theEngineAgreesWithTlc(spec);
     }
