@@ -30,7 +30,7 @@ class PlantedFaultsTest {
         "constantsFirst, Relation, split, GENERAL",
         "fieldAsCell, Look, isComparison, GENERAL",
         "keyAsSum, StateRules, keyOf, GENERAL",
-        "livenessWithView, ModelSearch, mergesStates, GENERAL",
+        "livenessWithView, LoadedModel, mergesStates, GENERAL",
         "ignoredSubstitution, Expressions, isSubstituted, GENERAL",
         "only64Cells, Cell, bit, MANY_CELLS",
         "holdsTwice, Filters, holdsOnce, FILTERS",
