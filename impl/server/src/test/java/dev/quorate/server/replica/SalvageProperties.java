@@ -27,25 +27,25 @@ import net.jqwik.api.ShrinkingMode;
  */
 class SalvageProperties {
     private static final Path DATA = Path.of("data");
-    private static final int DAMAGES = 12;
+    private static final int DAMAGES = 6;
 
     @Property(tries = 12, shrinking = ShrinkingMode.OFF)
     void noIntactSnapshotIsGivenUpForTheLog(@ForAll TestAdapters protocol, @ForAll long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
-        Replica.Options options = new Replica.Options(4096, 4 << 20, 20_000, 20, random.nextInt(1, 10), 256 << 10);
+        Replica.Options options = new Replica.Options(4096, 4 << 20, 20_000, 40, random.nextInt(5, 20), 256 << 10);
         try (Replicas replicas = new Replicas(protocol, options, seed)) {
-            write(replicas, "early", random.nextInt(1, 25));
+            write(replicas, "early", random.nextInt(1, 8));
             NodeId deposed = replicas.id(replicas.leader());
             replicas.isolate(deposed);
-            for (int i = random.nextInt(60); i > 0; i--) {
+            for (int i = random.nextInt(150); i > 0; i--) {
                 replicas.at(deposed).submit(replicas.put("uncommitted" + i, "v"), () -> {});
                 replicas.passExactly(100);
             }
-            write(replicas, "meanwhile", random.nextInt(1, 30));
+            write(replicas, "meanwhile", random.nextBoolean() ? 3 : 60);
             replicas.heal();
             replicas.pass(2 * SECOND);
             for (int moment = 0; moment < 8; moment++) {
-                write(replicas, "late" + moment, 3);
+                write(replicas, "late" + moment, 5);
                 assertContains(replicas.at(deposed).state(), replicas.disk(deposed), "no damage");
                 for (int i = 0; i < DAMAGES; i++) {
                     MemoryDisk disk = replicas.disk(deposed);
