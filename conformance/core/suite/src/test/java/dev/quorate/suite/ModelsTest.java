@@ -10,8 +10,10 @@ import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.Size;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.check.CodeChecks;
 import dev.quorate.harness.transition.StepChecker;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Checks every small and every medium model, and the Java code of its spec if there is any. */
@@ -69,6 +72,19 @@ public class ModelsTest {
                                 Status.OK,
                                 outcome.status(),
                                 () -> outcome.model() + ": " + String.join("\n", outcome.problems()))));
+    }
+
+    /** Without this, only the last tier would notice that the trace of a medium model is missing. */
+    @Test
+    protected void everyCounterexampleOfAProtocolIsCommitted() {
+        assertEquals(
+                List.of(),
+                Repository.CATALOG.models().stream()
+                        .filter(model -> model.expectation().violates().isPresent())
+                        .filter(model -> !Files.exists(Repository.TRACES.fileOf(model))
+                                && Binding.of(model.spec()).isPresent())
+                        .toList(),
+                "run `quorate check --write-traces` with these");
     }
 
     /**
