@@ -88,6 +88,26 @@ class ResultCacheTest {
     }
 
     @Test
+    void aResultDoesNotCountIfTheModelWasEditedBeforeItsTurn() throws IOException {
+        Checks plain = Repository.checks(TlcOptions.DEFAULT);
+        Model model = ModelFile.read(cfg);
+        Files.writeString(cfg, Files.readString(cfg).replace("@distinct 14", "@distinct 15"));
+        cached(new ResultCache(folder.resolve("checked"), true, plain), model, () -> plain.check(model, line -> {}));
+        assertEquals(Status.FAILED, run(true).status());
+    }
+
+    @Test
+    void aReplayDoesNotCountIfItsTraceWasEditedMeanwhile() throws IOException {
+        Path trace = Files.writeString(folder.resolve("figure-8.itf.json"), "{}");
+        Binding<?, ?, ?> raft = Binding.of("raft").orElseThrow();
+        ResultCache.Stored stored = replays(raft, trace);
+        Files.writeString(trace, "{ }");
+        stored.store(List.of());
+        Files.writeString(trace, "{}");
+        assertTrue(replays(raft, trace).results().isEmpty());
+    }
+
+    @Test
     void aResultCountsForOneVersionOfTlc() throws IOException {
         Path jar = Files.writeString(folder.resolve("tla2tools.jar"), "1.8.0");
         TlcOptions other = new TlcOptions(List.of(jar), Optional.empty(), Optional.empty(), OptionalInt.empty());

@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -86,9 +87,11 @@ final class ContentHash {
     /** A hash that more content can be added to. */
     final class Growing {
         private final StringBuilder parts = new StringBuilder();
+        private final Set<Path> added = new HashSet<>();
 
         /** Adds a file. A missing file has a hash of its own. */
         Growing add(Path file) {
+            added.add(file);
             parts.append(hashOf(file)).append('\n');
             return this;
         }
@@ -101,6 +104,7 @@ final class ContentHash {
 
         /** Adds a module and the modules that it refers to, directly or not. They are beside it or in the library. */
         Growing addModules(Path module) {
+            added.add(module);
             parts.append(once("module " + module, () -> modules(module)));
             return this;
         }
@@ -117,8 +121,19 @@ final class ContentHash {
             return Files.isRegularFile(place) ? add(place).add(Path.of(URI.create(TLC))) : addClasses(type);
         }
 
+        /** A user's class path may bring any code and any module, so with it no value equals another. */
         String value() {
-            return hash(parts.toString().getBytes(StandardCharsets.UTF_8));
+            return System.getenv().getOrDefault("QUORATE_CLASSPATH", "").isEmpty()
+                    ? hash(parts.toString().getBytes(StandardCharsets.UTF_8))
+                    : UUID.randomUUID().toString();
+        }
+
+        /** Whether its files and all modules are as they were when they were hashed. If not, a check may have read others. */
+        boolean isCurrent() {
+            return stamps.entrySet().stream()
+                    .filter(file -> added.contains(file.getKey())
+                            || file.getKey().toString().endsWith(".tla"))
+                    .allMatch(file -> stampOf(file.getKey()).equals(file.getValue()));
         }
     }
 
@@ -226,14 +241,6 @@ final class ContentHash {
                         .anyMatch(each -> classPath.getResource(each + ".class") != null);
     }
 
-    /** Whether these files and all modules are as they were when they were hashed. If not, a check may have read others. */
-    boolean isCurrent(List<Path> files) {
-        return stamps.entrySet().stream()
-                .filter(file -> files.contains(file.getKey())
-                        || file.getKey().toString().endsWith(".tla"))
-                .allMatch(file -> stampOf(file.getKey()).equals(file.getValue()));
-    }
-
     private static List<Long> stampOf(Path file) {
         return List.of(file.toFile().lastModified(), file.toFile().length());
     }
@@ -264,8 +271,7 @@ final class ContentHash {
      * by which a copy of TLC loads classes.
      */
     private String classes(Class<?> root) {
-        if (!root.getName().startsWith("dev.quorate.")
-                || !System.getenv().getOrDefault("QUORATE_CLASSPATH", "").isEmpty()) {
+        if (!root.getName().startsWith("dev.quorate.")) {
             // A user's code can depend on anything, so no key may equal another.
             return UUID.randomUUID().toString();
         }

@@ -3,6 +3,7 @@ package dev.quorate.checker.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.checker.model.AtomicFile;
+import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Mappers;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.TlcResult;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -80,33 +82,51 @@ public final class ResultCache {
     }
 
     private ModelOutcome of(Model model, ContentHash.Growing code, List<Path> files, Supplier<ModelOutcome> check) {
-        String key = hash.add(code.value() + " " + search + " "
-                        + model.configuration().derived().orElse(""))
-                .add(jars)
-                .add(model.file())
-                .addModules(model.module())
-                .add(files)
-                .value();
+        ContentHash.Growing content =
+                hashOf(model, code.value() + " " + search).add(jars).add(files);
+        String key = content.value();
         Path file = folder.resolve(model.spec()).resolve(model.name() + ".json");
         return read(file, key).map(found -> outcome(model, found)).orElseGet(() -> {
             ModelOutcome outcome = check.get();
             // If somebody has edited a file during the check, the result may not belong to the key.
-            if (outcome.status() == Status.OK
-                    && hash.isCurrent(Stream.concat(Stream.of(model.file()), files.stream())
-                            .toList())) {
+            if (outcome.status() == Status.OK && content.isCurrent()) {
                 write(file, key, node(outcome));
             }
             return outcome;
         });
     }
 
+    /** The file may have changed since the model was read from it, so what was read counts, too. */
+    private ContentHash.Growing hashOf(Model model, String checker) {
+        Expectation expected = model.expectation();
+        Model.Configuration read = model.configuration();
+        List<?> settings = List.of(
+                expected.violates(),
+                expected.distinct(),
+                expected.generated(),
+                expected.length(),
+                expected.depth(),
+                expected.unreached(),
+                model.conformable(),
+                new TreeMap<>(read.constants()),
+                read.symmetric(),
+                read.properties(),
+                read.invariants(),
+                read.constraints(),
+                read.mergesStates(),
+                read.derived());
+        return hash.add(checker + settings).add(model.file()).addModules(model.module());
+    }
+
     /** The results of successful checks other than the search of a model. */
     public final class Stored {
         private final Path file;
+        private final ContentHash.Growing content;
         private final String key;
 
         private Stored(String spec, String name, ContentHash.Growing content, Class<?>... code) {
             file = folder.resolve(spec).resolve(name + ".json");
+            this.content = content;
             List.of(code).forEach(content::addClasses);
             key = content.addClasses(ResultCache.class).value();
         }
@@ -122,7 +142,7 @@ public final class ResultCache {
 
         /** Stores results, unless one of them has not passed. */
         public void store(List<Result> results) {
-            if (results.stream().allMatch(Result::passed) && hash.isCurrent(List.of())) {
+            if (results.stream().allMatch(Result::passed) && content.isCurrent()) {
                 write(file, key, Mappers.JSON.createObjectNode().set("results", Mappers.JSON.valueToTree(results)));
             }
         }
@@ -141,13 +161,7 @@ public final class ResultCache {
 
     /** The result of the proof that belongs to a model, by this class and this solver. */
     public Stored proof(Model model, Class<?> prover, String solver) {
-        return new Stored(
-                model.spec(),
-                model.name() + ".smt",
-                hash.add(solver + " " + model.configuration().derived().orElse(""))
-                        .add(model.file())
-                        .addModules(model.module()),
-                prover);
+        return new Stored(model.spec(), model.name() + ".smt", hashOf(model, solver), prover);
     }
 
     private Optional<JsonNode> read(Path file, String key) {
