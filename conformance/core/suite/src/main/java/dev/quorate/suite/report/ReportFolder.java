@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,13 +24,15 @@ public final class ReportFolder {
 
     private final Path folder;
     private final TracePage pages;
+    private final Instant start;
 
     /** The page that shows a trace, or how a check has failed. */
     private final Map<Result, String> links = new HashMap<>();
 
-    private ReportFolder(Path folder, TracePage pages) {
+    private ReportFolder(Path folder, TracePage pages, Instant start) {
         this.folder = folder;
         this.pages = pages;
+        this.start = start;
     }
 
     /**
@@ -38,7 +41,7 @@ public final class ReportFolder {
      * @param failures the folder with the traces of failed checks
      */
     public static void write(Verification run, Path failures, TracePage pages, Path folder) {
-        ReportFolder report = new ReportFolder(folder, pages);
+        ReportFolder report = new ReportFolder(folder, pages, run.results().start());
         report.committed(run.results().of(Kind.TRACE));
         Results failed = run.results().where(result -> !result.passed());
         for (Result model : failed.of(Kind.MODEL).list()) {
@@ -67,10 +70,8 @@ public final class ReportFolder {
 
     /** A page for a counterexample, a divergence, or the log of a simulation that the spec does not explain. */
     private void failed(Result result, Path file) {
-        // A file from an earlier run does not count, so the result must mention it.
-        boolean isMentioned = result.problems().stream()
-                .anyMatch(problem -> problem.contains(file.getFileName().toString()));
-        if (!isMentioned || !Files.isRegularFile(file)) {
+        // A file from an earlier run does not count. A missing file has the time 0.
+        if (file.toFile().lastModified() < start.toEpochMilli()) {
             return;
         }
         boolean isModel = result.kind() == Kind.MODEL;
