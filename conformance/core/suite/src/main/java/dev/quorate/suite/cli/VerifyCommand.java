@@ -106,9 +106,12 @@ final class VerifyCommand implements Callable<Integer> {
                 .toList();
         parts.forEach(part -> tasks.add(Math.min(FIRST_MODELS, tasks.size()), part::run));
         Traces traces = inputs.traces();
-        Map<String, List<Path>> bySpec = traces.files().stream()
-                .filter(file -> isSelected(file, traces, all))
-                .collect(Collectors.groupingBy(traces::specOf, TreeMap::new, Collectors.toList()));
+        // Somebody else's home need not have traces.
+        boolean hasTraces = !inputs.run().home().isGiven() || Files.exists(traces.root());
+        Map<String, List<Path>> bySpec = (hasTraces ? traces.files() : List.<Path>of())
+                .stream()
+                        .filter(file -> isSelected(file, traces, all))
+                        .collect(Collectors.groupingBy(traces::specOf, TreeMap::new, Collectors.toList()));
         shard.inTurn(List.copyOf(bySpec.keySet()))
                 .forEach(spec -> tasks.add(() -> replay(spec, bySpec.get(spec), cache)));
         ParallelTasks.run(tasks, Supplier::get, found -> found.forEach(result -> add(result, results, models)));
