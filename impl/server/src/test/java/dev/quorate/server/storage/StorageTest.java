@@ -603,6 +603,21 @@ class StorageTest {
         assertEquals(expected, salvaged());
     }
 
+    @Test
+    void aSegmentFromBeforeTheCheckpointDoesNotTellHowMuchIsLost() throws IOException {
+        Path old = folder().resolve("log-0000000000000000001");
+        byte[] contents;
+        try (Storage storage = open()) {
+            sync(storage, "one", "two");
+            contents = Files.readAllBytes(old);
+            storage.saveCheckpoint(storage.roll(), records("both"));
+        }
+        Files.delete(folder().resolve("log-0000000000000000003"));
+        Files.write(old, contents);
+        damage(old, new String(contents, ISO_8859_1).indexOf("one"));
+        assertEquals("both; DAMAGED; LOST: records 3 to the end of the log", salvaged());
+    }
+
     /** The records, and then the report without its details. */
     private String salvaged() throws IOException {
         List<String> found = new ArrayList<>();
