@@ -563,7 +563,7 @@
 
   <profiles>
     <profile>
-      <!-- The second tier, for CI: every small model, and a small case of every other kind of check. -->
+      <!-- The second tier, for CI: every small or modest model, and a small case of every other kind of check. -->
       <id>long</id>
       <properties>
         <surefire.groups>long</surefire.groups>

@@ -2,8 +2,8 @@
 # that are named here.
 #
 #   code   mutants of the Java code that still do what the spec does; of storage and histories, those that pass all tests
-#   spec   mutants of the spec that change neither the verdict nor the number of states of any small model, and that the
-#          Java code still follows
+#   spec   mutants of the spec that change neither the verdict nor the number of states of any small or modest model,
+#          and that the Java code still follows
 #
 # If a protocol has no such section, nobody has measured these mutants yet.
 

@@ -55,6 +55,7 @@ compare-and-set/register:
     Two clients try a compare-and-set on an atomic register: each reads, then writes. Both win.
   like: log
   with: SPECIFICATION RegisterSpec  INVARIANT OneWinner
+  size: modest
   violates: OneWinner
   distinct: 11
   depth: 5
@@ -238,6 +239,7 @@ voting/any-value:
     Planted fault: an acceptor votes for any value, even an unsafe one.
   like: small
   with: Acceptor = {a1}  ShowsSafe <- Anything  PROPERTY RefinesConsensus
+  size: modest
   violates: RefinesConsensus
   distinct: 8
   depth: 3
@@ -247,6 +249,7 @@ voting/half-quorum:
     Planted fault: half of the acceptors form a quorum. Two halves choose two values.
   like: small
   with: Acceptor = {a1, a2}  IsQuorum <- HalfIsQuorum  PROPERTY RefinesConsensus
+  size: modest
   violates: RefinesConsensus
   distinct: 17
   depth: 4

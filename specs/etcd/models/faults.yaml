@@ -5,6 +5,7 @@ etcd/forgotten-keys:
     Planted bug: a lease ends, but its keys stay.
   like: leases
   with: Revoke <- ForgetKeys  INVARIANT LeasesHaveEnded
+  size: modest
   violates: LeasesHaveEnded
   distinct: 23
   depth: 4
@@ -24,6 +25,7 @@ etcd/old-keeper:
     Planted bug: an old leader ends a lease that the new one has kept alive (etcd #15247).
   like: leases
   with: IsKeeper <- Anybody  PROPERTY OnlyTheKeeperExpires
+  size: modest
   violates: OnlyTheKeeperExpires
   distinct: 10
   depth: 3
@@ -33,6 +35,7 @@ etcd/overtaken:
     Planted bug: a request may overtake an earlier one, and be executed twice.
   like: submissions
   with: MaxRevision = 4  IsNext <- Always  INVARIANT ClientOrder
+  size: modest
   violates: ClientOrder
   distinct: 13
   depth: 4
@@ -71,6 +74,7 @@ etcd-locks/late-put:
     Planted bug: a failed call deletes the key that it has written last, although its write came late.
   like: small
   with: OtherCalls = 0  Withdrawal <- IfWrittenLast  INVARIANT HolderIsFirst
+  size: modest
   violates: HolderIsFirst
   distinct: 442
   depth: 9
@@ -99,6 +103,7 @@ etcd-watches/back-in-time:
     Planted bug: a watch that falls behind sends old events again (etcd #15271).
   like: one-server
   with: Keys = 1  MaxRevision = 3  Compacts = {}  Reached <- Forgotten  INVARIANT Unique
+  size: modest
   violates: Unique
   distinct: 24
   depth: 6

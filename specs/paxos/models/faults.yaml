@@ -350,6 +350,7 @@ multi-paxos/ill-typed:
     above its own.
   like: four-nodes
   with: Node = {n1, n2}  MaxAccepted = 2  Durable <- ForgetPromise  INVARIANT TypeOK
+  size: modest
   violates: TypeOK
   distinct: 29
   depth: 7
@@ -422,6 +423,7 @@ multi-paxos-complete/any-promise:
     command in a slot where another one is chosen.
   like: late-promise
   with: Answers <- AnyPromise  INVARIANT ChosenStays
+  size: modest
   violates: ChosenStays
   distinct: 12
   depth: 5
@@ -431,6 +433,7 @@ multi-paxos-complete/any-promise-shifts:
     Planted fault: the same as in any-promise, seen at its cause. The candidate takes over a command in the wrong slot.
   like: late-promise
   with: Answers <- AnyPromise  PROPERTY CommandsKeepTheirSlots
+  size: modest
   violates: CommandsKeepTheirSlots
   distinct: 12
   depth: 5
@@ -735,6 +738,7 @@ multi-paxos-complete/off-script:
     situation unnoticed.
   like: five-nodes
   with: Node = {n1, n2, n3}  Played = {"reads, snapshots"}  HandleCatchUp <- Ignore  INVARIANT ReachesSituation
+  size: modest
   violates: ReachesSituation
   distinct: 25
 
@@ -745,6 +749,7 @@ multi-paxos-complete/old-acceptance:
   with: |
     Node = {n1, n2, n3}  Played = {"restarts, re-election"}  HandleAccepted <- CountAnyBallot
     INVARIANT CommitsAreAccepted
+  size: modest
   violates: CommitsAreAccepted
   distinct: 20
 
@@ -765,6 +770,7 @@ multi-paxos-complete/old-round:
     answer for reads that have not begun.
   like: five-nodes
   with: Node = {n1, n2, n3}  Played = {"reads, re-election"}  HandleCommit <- RefuseWithRound  INVARIANT RoundsHaveBegun
+  size: modest
   violates: RoundsHaveBegun
   distinct: 24
 
@@ -796,6 +802,7 @@ multi-paxos-complete/replaced-in-no-ballot:
   with: |
     Command = {a, b}  Blank <- WithoutBallot  ACTION_CONSTRAINT Informed HeartbeatToRecover Calm Apart
     PROPERTY GoesBackWithDisk
+  size: modest
   violates: GoesBackWithDisk
   distinct: 6
   depth: 2
@@ -1077,5 +1084,6 @@ multi-paxos-complete/unanswered-round:
   about: "Planted fault: a leader confirms a round of reads that no quorum has answered."
   like: reads-two-leaders
   with: Heard <- Everybody  PROPERTY ReadsAskAQuorum
+  size: modest
   violates: ReadsAskAQuorum
   distinct: 20

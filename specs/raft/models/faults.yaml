@@ -84,6 +84,7 @@ raft/cut-off-minority:
     run `quorate show raft-old-leader`.
   like: cut-off-majority
   with: PartitionedTimeout <- NoTimeout  PROPERTY MinorityAnswered
+  size: modest
   violates: MinorityAnswered
   distinct: 26
 
@@ -359,6 +360,7 @@ raft-complete/change-at-once:
     Planted fault: a leader changes the members before it has committed an entry. This is the cause of `two-majorities`.
   like: pairs
   with: Chosen = {}  IsEstablished <- AtOnce  INVARIANT OneChangeAtATime
+  size: modest
   violates: OneChangeAtATime
   distinct: 15
 
@@ -449,6 +451,7 @@ raft-complete/empty-voter:
   like: learners
   module: MCRaftCompleteFaults
   with: HasCaughtUp <- AnyNode  PROPERTY VotersHaveCaughtUp
+  size: modest
   violates: VotersHaveCaughtUp
   distinct: 7
 
@@ -469,6 +472,7 @@ raft-complete/forget-vote:
     Planted fault: a restarted node forgets a vote that can still count.
   like: pairs
   with: Chosen = {}  Durable <- ForgetVote  INVARIANT VotesAreRemembered
+  size: modest
   violates: VotesAreRemembered
   distinct: 7
 
@@ -479,6 +483,7 @@ raft-complete/go-along:
   like: stale-candidates
   module: MCRaftCompleteFaults
   with: MaxTerm = 1  MaxInFlight = 2  HandlePreVote <- GoAlong  PROPERTY GrantsBindNobody
+  size: modest
   violates: GrantsBindNobody
   distinct: 4
   depth: 3
@@ -490,6 +495,7 @@ raft-complete/half-quorum:
   like: stale-candidates
   module: MCRaftCompleteFaults
   with: MaxTerm = 1  MaxInFlight = 2  IsQuorum <- HalfIsQuorum  INVARIANT ElectionSafety
+  size: modest
   violates: ElectionSafety
   distinct: 3
   depth: 3
@@ -517,6 +523,7 @@ raft-complete/ill-typed:
     Node = {n1}  MaxLog = 1  MaxEntries = 1  Without = {"ChangeMembership", "TransferLeadership", "AbortTransfer",
     "ReadIndex", "LeaseExpires", "CheckQuorum", "ClientRequest", "Removed", "Learner"}  Durable <- ForgetSnapshot
     INVARIANT TypeOK
+  size: modest
   violates: TypeOK
   distinct: 5
   depth: 4
@@ -583,6 +590,7 @@ raft-complete/learner-refuses:
     leader.
   like: learner-votes
   with: Encourages <- OnlyVotersVote
+  size: modest
   violates: AnotherLeads
   distinct: 7
   trace: learner-refuses
@@ -629,6 +637,7 @@ raft-complete/never-further-back:
     it refuses all messages forever.
   like: lost-end
   with: NextAfterRefusal <- NeverFurtherBack
+  size: modest
   violates: CatchesUp
   distinct: 6
 
@@ -712,6 +721,7 @@ raft-complete/only-voters-stand:
     elected, so the cluster never gets a leader.
   like: demoted
   with: MayStand <- OnlyVotersStand
+  size: modest
   violates: SomebodyLeads
   distinct: 5
   trace: only-voters-stand
@@ -807,6 +817,7 @@ raft-complete/stands-by-committed:
     committed, lists it as a voter. After a restart it knows too little, and the cluster never gets a leader.
   like: demoted
   with: MayStand <- ByCommitted
+  size: modest
   violates: SomebodyLeads
   distinct: 5
   trace: stands-by-committed
@@ -890,6 +901,7 @@ raft-complete/without-configuration:
   with: |
     MaxRound = 0  Without = {"TransferLeadership", "AbortTransfer", "ReadIndex", "LeaseExpires", "CheckQuorum",
     "Restart", "ClientRequest", "Removed"}  Compacted <- WithoutConfiguration  INVARIANT StateMachineSafety
+  size: modest
   violates: StateMachineSafety
   distinct: 10
   depth: 4
@@ -968,6 +980,7 @@ raft-rules/lead-again:
   like: proof
   with: |
     Node = {n1}  Config = {{n1}}  Command = {a, b}  MaxTerm = 1  MaxLog = 1  LeadsOnce <- Dropped2  INVARIANT Agreement
+  size: modest
   violates: Agreement
   distinct: 19
 
@@ -996,6 +1009,7 @@ raft-rules/two-votes:
     Without OneVote, a node votes for two candidates in one term, and both lead.
   like: proof
   with: Candidates = {n1, n2}  MaxTerm = 1  MaxLog = 0  OneVote <- Dropped3  INVARIANT ElectionSafety
+  size: modest
   violates: ElectionSafety
   distinct: 8
 
@@ -1092,6 +1106,7 @@ raft-complete/unanswered-round:
   about: "Planted fault: a leader confirms a round of reads that no quorum has answered."
   like: pairs-late
   with: Chosen = {"ReadsSnapshots"}  Delayed = {}  Answerers <- NobodyIsAsked  PROPERTY ReadsAskAQuorum
+  size: modest
   violates: ReadsAskAQuorum
   distinct: 26
 
@@ -1099,6 +1114,7 @@ raft-complete/presumed-votes:
   about: "Planted fault: a candidate leads before any vote has arrived."
   like: pairs-late
   with: Chosen = {"ReadsSnapshots"}  Delayed = {}  Campaign <- PresumedVotes  PROPERTY LeadersAreElected
+  size: modest
   violates: LeadersAreElected
   distinct: 6
 

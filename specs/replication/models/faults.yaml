@@ -228,6 +228,7 @@ dns-cache/forget-time:
     Planted fault: the clock of a restarted node starts at 0 again.
   like: one-resolver
   with: TTL = 1  MaxClock = 2  Durable <- ForgetTime  PROPERTY ClockMonotonic
+  size: modest
   violates: ClockMonotonic
   distinct: 7
   depth: 3
@@ -338,6 +339,7 @@ gossip/forget-timestamp:
     Planted fault: a restarted node still has its value but has forgotten the timestamp.
   like: small
   with: Exchanges = {"Push"}  Durable <- ForgetTimestamp  INVARIANT TypeOK
+  size: modest
   violates: TypeOK
   distinct: 8
   depth: 3
@@ -409,6 +411,7 @@ gossip/never-answers:
     Planted fault: a node does not answer a pull. Copies never become equal.
   like: liveness
   with: ReplicaSet = {n1, n2}  Exchanges = {"Pull"}  HandleRequest <- NeverAnswer  MaxWrites = 1
+  size: modest
   violates: Convergence
   distinct: 25
 
@@ -418,6 +421,7 @@ gossip/partition:
     The trace has only the two writes. For a narrated scenario, run `quorate show cap-available`.
   like: small
   with: Value = {v1, v2}  Exchanges = {"Push"}  ACTION_CONSTRAINT Parted  INVARIANT SidesAgree
+  size: modest
   violates: SidesAgree
   distinct: 11
   depth: 3
@@ -630,6 +634,7 @@ primary-backup/acknowledge-first:
     acknowledged command is lost, although the failure detector is right.
   like: two-nodes
   with: MaxLog = 1  MaxInFlight = 2  Settle <- AcknowledgeFirst  INVARIANT AcknowledgedSurvives
+  size: modest
   violates: AcknowledgedSurvives
   distinct: 18
   depth: 4
@@ -666,6 +671,7 @@ primary-backup/forget-log:
     Planted fault: a backup does not write its copy to disk.
   like: two-nodes
   with: Command = {a}  MaxLog = 1  MaxInFlight = 2  Durable <- ForgetLog  INVARIANT OnEveryReplica
+  size: modest
   violates: OnEveryReplica
   distinct: 28
   depth: 5
@@ -675,6 +681,7 @@ primary-backup/forget-primary:
     Planted fault: a restarted node forgets who the primary is. A node that has taken over becomes a backup again.
   like: two-nodes
   with: Command = {a}  MaxLog = 1  MaxInFlight = 2  Durable <- ForgetPrimary  PROPERTY PrimaryMonotonic
+  size: modest
   violates: PrimaryMonotonic
   distinct: 14
   depth: 4
@@ -684,6 +691,7 @@ primary-backup/ill-typed:
     Planted fault: a backup writes a copy next to its log instead of into it.
   like: two-nodes
   with: Command = {a}  MaxLog = 1  MaxInFlight = 2  Merge <- Mislay  INVARIANT TypeOK
+  size: modest
   violates: TypeOK
   distinct: 11
   depth: 4
@@ -694,6 +702,7 @@ primary-backup/lost-write:
     command takes over. The command is lost, although no node was ever down.
   like: mistaken
   with: NodeSet = {n1, n2}  MaxLog = 1  CONSTRAINT Bounds  INVARIANT NothingIsLost
+  size: modest
   violates: NothingIsLost
   distinct: 27
   depth: 4
@@ -724,6 +733,7 @@ primary-backup/one-is-enough:
     Planted fault: the primary waits for only one of its two backups.
   like: small
   with: Command = {a}  MaxLog = 1  Settle <- OneIsEnough  INVARIANT OnEveryReplica
+  size: modest
   violates: OnEveryReplica
   distinct: 21
   depth: 4

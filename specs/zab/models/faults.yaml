@@ -5,6 +5,7 @@ fast-leader-election/all-lead:
     Planted fault: a server leads as soon as a quorum agrees with its vote, even if that vote is for another server.
   like: two-nodes
   with: NewEpoch = {}  Restarting = {}  MaxRound = 1  MaxRounds = 2  Elected <- AllLead  INVARIANT LeadersLead
+  size: modest
   violates: LeadersLead
   distinct: 11
   depth: 6
@@ -46,6 +47,7 @@ fast-leader-election/highest-id:
   with: |
     NewEpoch = {}  Longer = {n1}  Restarting = {}  MaxRound = 1  MaxRounds = 2  Better <- HigherId
     INVARIANT LatestHistory
+  size: modest
   violates: LatestHistory
   distinct: 6
   depth: 3
@@ -76,6 +78,7 @@ fast-leader-election/never-joins:
     Planted fault: a server only joins a leader if it hears a quorum of its followers. One broken link keeps it out.
   like: unheard
   with: StableJoin <- NeverJoin
+  size: modest
   violates: LeaderFollowed
   distinct: 5
 
@@ -106,6 +109,7 @@ fast-leader-election/order-not-total:
     Each of two votes may be better than the other.
   like: two-nodes
   with: Restarting = {}  MaxRound = 1  MaxRounds = 2  Better <- EpochOrZxidOrId  INVARIANT VoteOrderIsTotal
+  size: modest
   violates: VoteOrderIsTotal
   distinct: 4
   depth: 3
@@ -116,6 +120,7 @@ fast-leader-election/shut-out:
     that restarts can never join them (ZOOKEEPER-1732).
   like: late
   with: WithLeaderOf <- WithVoteOf
+  size: modest
   violates: LeaderFollowed
   distinct: 15
 
@@ -134,6 +139,7 @@ fast-leader-election/take-any:
     Planted fault: a server takes over every vote that arrives, even a worse one.
   like: two-nodes
   with: NewEpoch = {}  Restarting = {}  MaxRound = 1  MaxRounds = 2  BetterOf <- TakeAny  PROPERTY VoteMonotonic
+  size: modest
   violates: VoteMonotonic
   distinct: 6
   depth: 3
@@ -145,6 +151,7 @@ fast-leader-election/take-leader-only:
   with: |
     NewEpoch = {}  Longer = {n2}  Restarting = {}  MaxRound = 1  MaxRounds = 2  BetterOf <- TakeLeaderOnly
     INVARIANT Validity
+  size: modest
   violates: Validity
   distinct: 7
   depth: 4
@@ -462,6 +469,7 @@ zab-complete/deaf:
   like: liveness-ahead
   with: Node = {n1, n2}  MaxEpoch = 0  HandleCommit <- Deaf  PROPERTY RequestDelivered
   without: OnDisk
+  size: modest
   violates: RequestDelivered
   distinct: 14
 
@@ -572,6 +580,7 @@ zab-complete/forget-accepted:
   with: |
     MaxEpoch = 1  MaxHistory = 0  Durable <- ForgetAccepted  ACTION_CONSTRAINT NoDisconnect FollowLeaders Calm
     PROPERTY EpochsMonotonic
+  size: modest
   violates: EpochsMonotonic
   distinct: 9
   depth: 4
@@ -582,6 +591,7 @@ zab-complete/forget-older:
   like: compaction
   module: MCZabCompleteCompaction
   with: Node = {n1}  Observer = {}  MaxEpoch = 1  Compacted <- ForgetOlder  INVARIANT SnapshotsDelivered
+  size: modest
   violates: SnapshotsDelivered
   distinct: 17
   depth: 6
@@ -616,6 +626,7 @@ zab-complete/half-quorum:
   with: |
     MaxBatch = 1  MaxEpoch = 1  MaxHistory = 0  IsQuorum <- HalfIsQuorum
     ACTION_CONSTRAINT NoRestart NoDisconnect FollowLeaders Calm  INVARIANT OneLeaderPerEpoch
+  size: modest
   violates: OneLeaderPerEpoch
   distinct: 4
   depth: 3
@@ -662,6 +673,7 @@ zab-complete/keep-listening:
   like: medium
   module: MCZabCompleteFaults
   with: Node = {n1, n2}  MaxEpoch = 1  HungUp <- KeepListening  INVARIANT InPlace
+  size: modest
   violates: InPlace
   distinct: 25
   depth: 5
@@ -795,6 +807,7 @@ zab-complete/old-round:
   with: |
     Without = {"Disconnect", "Restart", "Replace", "Compact"}  Played = {"reads, re-election"}  Timeout <- KeepAnswers
     INVARIANT RoundsHaveBegun
+  size: modest
   violates: RoundsHaveBegun
   distinct: 30
 
@@ -929,6 +942,7 @@ zab-complete/replaced-in-no-epoch:
     Planted fault: a server with a replaced disk begins in an earlier epoch than the others have accepted.
   like: replaced
   with: Blank <- WithoutEpoch  PROPERTY GoesBackWithDisk
+  size: modest
   violates: GoesBackWithDisk
   distinct: 9
   depth: 6
@@ -976,6 +990,7 @@ zab-complete/rules-ack-early:
   with: |
     Played = {"three epochs"}  HandleNewLeader <- AckEarly  HandlePropose <- KeepInMemory
     HandleCommitLeader <- WriteLate
+  size: modest
   violates: KeepsRules
   distinct: 20
 
@@ -1143,6 +1158,7 @@ zab-rules/accept-twice:
     Without NewEpoch, a server accepts one epoch for two candidates. Both lead it.
   like: proof
   with: MaxEpoch = 1  MaxHistory = 0  NewEpoch <- Dropped2  INVARIANT OneLeaderPerEpoch
+  size: modest
   violates: OneLeaderPerEpoch
   distinct: 22
 
@@ -1151,6 +1167,7 @@ zab-rules/any-history:
     Without LatestOfQuorum, a candidate leads without asking the others.
   like: proof
   with: MaxEpoch = 1  MaxHistory = 0  LatestOfQuorum <- Dropped3  INVARIANT OneLeaderPerEpoch
+  size: modest
   violates: OneLeaderPerEpoch
   distinct: 18
 
@@ -1194,6 +1211,7 @@ zab-rules/lead-twice:
     Without LeadsOnce, a leader starts its epoch again, and forgets what it has delivered.
   like: proof
   with: Node = {n1}  Command = {a, b}  MaxEpoch = 1  LeadsOnce <- Dropped2  INVARIANT Agreement
+  size: modest
   violates: Agreement
   distinct: 17
 
@@ -1231,6 +1249,7 @@ zookeeper/keep-leader:
     Planted fault: a server that gives up its leader does not look for another one.
   like: two-elections
   with: MaxEpoch = 1  LookAgain <- KeepLeader  INVARIANT BothLook
+  size: modest
   violates: BothLook
   distinct: 15
   depth: 7
@@ -1277,6 +1296,7 @@ zookeeper/skip-discovery:
     Planted fault: an elected leader asks nobody to accept its epoch, which Zab requires.
   like: small
   with: Decided <- SkipDiscovery  ACTION_CONSTRAINT NoStop  PROPERTY RefinesZab
+  size: modest
   violates: RefinesZab
   distinct: 20
   depth: 7
@@ -1286,5 +1306,6 @@ zab-complete/unanswered-round:
   like: reads-three
   module: MCZabCompleteReads
   with: Confirm <- AskNobody  PROPERTY ReadsAskAQuorum
+  size: modest
   violates: ReadsAskAQuorum
   distinct: 15

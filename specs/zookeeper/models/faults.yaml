@@ -35,6 +35,7 @@ tree/late:
     Witness: a session moves, and then a write of its old connection arrives.
   like: small
   with: PROPERTY NeverMoved
+  size: modest
   violates: NeverMoved
   distinct: 22
   depth: 4
@@ -86,6 +87,7 @@ tree/partial-multi:
     Planted bug: if an operation fails, those before it have taken effect.
   like: multi
   with: MaxZxid = 4  Multi <- UntilFailure  PROPERTY AllOrNothing
+  size: modest
   violates: AllOrNothing
   distinct: 19
   depth: 3
@@ -95,6 +97,7 @@ tree/repeated:
     Witness: a write is in the log twice, and the second one is ignored.
   like: small
   with: PROPERTY NeverIgnored
+  size: modest
   violates: NeverIgnored
   distinct: 19
   depth: 3

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Checks every small and every medium model, and the Java code of its spec if there is any. */
+/** Checks every model but the large ones, and the Java code of its spec if there is any. */
 public class ModelsTest {
     private final CodeChecks checks =
             new CodeChecks(Repository.checks(TlcOptions.DEFAULT.withWorkers(1)), Repository.TRACES);
@@ -38,22 +38,14 @@ public class ModelsTest {
 
     @Tag("long")
     @TestFactory
-    protected Stream<DynamicTest> everySmallModelHasItsExpectedResult() {
-        return haveTheirExpectedResults(model -> model.size() == Size.SMALL);
+    protected Stream<DynamicTest> everySmallOrModestModelHasItsExpectedResult() {
+        return haveTheirExpectedResults(model -> model.size().compareTo(Size.MODEST) <= 0);
     }
 
     @Tag("full")
     @TestFactory
     protected Stream<DynamicTest> everyMediumModelHasItsExpectedResult() {
         return haveTheirExpectedResults(model -> model.size() == Size.MEDIUM);
-    }
-
-    /** These models are too slow for {@code verify}, but no small one ties their specs to the proved rules. */
-    @Tag("long")
-    @TestFactory
-    protected Stream<DynamicTest> theSpecsKeepTheProvedRules() {
-        Set<String> links = Set.of("raft-complete/rules", "zab/rules", "zab-complete/rules");
-        return haveTheirExpectedResults(model -> links.contains(model.id()));
     }
 
     /** Checks the chosen models in parallel, and then reports the result of each one as a test. */

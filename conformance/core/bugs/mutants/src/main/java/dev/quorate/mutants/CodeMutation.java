@@ -49,7 +49,7 @@ final class CodeMutation {
         this.catalog = catalog;
         this.progress = progress;
         binding = Binding.of(spec).orElseThrow();
-        models = catalog.select(List.of(spec), Size.SMALL).stream()
+        models = catalog.select(List.of(spec), Size.MODEST).stream()
                 .filter(model -> model.spec().equals(spec) && CodeChecks.canConform(model))
                 .sorted(Comparator.comparingLong(
                         model -> model.expectation().distinct().orElse(Long.MAX_VALUE)))

@@ -40,7 +40,7 @@ public record Mutation(
         CODE,
 
         /**
-         * The spec. A mutant survives if the small models violate no property and have as many states as before, and the
+         * The spec. A mutant survives if the models violate no property and have as many states as before, and the
          * Java code still does what the spec says.
          */
         SPEC
@@ -66,7 +66,7 @@ public record Mutation(
     }
 
     /**
-     * Changes the code or the spec of a protocol, and checks the mutants with its small models.
+     * Changes the code or the spec of a protocol, and checks the mutants with its small and modest models.
      *
      * @param folder where the results of mutants of specs are kept, to continue from them
      */

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Checks mutants of a spec with its small models. */
+/** Checks mutants of a spec with its small and modest models. */
 final class SpecMutation {
     /**
      * If a mutant has been noticed by other means, a violation is looked for in about this many states. A mutant may have
@@ -50,7 +50,7 @@ final class SpecMutation {
     SpecMutation(String spec, Catalog catalog, Optional<Path> folder, Consumer<String> progress) {
         this.catalog = catalog;
         this.progress = progress;
-        models = catalog.select(List.of(spec), Size.SMALL).stream()
+        models = catalog.select(List.of(spec), Size.MODEST).stream()
                 .filter(model -> model.spec().equals(spec)
                         && model.expectation().violates().isEmpty())
                 .sorted(Comparator.comparingLong(

@@ -389,7 +389,7 @@ public final class ModelFile {
         try {
             return Size.valueOf(text.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
-            throw wrong("@size " + text + ": expected small, medium or large");
+            throw wrong("@size " + text + ": expected small, modest, medium or large");
         }
     }
 

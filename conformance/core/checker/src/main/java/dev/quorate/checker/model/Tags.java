@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * \* What the model covers.
  * \* @module MCRaft              the root module, in `models` or in the folder above it
  * \* @spec raft                  the spec; the default is the name of that folder
- * \* @size small                 small (the default), medium or large
+ * \* @size small                 small (the default), modest, medium or large
  * \* @expect verified            or: violates PROPERTY
  * \* @distinct 34582             the exact number of distinct states
  * \* @generated 201977           the exact number of generated states, including duplicates

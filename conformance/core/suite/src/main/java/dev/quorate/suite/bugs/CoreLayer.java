@@ -4,7 +4,7 @@ package dev.quorate.suite.bugs;
 public enum CoreLayer implements Layer {
     MODEL_CHECK("model check", "It checks the spec, which most other layers trust."),
     REPLAY("replay", "It takes seconds, and shows a bug as a short story."),
-    CONFORM("conform", "It checks each step of the code in the small models."),
+    CONFORM("conform", "It checks each step of the code in the small and modest models."),
     WALK("walk", "It follows no script and no timers, so it also finds mistakes that the spec shares."),
     SIMULATE("simulate", "It reaches longer runs than any model."),
     VALIDATE("validate", "It also checks the logs of real servers."),

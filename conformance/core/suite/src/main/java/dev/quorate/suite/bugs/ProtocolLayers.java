@@ -153,9 +153,9 @@ public final class ProtocolLayers {
                                 : "state " + replay.divergedAt().getAsInt()));
     }
 
-    /** Compares the code with all steps of the small models, beginning with the smallest. */
+    /** Compares the code with all steps of the small and modest models, beginning with the smallest. */
     Optional<BugFinding> conform(KnownBug bug) {
-        return catalog.select(List.of(bug.family().spec()), Size.SMALL).stream()
+        return catalog.select(List.of(bug.family().spec()), Size.MODEST).stream()
                 .filter(model -> model.spec().equals(bug.family().spec()) && CodeChecks.canConform(model))
                 .sorted(Comparator.comparingLong(
                         model -> model.expectation().distinct().orElse(Long.MAX_VALUE)))

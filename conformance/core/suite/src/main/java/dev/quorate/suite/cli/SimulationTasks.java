@@ -52,7 +52,7 @@ final class SimulationTasks {
         this.checks = checks;
         this.cache = cache;
         this.console = console;
-        length = size == Size.SMALL ? 1 : LONGER;
+        length = size.compareTo(Size.MEDIUM) < 0 ? 1 : LONGER;
     }
 
     /** Creates the tasks. Together they return one result for each protocol. */

@@ -100,7 +100,7 @@ class MachinesTest {
             })
     void theCodeTakesEveryStepOfTheSmallModels(String spec, String cases) {
         Set<String> reached = new TreeSet<>();
-        for (Model model : Repository.CATALOG.select(List.of(spec), Size.SMALL)) {
+        for (Model model : Repository.CATALOG.select(List.of(spec), Size.MODEST)) {
             if (model.spec().equals(spec) && CodeChecks.canConform(model)) {
                 ModelOutcome outcome = checks.conform(model, line -> {});
                 assertEquals(Status.OK, outcome.status(), () -> model + ": " + outcome.problems());
