@@ -652,6 +652,15 @@
                 <id>bill-of-materials</id>
                 <phase>package</phase>
                 <goals>
+                  <goal>makeBom</goal>
+                </goals>
+              </execution>
+              <execution>
+                <!-- Only here, before all modules. It changes the class paths of those that are built beside it. -->
+                <id>bill-of-all-materials</id>
+                <inherited>false</inherited>
+                <phase>package</phase>
+                <goals>
                   <goal>makeAggregateBom</goal>
                 </goals>
               </execution>
