@@ -10,6 +10,7 @@ import dev.quorate.prover.Prover;
 import dev.quorate.suite.cli.Part;
 import dev.quorate.suite.report.Results;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -38,15 +39,27 @@ public final class ProverPart implements Part {
                                 stored.store(found);
                                 return found;
                             }))
-                            .orElse(List.of())
+                            .orElse(List.of(notRun(model)))
                             .stream())
                     .toList();
+        }
+
+        private static Result notRun(Model model) {
+            return new Result(
+                    Kind.PROOF,
+                    model.spec(),
+                    model.name(),
+                    Status.UNDECIDED,
+                    0,
+                    Map.of(),
+                    Map.of("found", ProveCommand.NO_SOLVER),
+                    List.of());
         }
 
         @Override
         public String summary(Results all) {
             Results results = all.of(Kind.PROOF);
-            if (results.size() < proofs.size()) {
+            if (Prover.solver().isEmpty()) {
                 return "proofs           " + ProveCommand.NO_SOLVER;
             }
             return "proofs           %d of %d proved for any size (%s)%s"
