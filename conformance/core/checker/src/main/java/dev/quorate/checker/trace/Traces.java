@@ -4,6 +4,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,7 +64,7 @@ public record Traces(Path root) {
         } else if (!Files.isDirectory(path)) {
             throw new BadInputException(path + ": there is no such trace");
         }
-        try (Stream<Path> below = Files.walk(path)) {
+        try (Stream<Path> below = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
             List<Path> files = below.filter(file -> file.toString().endsWith(SUFFIX))
                     .sorted()
                     .toList();
