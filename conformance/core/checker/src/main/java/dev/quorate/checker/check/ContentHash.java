@@ -47,7 +47,7 @@ final class ContentHash {
             List.of("Naturals", "Integers", "Sequences", "FiniteSets", "Bags", "TLC", "Strings");
 
     private static final Pattern CLASS =
-            Pattern.compile("(dev/quorate|tlc2|tla2sany)/[\\w/$]+|dev\\.quorate\\.[\\w.$]+");
+            Pattern.compile("(dev/quorate|org/pcollections|tlc2|tla2sany)/[\\w/$]+|dev\\.quorate\\.[\\w.$]+");
     private static final String TLC = placeOf("tlc2.TLC");
 
     private final List<Path> library;
@@ -82,6 +82,8 @@ final class ContentHash {
     ContentHash(List<Path> library) {
         hasOverrides = !Library.withOwnOverrides(library).isEmpty();
         this.library = library.stream().map(Library::folderOf).toList();
+        // After a build, the jars have other classes than those that run.
+        Library.split(System.getProperty("java.class.path")).forEach(jar -> stamps.put(jar, stampOf(jar)));
     }
 
     /** A hash that more content can be added to. */
@@ -111,7 +113,7 @@ final class ContentHash {
 
         /** Adds a class and the classes of this project that it refers to. */
         Growing addClasses(Class<?> type) {
-            parts.append(tlc()).append(once("class " + type.getName(), () -> classes(type)));
+            parts.append(tlc()).append(Runtime.version()).append(once("class " + type.getName(), () -> classes(type)));
             return this;
         }
 
@@ -128,11 +130,11 @@ final class ContentHash {
                     : UUID.randomUUID().toString();
         }
 
-        /** Whether its files and all modules are as they were when they were hashed. If not, a check may have read others. */
+        /** Whether its files, all modules and all jars are still the same. If not, a check may have read others. */
         boolean isCurrent() {
             return stamps.entrySet().stream()
                     .filter(file -> added.contains(file.getKey())
-                            || file.getKey().toString().endsWith(".tla"))
+                            || Stream.of(".tla", ".jar").anyMatch(file.getKey().toString()::endsWith))
                     .allMatch(file -> stampOf(file.getKey()).equals(file.getValue()));
         }
     }

@@ -72,7 +72,7 @@ final class SimulationTasks {
     }
 
     private ResultCache.Stored stored(Binding<?, ?, ?> binding) {
-        return cache.simulation(binding.spec(), length * STEPS, binding.getClass(), Simulated.class, Validation.class);
+        return cache.simulation(binding.spec(), length * STEPS, binding.getClass(), SimulationTasks.class);
     }
 
     /** The result of both simulations of a protocol; nothing if the other one has not ended yet. */
