@@ -73,7 +73,7 @@
     <javadoc.files>**</javadoc.files>
     <!-- The first of the three tiers of tests, which conformance/README.md describes. Profiles choose the others. -->
     <surefire.groups>any() | none()</surefire.groups>
-    <surefire.excludedGroups>long | full</surefire.excludedGroups>
+    <surefire.excludedGroups>long | full | soak</surefire.excludedGroups>
     <!-- Whether tests with the tag "sized" run at their full size. -->
     <quorate.full>false</quorate.full>
     <!-- For PropertySeeds: the seed of jqwik's properties, a factor for their tries, and the option for this tier. -->
@@ -491,7 +491,7 @@
           <artifactId>pitest-maven</artifactId>
           <version>${pitest.version}</version>
           <configuration>
-            <excludedGroups>long,full</excludedGroups>
+            <excludedGroups>long,full,soak</excludedGroups>
             <threads>2</threads>
             <!-- Each endless loop costs this many milliseconds, and a new JVM. -->
             <timeoutConstant>2000</timeoutConstant>
@@ -567,7 +567,7 @@
       <id>long</id>
       <properties>
         <surefire.groups>long</surefire.groups>
-        <surefire.excludedGroups>full</surefire.excludedGroups>
+        <surefire.excludedGroups>full | soak</surefire.excludedGroups>
         <quorate.seed>new</quorate.seed>
         <quorate.tier>-Plong</quorate.tier>
         <javascript.phase>process-classes</javascript.phase>
@@ -578,7 +578,7 @@
       <!-- The last tier: what is too slow for CI. -->
       <id>full</id>
       <properties>
-        <surefire.groups>full | sized</surefire.groups>
+        <surefire.groups>full</surefire.groups>
         <surefire.excludedGroups/>
         <quorate.full>true</quorate.full>
         <quorate.seed>new</quorate.seed>
@@ -586,6 +586,20 @@
         <javascript.phase>process-classes</javascript.phase>
         <bundle.phase>package</bundle.phase>
         <!-- These tests compute for minutes, so the optimizing compiler is worth its time. -->
+        <surefire.jvm>-XX:+UseSerialGC</surefire.jvm>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The soak test: checks of the tiers, with many more samples. -->
+      <id>soak</id>
+      <properties>
+        <surefire.groups>soak | sized</surefire.groups>
+        <surefire.excludedGroups>full</surefire.excludedGroups>
+        <quorate.full>true</quorate.full>
+        <quorate.seed>new</quorate.seed>
+        <quorate.tier>-Psoak</quorate.tier>
+        <javascript.phase>process-classes</javascript.phase>
+        <bundle.phase>package</bundle.phase>
         <surefire.jvm>-XX:+UseSerialGC</surefire.jvm>
       </properties>
     </profile>

@@ -52,7 +52,7 @@
     <profile>
       <id>full</id>
       <properties>
-        <surefire.groups>full | sized | none()</surefire.groups>
+        <surefire.groups>full | none()</surefire.groups>
       </properties>
       <build>
         <plugins>

@@ -71,7 +71,7 @@ class StepsTest {
     }
 
     /** The sets of the model keep two of their elements. Then some models end before the limit on steps. */
-    @Tag("full")
+    @Tag("soak")
     @ParameterizedTest
     @MethodSource("proofs")
     void everyStepUpToALimitAgrees(Model model, @TempDir Path folder) throws IOException {

@@ -63,7 +63,7 @@ class RandomSpecsProperties {
         Statistics.collect(Searches.summary(searched.answer()).replaceFirst("(?s) .*", ""));
     }
 
-    @Tag("full")
+    @Tag("soak")
     @Property(tries = 400)
     void sparkAgreesWithOneMachineOnManySpecs(@ForAll("specs") RandomSpec spec) {
         sparkAgreesWithOneMachine(spec);

@@ -51,7 +51,7 @@ class RandomClicksTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("soak")
     void manyClicksInEveryProtocolWithEverySizeOnEveryScreen() {
         for (int trace = 0; trace < traces.size(); trace++) {
             for (int nodes : new int[] {SCENARIO, 3, 5}) {

@@ -14,14 +14,14 @@ class OwnRaftTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("full")
+    @Tag("soak")
     void keepsTheRulesInMoreRuns(OwnCore core) {
         core.judge().seed(2).steps(200_000).keepsTheRules();
     }
 
     @ParameterizedTest
     @EnumSource
-    @Tag("full")
+    @Tag("soak")
     void keepsTheRulesForMillionsOfSteps(OwnCore core) {
         core.judge().seed(3).steps(3_000_000).keepsTheRules();
     }

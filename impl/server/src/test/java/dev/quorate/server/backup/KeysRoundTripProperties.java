@@ -70,7 +70,7 @@ class KeysRoundTripProperties {
         travel(trip);
     }
 
-    @Tag("full")
+    @Tag("soak")
     @Property(tries = 30, shrinking = ShrinkingMode.OFF)
     void theKeysAlwaysComeBack(@ForAll("trips") Trip trip) throws Exception {
         travel(trip);

@@ -114,7 +114,7 @@ class CatchUpProperties {
         }
     }
 
-    @Tag("full")
+    @Tag("soak")
     @Property(tries = 100, shrinking = ShrinkingMode.OFF)
     void inManyCases(
             @ForAll TestAdapters protocol, @ForAll("cases") Case given, @ForAll boolean loses, @ForAll long seed) {

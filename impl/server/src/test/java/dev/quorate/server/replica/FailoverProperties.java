@@ -44,7 +44,7 @@ class FailoverProperties {
         }
     }
 
-    @Tag("full")
+    @Tag("soak")
     @Property(tries = 100, shrinking = ShrinkingMode.OFF)
     void inManyCases(@ForAll TestAdapters protocol, @ForAll long seed) {
         writesSucceedAgain(protocol, seed);

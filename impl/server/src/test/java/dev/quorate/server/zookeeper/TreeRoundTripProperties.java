@@ -77,7 +77,7 @@ class TreeRoundTripProperties {
         travel(trip);
     }
 
-    @Tag("full")
+    @Tag("soak")
     @Property(tries = 30, shrinking = ShrinkingMode.OFF)
     void theTreeAlwaysComesBack(@ForAll("trips") Trip trip) throws Exception {
         travel(trip);

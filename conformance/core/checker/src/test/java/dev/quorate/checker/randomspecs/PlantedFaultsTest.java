@@ -24,7 +24,7 @@ class PlantedFaultsTest {
     @TempDir
     private Path folder;
 
-    @Tag("full")
+    @Tag("soak")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "constantsFirst, Relation, split, GENERAL",

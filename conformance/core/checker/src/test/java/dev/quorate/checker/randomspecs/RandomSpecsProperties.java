@@ -56,7 +56,7 @@ class RandomSpecsProperties {
         });
     }
 
-    @Tag("full")
+    @Tag("soak")
     @Property(tries = 3_500, shrinking = ShrinkingMode.FULL)
     void theEngineAgreesWithTlcOnManySpecs(@ForAll("specs") RandomSpec spec) {
         theEngineAgreesWithTlc(spec);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plants each bug of the catalogue, and repeats every find that {@code findings.txt} records. CI repeats at least one
- * find of each bug and of each layer. The last tier repeats the others. A part extends this class for its own file.
+ * find of each bug and of each layer. The soak test repeats the others. A part extends this class for its own file.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public class PlantedBugsTest {
@@ -92,13 +92,13 @@ public class PlantedBugsTest {
         return chosen;
     }
 
-    protected Stream<Find> inTheLastTier() {
+    protected Stream<Find> notInCi() {
         Set<Find> done = inCi();
         return all().filter(find -> !done.contains(find));
     }
 
     private Stream<Find> repeated() {
-        return Stream.concat(inCi().stream(), inTheLastTier());
+        return Stream.concat(inCi().stream(), notInCi());
     }
 
     @ParameterizedTest(name = "{0}")
@@ -113,8 +113,8 @@ public class PlantedBugsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("inTheLastTier")
-    @Tag("full")
+    @MethodSource("notInCi")
+    @Tag("soak")
     protected void isStillFoundByTheOtherLayers(Find find) {
         isStillFound(find);
     }
