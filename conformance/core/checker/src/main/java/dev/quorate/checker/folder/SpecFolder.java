@@ -4,6 +4,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Tags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,11 +13,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the TLC configuration files that a user means, and the module of each. */
 final class SpecFolder {
+    private static final Pattern SECTION =
+            Pattern.compile("\\b(SPECIFICATION|INIT|CONSTANTS?)\\s+[^\\s=:]|\\\\\\* *@module\\s");
+
     private SpecFolder() {}
 
     /**
@@ -88,13 +93,24 @@ final class SpecFolder {
             for (Path file : files) {
                 if (recursive && Files.isDirectory(file) && !name(file).startsWith(".")) {
                     todo.add(file);
-                } else if (name(file).endsWith(".cfg") && hasModules) {
+                } else if (name(file).endsWith(".cfg") && (hasModules || isForTlc(file))) {
                     found.add(new Configuration(root.relativize(file).toString().replace('\\', '/'), file));
                 }
             }
         }
         found.sort(Comparator.comparing(Configuration::name));
         return found;
+    }
+
+    /** Other programs have files such as {@code setup.cfg}, too. */
+    private static boolean isForTlc(Path file) {
+        try {
+            return Files.isRegularFile(file)
+                    && SECTION.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                            .find();
+        } catch (IOException e) {
+            throw new BadInputException(file + ": cannot read this file", e);
+        }
     }
 
     /**

@@ -90,6 +90,16 @@ class CheckFolderTest {
     }
 
     @Test
+    void noConfigurationIsLeftOutBecauseItsFolderHasNoModules() throws IOException {
+        Files.createDirectory(specs.resolve("models"));
+        write("models/Clock_early.cfg", "CONSTANT Hours = 12\nSPECIFICATION Spec\nINVARIANT Early\n");
+        write("models/setup.cfg", "[options]\nINIT = none\n");
+        check("--recursive").assertEnds(1, "1 of 2 models as expected");
+        write("models/Watch.cfg", read("Clock.cfg"));
+        check(specs.resolve("models")).assertEnds(2, "there is no module for this configuration");
+    }
+
+    @Test
     void aConfigurationForSeveralModulesMustNameOne() throws IOException {
         write("MCClockSmall.tla", "---- MODULE MCClockSmall ----\nEXTENDS Clock\n====\n");
         write("MCClock.cfg", read("Clock.cfg"));
