@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -113,8 +114,9 @@ final class SparkConnection implements AutoCloseable {
 
     /** The jar with all of Quorate; empty if the classes are in folders. */
     static Optional<String> ownJar() {
-        return Optional.ofNullable(
-                SparkContext.jarOfClass(SparkConnection.class).getOrElse(() -> null));
+        return Optional.<String>ofNullable(
+                        SparkContext.jarOfClass(SparkConnection.class).getOrElse(() -> null))
+                .map(escaped -> Path.of(URI.create("file:" + escaped)).toString());
     }
 
     /** Changes with the code of the search, because a checkpoint from before a repair may lack states. */
