@@ -55,11 +55,13 @@ final class BugsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Findings findings = Findings.recorded();
-        List<KnownBug> bugs = BugCatalog.all().stream()
+        List<KnownBug> named = BugCatalog.all().stream()
                 .filter(bug ->
                         bug.name().equals(name) || (bug.name() + "/").startsWith(name.isEmpty() ? "" : name + "/"))
-                .filter(bug -> all || bug.name().equals(name) || bug.about().seen().length > 0)
                 .toList();
+        List<KnownBug> reported =
+                named.stream().filter(bug -> bug.about().seen().length > 0).toList();
+        List<KnownBug> bugs = all || reported.isEmpty() ? named : reported;
         if (bugs.isEmpty()) {
             List<String> names = BugCatalog.all().stream().map(KnownBug::name).toList();
             throw new BadInputException(
