@@ -37,7 +37,10 @@ class LauncherBuildTest {
                 cmp -s $target/classes/Code.class $target/quorate-m-1.jar || cp $target/classes/Code.class $target/quorate-m-1.jar
                 printf %s "$home/$target/quorate-m-1.jar" > $target/classpath
                 echo -n 'built, ' >> log
+                [[ ! -f stop ]] || { rm stop && echo half > $target/quorate-m-1.jar && false; }
             }
+            fail() { exit 2; }
+            interrupted() { touch stop && if build "$1"; then exit 1; fi; }
             meanwhile=$2 && tick && $4 impl/m 2> /dev/null
             meanwhile=: && eval "$3" && tick && build impl/m 2> /dev/null
             tick && build impl/m 2> /dev/null
@@ -56,6 +59,7 @@ class LauncherBuildTest {
             build | :                  | touch impl/m/src/test/java/Test   | built, first
             build | :                  | touch far                         | built, built, first
             build | :                  | mv $src old && mv other $src      | built, built, other
+            interrupted | :            | :                                 | built, built, first
             mvn   | :                  | :                                 | built, first
             mvn   | echo newer > $code | :                                 | built, built, newer
             mvn   | echo newer > $code | cp $code $target/classes/*.class  | built, built, newer
