@@ -20,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher, with a driver and two executors that are processes of their own. Each model states its exact counts. */
-@Tag("full")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class ClusterTest {
     @TempDir
@@ -62,6 +61,13 @@ class ClusterTest {
         executors.forEach(ProcessHandle::destroyForcibly);
     }
 
+    @Tag("full")
+    @Test
+    void aShortSearchSurvivesTheDeathOfAnExecutorAndOfItsDriver() throws IOException, InterruptedException {
+        aSearchSurvivesTheDeathOfAnExecutorAndOfItsDriver("raft/small");
+    }
+
+    @Tag("soak")
     @ParameterizedTest
     @ValueSource(strings = {"raft/large", "multi-paxos-complete/large", "zab-complete/large"})
     void aSearchSurvivesTheDeathOfAnExecutorAndOfItsDriver(String model) throws IOException, InterruptedException {
@@ -80,12 +86,14 @@ class ClusterTest {
         assertTrue(finish(0).contains("searched on Spark, continued after level 2"), output());
     }
 
+    @Tag("full")
     @Test
     void executorsThatCannotStartEndTheSearch() throws IOException, InterruptedException {
         start("raft/small", "--spark=local-cluster[2,1,1024]", "--spark-conf=spark.executor.extraJavaOptions=-Xss1k");
         assertTrue(finish(3).contains("the executors keep dying"), output());
     }
 
+    @Tag("soak")
     @Test
     void aModelFinishesWhoseStatesFitNoHeap() throws IOException, InterruptedException {
         start("raft/beyond", "--memory", "600m");
