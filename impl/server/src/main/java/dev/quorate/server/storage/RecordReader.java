@@ -78,6 +78,8 @@ public final class RecordReader {
         buffer.clear().limit(Math.min(length, buffer.capacity()));
         while (buffer.position() < length) {
             if (!buffer.hasRemaining()) {
+                // Such a block has one record. A damaged length must not draw the rest of the file into the heap.
+                check(buffer.getInt(0) == length - Integer.BYTES, "a block has a wrong length");
                 int larger = (int) Math.min(length, 2L * buffer.capacity());
                 buffer = ByteBuffer.allocate(larger).put(buffer.flip());
             }

@@ -65,6 +65,13 @@ class RecordReaderTest {
         assertRefused("file is corrupt at byte 115: a block does not match its checksum", whole);
     }
 
+    @Test
+    void aDamagedLengthIsNoticedBeforeTheBufferGrows() throws IOException {
+        byte[] file = written(List.of(5, BLOCK, BLOCK));
+        file[0] = 1;
+        assertRefused("a block has a wrong length", file);
+    }
+
     /** All checksums are right here. */
     @Test
     void blocksThatDoNotFitTogetherAreRefused() throws IOException {
