@@ -23,8 +23,10 @@ import java.io.UTFDataFormatException;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
@@ -40,6 +42,7 @@ public final class BackupFile {
     /** The old formats do not know the name of their cluster. This is the usual one. */
     private static final String OLD_CLUSTER = "quorate";
 
+    private static final int FIRST_WITH_TIME = 4;
     private static final int BUFFER_BYTES = 1 << 16;
 
     private BackupFile() {}
@@ -55,6 +58,18 @@ public final class BackupFile {
                 DataInputStream in = new DataInputStream(new GZIPInputStream(disk))) {
             in.skipNBytes(2L * Integer.BYTES);
             return in.readUTF();
+        }
+    }
+
+    /** When an intact backup was written, by the clock of its writer. Earlier formats do not say. */
+    public static Optional<Instant> writtenAt(Path file) throws IOException {
+        try (InputStream disk = Files.newInputStream(file);
+                DataInputStream in = new DataInputStream(new GZIPInputStream(disk))) {
+            if (in.readInt() != Backup.MAGIC || in.readInt() < FIRST_WITH_TIME) {
+                return Optional.empty();
+            }
+            in.skipNBytes(in.readUnsignedShort());
+            return Optional.of(Instant.ofEpochMilli(in.readLong()));
         }
     }
 
@@ -94,6 +109,7 @@ public final class BackupFile {
             }
             checkEnd(file);
             in.skipNBytes(in.readUnsignedShort());
+            in.skipNBytes(version < FIRST_WITH_TIME ? 0 : Long.BYTES);
             String cluster = in.readUTF();
             String name = in.readUTF();
             ClientMachine<?, ?, ?> machine = ClusterKind.MACHINES.stream()

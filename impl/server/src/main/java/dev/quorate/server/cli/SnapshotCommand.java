@@ -22,6 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -53,6 +56,9 @@ final class SnapshotCommand {
     private static final long CLOCK_START_MILLIS = 1_735_689_600_000L;
 
     private static final long REVISIONS_PER_MILLISECOND = 100;
+
+    /** How far the clocks of two machines may differ. */
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
     /** Leaves room for all revisions that will ever follow. */
     private static final long MAX_REVISION = Long.MAX_VALUE / 2;
@@ -166,6 +172,9 @@ final class SnapshotCommand {
                         "--name " + name
                                 + ": this is the name of the old cluster; choose another one, so that its servers cannot disturb the new one");
             }
+            if (bump == null) {
+                checkClock(source);
+            }
             Backup<?> start = old.restored(name, raised(old.revision(), bump));
             Draft.create(data, draft -> new NewCluster(protocol, addresses).create(draft, start));
             ServerCommands.say("%s: %s", source, old.description());
@@ -176,10 +185,32 @@ final class SnapshotCommand {
         });
     }
 
+    private static void checkClock(Path source) throws IOException {
+        Instant written;
+        try (Stream<Path> files = Files.isDirectory(source) ? Files.list(source) : Stream.of(source)) {
+            written = Instant.ofEpochMilli(
+                    files.mapToLong(file -> file.toFile().lastModified()).max().orElse(0));
+        }
+        written = Files.isDirectory(source)
+                ? written
+                : BackupFile.writtenAt(source).orElse(written);
+        if (Instant.now().plus(CLOCK_SKEW).isBefore(written)) {
+            throw new UsageException("this machine's clock says " + now() + ", but " + source + " was written at "
+                    + written + "; set the clock, or choose the revision with --bump-revision");
+        }
+    }
+
+    private static Instant now() {
+        return Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    }
+
     /** No cluster has overtaken the clock, so this one begins above all earlier ones, even those from the same backup. */
     private static long raised(long revision, Long bump) {
         long clock = (System.currentTimeMillis() - CLOCK_START_MILLIS) * REVISIONS_PER_MILLISECOND;
         if (bump == null && revision < clock) {
+            ServerCommands.say(
+                    "the revision follows from the time, %s. If that is wrong, or was at an earlier restore, use --bump-revision",
+                    now());
             return clock;
         } else if (bump == null) {
             ServerCommands.say(

@@ -15,9 +15,10 @@ import java.util.zip.GZIPOutputStream;
 /**
  * The state of a cluster at one moment.
  *
- * <p>The file is compressed with gzip. It has {@link #MAGIC}, {@link #VERSION}, a description for people, the names of
- * the cluster and of the machine, and then a {@link SnapshotFile}. etcd's clients check the length of a backup, so it
- * ends like etcd's own: with zeros up to a multiple of {@link #BLOCK} bytes, and the SHA-256 of all that.
+ * <p>The file is compressed with gzip. It has {@link #MAGIC}, {@link #VERSION}, a description for people, the time in
+ * milliseconds since 1970, the names of the cluster and of the machine, and then a {@link SnapshotFile}. etcd's clients
+ * check the length of a backup, so it ends like etcd's own: with zeros up to a multiple of {@link #BLOCK} bytes, and
+ * the SHA-256 of all that.
  *
  * @param cluster the name of the cluster
  * @param <S> the states of the machine
@@ -27,8 +28,8 @@ public record Backup<S>(String cluster, ClientMachine<?, ?, S> machine, S state)
     /** "QBKP". */
     public static final int MAGIC = 0x51424b50;
 
-    /** The version of the format. Increase it with each change. Version 3 adds the silent sessions. */
-    public static final int VERSION = 3;
+    /** The version of the format. Increase it with each change. Version 3 adds the silent sessions, 4 the time. */
+    public static final int VERSION = 4;
 
     public static final int BLOCK = 512;
 
@@ -63,6 +64,7 @@ public record Backup<S>(String cluster, ClientMachine<?, ?, S> machine, S state)
             out.writeInt(MAGIC);
             out.writeInt(VERSION);
             out.writeUTF(description());
+            out.writeLong(System.currentTimeMillis());
             out.writeUTF(cluster);
             out.writeUTF(machine.name());
             snapshot().write(machine, Channels.newChannel(out));

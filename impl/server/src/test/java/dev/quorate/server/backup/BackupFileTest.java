@@ -25,7 +25,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -156,9 +158,9 @@ class BackupFileTest {
         }
         try (DataOutputStream out = new DataOutputStream(new GZIPOutputStream(Files.newOutputStream(file)))) {
             out.writeInt(Backup.MAGIC);
-            out.writeInt(4);
+            out.writeInt(5);
         }
-        assertRefused("has format 4, but this release reads formats up to 3", Site.run(2, "snapshot", "verify", file));
+        assertRefused("has format 5, but this release reads formats up to 4", Site.run(2, "snapshot", "verify", file));
     }
 
     /** A watch from the backup's own revision would neither get the events of it, nor hear that they are gone. */
@@ -166,6 +168,26 @@ class BackupFileTest {
     void theRevisionMustRise() throws IOException {
         try (Site site = new Site(folder, "young", "raft", 1)) {
             assertRefused("--bump-revision 0: expected 1 to", site.restore(2, lock(1), "--bump-revision", 0));
+        }
+    }
+
+    @Test
+    void aBackupKnowsItsTimeWhateverItsFileSays() throws IOException {
+        Instant before = Instant.now().minusSeconds(1);
+        Path file = Files.setLastModifiedTime(lock(1), FileTime.fromMillis(0));
+        assertTrue(BackupFile.writtenAt(file).orElseThrow().isAfter(before));
+    }
+
+    @Test
+    void aClockThatIsBehindTheSourceChoosesNoRevision() throws IOException {
+        try (Site first = new Site(folder, "first", "raft", 1);
+                Site second = new Site(folder, "second", "raft", 1)) {
+            first.restore(0, lock(1));
+            Files.setLastModifiedTime(
+                    first.data(1).resolve("members"),
+                    FileTime.from(Instant.now().plusSeconds(3600)));
+            assertTrue(second.restore(2, first.data(1)).contains("set the clock"));
+            second.restore(0, first.data(1), "--bump-revision", 5);
         }
     }
 
