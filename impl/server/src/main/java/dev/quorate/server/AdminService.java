@@ -69,16 +69,17 @@ record AdminService(ServerParts parts) {
             // `serve --local` has no password of the superuser. And without TLS, a new server believes any peer anyway.
             return Optional.empty();
         }
-        return refusal(call).map(why -> new Response.Refused(Response.Cause.INVALID, why));
+        return refusal(call, request).map(why -> new Response.Refused(Response.Cause.INVALID, why));
     }
 
     /** Why the caller is not an operator. Without TLS and without a superuser, nobody has an identity, and all are. */
-    private Optional<String> refusal(Call call) {
+    private Optional<String> refusal(Call call, Request request) {
         Map<NodeId, Member> members = parts.membership.roster().present();
         Optional<String> folder = call.header(Connector.FOLDER);
         Optional<String> superuser = parts.config.superuser();
         if (folder.isPresent()
-                && members.values().stream().noneMatch(one -> isEqual(Long.toString(one.folder()), folder.get()))) {
+                && members.values().stream()
+                        .noneMatch(one -> Long.toString(one.folder()).equals(folder.get()))) {
             // Not a refusal for good: the caller may be new, or another cluster may have taken over this address.
             throw new StatusException(Code.FAILED_PRECONDITION, "the server that asks is not a member of this cluster");
         } else if (superuser.isPresent() && isEqual(superuser.get(), hashedPassword(call))) {
@@ -89,8 +90,16 @@ record AdminService(ServerParts parts) {
                     .refusalAsOperator(parts.view().addresses().keySet());
         }
         return superuser
-                .filter(name -> folder.isEmpty())
+                .filter(hash -> !(request instanceof Request.ChangeMember && isServer(call, hash)))
                 .map(name -> "only ZooKeeper's superuser may do this; set QUORATE_SUPERUSER to USER:PASSWORD");
+    }
+
+    private static boolean isServer(Call call, String superuser) {
+        return call.header(Connector.FOLDER)
+                .filter(folder -> isEqual(
+                        Connector.proof(superuser, folder),
+                        call.header(Connector.PROOF).orElse("")))
+                .isPresent();
     }
 
     private static String hashedPassword(Call call) {

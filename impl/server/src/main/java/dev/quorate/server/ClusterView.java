@@ -123,9 +123,11 @@ record ClusterView(
                     var servers = members().stream()
                             .map(member -> Addresses.parse(member.address()))
                             .toList();
-                    var self = Map.of(
-                            Connector.FOLDER,
-                            Long.toString(membership.introduction().folder()));
+                    String folder = Long.toString(membership.introduction().folder());
+                    String proof = config.superuser()
+                            .map(hash -> Connector.proof(hash, folder))
+                            .orElse("");
+                    var self = Map.of(Connector.FOLDER, folder, Connector.PROOF, proof);
                     try (AdminClient client =
                             AdminClient.open(servers, config.cluster(), config.tls(), self, TIMEOUT)) {
                         action.accept(client);

@@ -24,6 +24,10 @@ import dev.quorate.server.peers.TestAuthority;
 import dev.quorate.server.peers.TestAuthority.Purpose;
 import dev.quorate.server.peers.Tls;
 import dev.quorate.server.peers.Transport;
+import dev.quorate.server.storage.FileDisk;
+import dev.quorate.server.storage.FolderIdentity;
+import dev.quorate.server.storage.Options;
+import dev.quorate.server.storage.Storage;
 import dev.quorate.server.zookeeper.Authentication;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.testing.Await;
@@ -179,16 +183,31 @@ class OperatorsTest {
     void theSuperusersPasswordGuardsThePortForServersToo() throws IOException {
         String hash = Authentication.digest("root:right".getBytes(UTF_8));
         ClientPort.Config port = ClientPort.Config.of(ANY_PORT, Optional.empty(), Optional.of(hash));
+        String number;
+        try (Storage storage = Storage.open(
+                new FileDisk(),
+                config().data(),
+                new FolderIdentity(
+                        "quorate", ONE.name(), config().withZooKeeper(port).kind()),
+                Options.DEFAULT)) {
+            number = Long.toString(storage.identity());
+        }
         try (Server server = Server.start(config().withZooKeeper(port)).found()) {
             for (String user : List.of("", "root:wrong", hash, "root:right")) {
                 try (AdminClient admin = AdminClient.open(
                         List.of(server.address()),
                         "quorate",
                         Optional.empty(),
-                        Map.of(Connector.SUPERUSER, user),
+                        Map.of(Connector.SUPERUSER, user, Connector.FOLDER, number),
                         TIMEOUT)) {
                     checkAdmin(admin, user.equals("root:right"));
                 }
+            }
+            var asServer = Map.of(Connector.FOLDER, number, Connector.PROOF, Connector.proof(hash, number));
+            try (AdminClient peer =
+                    AdminClient.open(List.of(server.address()), "quorate", Optional.empty(), asServer, TIMEOUT)) {
+                peer.change(NOBODY, MemberStep.ADMIT);
+                assertThrows(IllegalArgumentException.class, () -> peer.backup(OutputStream.nullOutputStream()));
             }
             try (AdminClient impostor = AdminClient.open(
                     List.of(server.address()),

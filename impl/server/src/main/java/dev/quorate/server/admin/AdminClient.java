@@ -47,7 +47,7 @@ public final class AdminClient implements MemberChanges.Cluster, AutoCloseable {
         return open(servers, cluster, tls, Map.of(), timeout);
     }
 
-    /** Creates a client that says who it is, by the header {@link Connector#SUPERUSER} or {@link Connector#FOLDER}. */
+    /** Creates a client that says who it is, by the header {@link Connector#SUPERUSER} or {@link Connector#PROOF}. */
     public static AdminClient open(
             List<InetSocketAddress> servers,
             String cluster,

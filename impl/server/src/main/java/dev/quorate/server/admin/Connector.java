@@ -1,5 +1,6 @@
 package dev.quorate.server.admin;
 
+import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import dev.quorate.server.grpc.GrpcClient;
@@ -25,8 +26,11 @@ public final class Connector implements AutoCloseable {
     /** The header with the name and the password of ZooKeeper's superuser, as {@code USER:PASSWORD}. */
     public static final String SUPERUSER = "quorate-superuser";
 
-    /** The header with which a server asks on behalf of its clients: the identity of its data folder. */
+    /** The header with the data folder of a server that asks for its clients. It is no secret, and grants no rights. */
     public static final String FOLDER = "quorate-folder";
+
+    /** The header with which such a server shows that it knows the superuser's hash; see {@link #proof}. */
+    public static final String PROOF = "quorate-proof";
 
     private final Map<String, String> headers = new HashMap<>();
     private final GrpcClient grpc;
@@ -39,6 +43,13 @@ public final class Connector implements AutoCloseable {
     public Connector(Map<String, String> headers, Optional<Tls> files) throws IOException {
         headers.forEach((name, value) -> this.headers.put(name, encode(value)));
         grpc = new GrpcClient(files);
+    }
+
+    /** Only the servers have the superuser's hash. It must not cross the network, and the proof ends with the folder. */
+    public static String proof(String superuser, String folder) {
+        return Hashing.hmacSha256(superuser.getBytes(StandardCharsets.UTF_8))
+                .hashString(folder, StandardCharsets.UTF_8)
+                .toString();
     }
 
     /** A header can contain only ASCII. */

@@ -39,7 +39,7 @@ public record Member(int generation, long folder, @Utf8 String address, long ter
         return !isFounder() && !isNewNode();
     }
 
-    /** A number that no folder has, and that no stranger can guess. A removed member stays removed. */
+    /** A number that no folder has. A removed member stays removed. */
     long disputedFolder() {
         return isRemoved() ? folder : Hashing.sha256().hashLong(folder).asLong();
     }

@@ -19,13 +19,13 @@ final class Refusals {
                     Refusal.Reason.UNKNOWN_PEER,
                     "server " + node + " is not a member of this cluster; to add it, run `quorate admin add " + node
                             + "`");
-        } else if (introduction.folder() == known.get().folder()) {
-            return Optional.empty();
         } else if (known.get().isRemoved()) {
             return refuse(
                     Refusal.Reason.FOLDER,
                     "server " + node + " was removed from the cluster; to add it again, start it with an empty data"
                             + " folder");
+        } else if (introduction.folder() == known.get().folder()) {
+            return Optional.empty();
         }
         return refuse(Refusal.Reason.FOLDER, isNew ? otherData(node) : replaced(node));
     }

@@ -13,7 +13,7 @@ public final class NodeNames {
 
     private NodeNames() {}
 
-    /** The node of a data folder that joins a running cluster. The name is public, so it hides the folder's number. */
+    /** The node of a data folder that joins a running cluster. */
     public static NodeId of(NodeId server, long folder) {
         return new NodeId(server.name()
                 + SEPARATOR

@@ -80,6 +80,17 @@ class MembershipTest {
     }
 
     @Test
+    void aRemovedServerIsRefusedWhateverItClaims() {
+        hears(TWO, FOUNDED.with(THREE, FOUNDED.members().get(THREE).removed()));
+        for (long folder : List.of(0L, 3L, NEW_FOLDER)) {
+            for (int generation = 0; generation <= 3; generation++) {
+                assertTrue(one.introduced(THREE, new Introduction(folder, generation, "c:1"))
+                        .isPresent());
+            }
+        }
+    }
+
+    @Test
     void aServerThatHasNotJoinedCannotBringAnotherOne() {
         hears(TWO, 2);
         NodeId four = new NodeId("4");
