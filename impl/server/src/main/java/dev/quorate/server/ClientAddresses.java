@@ -56,7 +56,6 @@ final class ClientAddresses implements Service {
             byte[] message =
                     Kind.ADDRESSES.begin(encoder).bytes(known.get(self)).toBytes();
             members.get().stream().filter(to -> !to.equals(self)).forEach(to -> network.send(to, message));
-            network.flush();
         }
         return Math.max(next, now + EVERY_MICROS / 2);
     }

@@ -5,6 +5,7 @@ import dev.quorate.core.NodeId;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFullException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -29,6 +30,9 @@ public final class Compaction {
     /** A log is kept for others only while the disk has this many times its size left, beside two more snapshots. */
     private static final int FREE_TO_LOG = 4;
 
+    /** The pause before another attempt to replace a damaged snapshot. The disk may be full. */
+    private static final long REPLACE_MICROS = 2_000_000;
+
     private final NodeId node;
     private final AppliedState<?, ?> machine;
     private final SnapshotStore snapshots;
@@ -38,6 +42,7 @@ public final class Compaction {
     private Optional<SnapshotReference> last = Optional.empty();
     private Optional<Written> written = Optional.empty();
     private int timeout;
+    private long replaceAt = Long.MIN_VALUE;
 
     /** The weight of the applied entries that this replica's own snapshots have replaced. */
     private long replaced;
@@ -68,10 +73,12 @@ public final class Compaction {
         timeout = random.nextInt(options.compactEvery() / 2, options.compactEvery()) + 1;
     }
 
-    /** Notices that a snapshot is on disk, or could not be written. */
+    /** Notices that a snapshot is on disk, could not be written, or was dropped because of damage. */
     void poll() {
         try {
             writing.poll().ifPresent(done -> written = Optional.of(done));
+            written =
+                    written.filter(one -> snapshots.has(List.of(one.reference().command())));
         } catch (DiskException | DiskFullException | UncheckedIOException e) {
             LOG.warn("{}: could not write a snapshot, will try again later: {}", node, e.getMessage());
         }
@@ -105,17 +112,32 @@ public final class Compaction {
         // Soon, clients must keep pace with the snapshot.
         snapshots.hurry(!writing.isIdle() && machine.sinceMark() >= limit / 2);
         if (writing.isIdle() && written.isEmpty() && machine.sinceMark() >= (wanted ? limit + limit / 2 : limit)) {
-            AppliedState.Mark<?> mark = machine.mark();
-            SnapshotReference reference = mark.reference();
-            last = Optional.of(reference);
-            chooseTimeout();
-            spent = snapshots.streamed();
-            writing.start(() -> {
-                mark.save(snapshots);
-                LOG.info("{}: wrote the snapshot {}", node, reference.applied());
-                return new Written(mark.index(), reference);
-            });
+            write();
         }
+    }
+
+    /** Starts to write a snapshot in place of a damaged one, unless another is on its way. */
+    void replace(long now) {
+        snapshots.hurry(true);
+        if (!writing.isIdle() || written.isPresent()) {
+            replaceAt = now + REPLACE_MICROS;
+        } else if (now >= replaceAt) {
+            replaceAt = now + REPLACE_MICROS;
+            write();
+        }
+    }
+
+    private void write() {
+        AppliedState.Mark<?> mark = machine.mark();
+        SnapshotReference reference = mark.reference();
+        last = Optional.of(reference);
+        chooseTimeout();
+        spent = snapshots.streamed();
+        writing.start(() -> {
+            mark.save(snapshots);
+            LOG.info("{}: wrote the snapshot {}", node, reference.applied());
+            return new Written(mark.index(), reference);
+        });
     }
 
     private long limit() {
@@ -154,6 +176,11 @@ public final class Compaction {
     /** The last snapshot, until it is {@link #done}. It may not be complete yet. */
     Optional<SnapshotReference> last() {
         return last;
+    }
+
+    /** The last snapshot, when it is on disk. */
+    Optional<Written> written() {
+        return written;
     }
 
     /** The last snapshot, when it is on disk and enough entries follow it for the replicas that lag behind. */

@@ -56,7 +56,7 @@ public final class Replica<S, E, M> implements Turns {
         /** Sends a message. May lose it, but must not block. */
         void send(NodeId to, byte[] payload);
 
-        /** Called after all messages of a turn were sent. */
+        /** Messages may wait until this is called. A replica calls it at the end of each turn, at the latest. */
         default void flush() {}
     }
 
@@ -144,6 +144,7 @@ public final class Replica<S, E, M> implements Turns {
     private final HeldMessages<S, E, M> held;
     private final StateLoader loader;
     private final SnapshotCleanup cleanup;
+    private final SnapshotScrubber scrubber;
     private final HangDetector snapshotDisk;
 
     /**
@@ -153,6 +154,7 @@ public final class Replica<S, E, M> implements Turns {
     private final HangDetector pieceReads;
 
     private final List<Service> services;
+    private final Network network;
     private final Options options;
     private final ProtocolDriver<S, E, M> driver;
     private final Mailbox<Input> mailbox;
@@ -217,6 +219,7 @@ public final class Replica<S, E, M> implements Turns {
         this.adapter = adapter;
         this.machine = machine;
         this.snapshots = snapshots;
+        this.network = network;
         this.options = options;
         this.mailbox = mailbox;
         disk = new Persistence<>(self, adapter, storage, pace, new BackgroundTask<>(background, this::wake));
@@ -233,6 +236,7 @@ public final class Replica<S, E, M> implements Turns {
         loader = new StateLoader(
                 self, machine, snapshots, options.headStart(), new BackgroundTask<>(background, this::wake));
         cleanup = new SnapshotCleanup(self, snapshots, new BackgroundTask<>(background, this::wake));
+        scrubber = new SnapshotScrubber(self, snapshots, new BackgroundTask<>(background, this::wake));
         snapshotDisk = new HangDetector(snapshots::streamed);
         pieceReads = new HangDetector(snapshots::pieces);
         this.services = Stream.concat(Stream.of(transfers, catchUps, stalls, complaints), services.stream())
@@ -336,12 +340,19 @@ public final class Replica<S, E, M> implements Turns {
         }
         driver.send();
         apply();
+        scrubber.turn(now);
         report();
         long next = silent ? silentAt + SILENT_MICROS : driver.alarms().next();
         for (Service service : services) {
             next = Math.min(next, service.turn(now));
         }
+        flush();
         return mailbox.isEmpty() && inbox.isEmpty() && !again && !requests.canSubmit() ? next : now;
+    }
+
+    /** Answers to reads, and what the services have sent, must not wait for the next turn. */
+    private void flush() {
+        network.flush();
     }
 
     // Inputs.
@@ -499,17 +510,26 @@ public final class Replica<S, E, M> implements Turns {
      * entries, and need the next snapshot, perhaps for ever. So compaction waits, as in etcd, but only while there is room.
      */
     private void compact() {
+        snapshots.dropDamaged(adapter.log().snapshots(driver.state()));
         compaction.poll();
-        if (!mustLoad()) {
+        boolean isDamaged = hasDamagedSnapshot();
+        if (isDamaged && !mustLoad()) {
+            compaction.replace(driver.alarms().now());
+        } else if (!mustLoad()) {
             compaction.mark(helping);
         }
-        Optional<Compaction.Written> due =
-                compaction.due().filter(next -> !(catchUps.need(next.index()) && compaction.canWait()));
+        Optional<Compaction.Written> due = isDamaged
+                ? compaction.written()
+                : compaction.due().filter(next -> !(catchUps.need(next.index()) && compaction.canWait()));
         if (due.isPresent() && due.get().index() <= driver.status().commitIndex()) {
             machine.referTo(due.get().reference());
             driver.step(adapter.log().compact(self, due.get().index()));
             compaction.done();
         }
+    }
+
+    private boolean hasDamagedSnapshot() {
+        return snapshots.isDamaged(adapter.log().snapshot(driver.state()));
     }
 
     // Effects.
@@ -614,6 +634,9 @@ public final class Replica<S, E, M> implements Turns {
             all.add("the disk %s, so all commands fail".formatted(hasHung ? "hangs on a snapshot" : "is full"));
         } else if (stuckAt == machine.applied()) {
             all.add("the disk had no space for the snapshot that it needs");
+        }
+        if (hasDamagedSnapshot()) {
+            all.add("its snapshot is damaged; do not stop it before it has written a new one");
         }
         if (configuration.filter(now -> !now.contains(self)).isPresent()) {
             all.add("it is no member, as far as its log goes; see `quorate admin list`");

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -43,6 +44,11 @@ public final class SnapshotStore {
     /** The commands that refer to the snapshots in the store. */
     private final Set<Command> present =
             new ConcurrentSkipListSet<>((a, b) -> a.name().compareTo(b.name()));
+
+    /** Those of them whose files should be checked, and those whose files have failed the check. */
+    private final Set<Command> suspected = ConcurrentHashMap.newKeySet();
+
+    private final Set<Command> damaged = ConcurrentHashMap.newKeySet();
 
     private final Set<FileStream> loading = ConcurrentHashMap.newKeySet();
 
@@ -123,7 +129,7 @@ public final class SnapshotStore {
     /** Writes a snapshot. Returns when it is durable. */
     public <S> void write(Machine<S, ?> machine, SnapshotFile<S> contents) {
         SnapshotReference snapshot = contents.header().reference();
-        if (has(List.of(snapshot.command()))) {
+        if (isIntact(snapshot)) {
             return;
         }
         try (Folder.Unfinished file = folder.begin(WRITTEN)) {
@@ -157,6 +163,73 @@ public final class SnapshotStore {
     private synchronized void complete(Folder.Unfinished file, SnapshotReference snapshot) throws IOException {
         file.complete(name(snapshot));
         present.add(snapshot.command());
+        damaged.remove(snapshot.command());
+    }
+
+    private boolean isIntact(SnapshotReference snapshot) {
+        return present.contains(snapshot.command()) && !damaged.contains(snapshot.command());
+    }
+
+    /** Whether {@link #check} has found this snapshot damaged, and it was not written again since. */
+    boolean isDamaged(List<Command> reference) {
+        return !reference.isEmpty() && damaged.contains(reference.get(0));
+    }
+
+    /** Removes the damaged snapshots that are not in use, so that they never will be. */
+    void dropDamaged(List<List<Command>> used) {
+        for (Command one : List.copyOf(damaged)) {
+            if (!used.contains(List.of(one))) {
+                present.remove(one);
+                damaged.remove(one);
+            }
+        }
+    }
+
+    /** Notes that a snapshot should be checked. */
+    void suspect(SnapshotReference snapshot) {
+        if (isIntact(snapshot)) {
+            suspected.add(snapshot.command());
+        }
+    }
+
+    void suspectAll() {
+        suspected.addAll(present);
+    }
+
+    boolean hasSuspects() {
+        return !suspected.isEmpty();
+    }
+
+    /** Reads the files of the suspected snapshots, and returns what is wrong with them. */
+    List<String> check() {
+        List<String> findings = new ArrayList<>();
+        for (Command one : List.copyOf(suspected)) {
+            SnapshotReference snapshot = SnapshotReference.parse(List.of(one));
+            try {
+                if (isIntact(snapshot)) {
+                    // With counters of its own, or these reads would hide that writes hang.
+                    checkFile(new Folder(folder.disk(), folder.path()), name(snapshot), snapshot);
+                }
+            } catch (DiskException | IOException e) {
+                // It may have been deleted just now.
+                if (present.contains(one) && damaged.add(one)) {
+                    findings.add(
+                            e instanceof DiskException damage
+                                    ? damage.finding()
+                                    : folder.file(name(snapshot)) + " cannot be read (" + e + ")");
+                }
+            }
+            suspected.remove(one);
+        }
+        return findings;
+    }
+
+    private static void checkFile(Folder folder, String name, SnapshotReference snapshot) throws IOException {
+        try (FileStream in = folder.stream(name)) {
+            if (!SnapshotFile.check(in, folder.file(name)).reference().equals(snapshot)) {
+                throw new DiskException(folder.file(name) + " is not the snapshot " + snapshot.command());
+            }
+        }
     }
 
     /**
@@ -212,6 +285,7 @@ public final class SnapshotStore {
     /** Removes all snapshots except these. Their files stay until {@link #deleteRemoved}. */
     public void keep(Collection<Command> references) {
         present.retainAll(references);
+        damaged.retainAll(references);
     }
 
     /** Deletes the files of removed snapshots. */
@@ -237,10 +311,10 @@ public final class SnapshotStore {
      */
     public record Piece(long size, ByteBuffer bytes) {}
 
-    /** Reads a part of a snapshot's file, which is shorter at its end. Returns empty if the snapshot is not here. */
+    /** Reads a part of a snapshot's file, which is shorter at its end. Empty if it is not here, or damaged. */
     public Optional<Piece> piece(SnapshotReference snapshot, long offset, int length) {
         pieces.increment();
-        if (!has(List.of(snapshot.command()))) {
+        if (!isIntact(snapshot)) {
             return Optional.empty();
         }
         try (DiskFile file = folder.open(name(snapshot))) {
@@ -254,6 +328,7 @@ public final class SnapshotStore {
             if (!has(List.of(snapshot.command()))) {
                 return Optional.empty();
             }
+            suspect(snapshot);
             throw new UncheckedIOException(e);
         }
     }
@@ -295,12 +370,8 @@ public final class SnapshotStore {
          * @throws DiskException if the file is damaged
          */
         public void end() {
-            try (Folder.Unfinished received = file.orElseThrow();
-                    FileStream in = folder.stream(RECEIVED)) {
-                Path path = folder.file(RECEIVED);
-                if (!SnapshotFile.check(in, path).reference().equals(snapshot)) {
-                    throw new DiskException(path + " is not the snapshot " + snapshot.command());
-                }
+            try (Folder.Unfinished received = file.orElseThrow()) {
+                checkFile(folder, RECEIVED, snapshot);
                 complete(received, snapshot);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

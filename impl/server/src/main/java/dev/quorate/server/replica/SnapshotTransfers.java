@@ -34,6 +34,7 @@ final class SnapshotTransfers implements Service {
     private static final int PIECE = 1;
     private static final int GONE = 2;
     private static final int STILL_FETCHING = 3;
+    private static final int DAMAGED = 4;
 
     /** How many pieces may be requested and not written yet, at first and on a slow link. */
     private static final int WINDOW = 8;
@@ -140,10 +141,17 @@ final class SnapshotTransfers implements Service {
                 arrived.add(bytes);
                 lastNews = now;
                 progressed = true;
+            } else if (offset == received && received < size) {
+                // The sender's file ends too early.
+                reportDamage();
             } else if (offset > received && gap < received) {
                 gap = received;
                 requested = received;
             }
+        }
+
+        void reportDamage() {
+            network.send(from, begin(DAMAGED, snapshot).toBytes());
         }
 
         void continueFrom(NodeId other) {
@@ -262,6 +270,9 @@ final class SnapshotTransfers implements Service {
         } else if (message == STILL_FETCHING) {
             in.end();
             asked.put(from, new Asked(snapshot, now));
+        } else if (message == DAMAGED) {
+            in.end();
+            store.suspect(snapshot);
         } else if (message == GONE && awaited.isPresent()) {
             LOG.info("{}: {} does not have the snapshot {} any more", self, from, snapshot.applied());
             end();
@@ -271,15 +282,12 @@ final class SnapshotTransfers implements Service {
     @Override
     public long turn(long micros) {
         now = micros;
-        boolean sent = answer();
+        answer();
         saved();
         dropAbandoned();
         fetch.ifPresent(Fetch::save);
         fetch.ifPresent(Fetch::request);
         fetch.ifPresent(Fetch::remind);
-        if (sent || fetch.isPresent()) {
-            network.flush();
-        }
         return isFetchingAny() ? now + RETRY : Long.MAX_VALUE;
     }
 
@@ -396,6 +404,9 @@ final class SnapshotTransfers implements Service {
             pausedUntil = now + PAUSE;
             // A damaged copy may be the fault of its sender.
             failed = !(e instanceof DiskException);
+            if (!failed) {
+                fetch.ifPresent(Fetch::reportDamage);
+            }
             end();
         }
         if (fetch.isPresent() && !fetch.get().stalled && saving.isIdle() && now - fetch.get().lastNews > GIVE_UP) {
@@ -417,8 +428,8 @@ final class SnapshotTransfers implements Service {
         return asked.values().stream().map(Asked::snapshot).toList();
     }
 
-    /** Sends the pieces that were read, and starts to read the next ones. Returns whether something was sent. */
-    private boolean answer() {
+    /** Sends the pieces that were read, and starts to read the next ones. */
+    private void answer() {
         List<Answer> answers = List.of();
         try {
             answers = reading.poll().orElse(List.of());
@@ -435,7 +446,6 @@ final class SnapshotTransfers implements Service {
             beingRead = next;
             reading.start(() -> next.stream().map(this::read).toList());
         }
-        return !answers.isEmpty();
     }
 
     /** A slow disk is asked again for what it has not read yet. It must not read that twice. */

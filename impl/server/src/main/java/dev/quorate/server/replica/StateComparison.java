@@ -105,7 +105,6 @@ public final class StateComparison implements Service {
                     .number(machine.summary().digest())
                     .toBytes();
             members.get().stream().filter(to -> !to.equals(self)).forEach(to -> network.send(to, message));
-            network.flush();
         }
         return next;
     }

@@ -1,0 +1,127 @@
+package dev.quorate.server.replica;
+
+import static dev.quorate.server.replica.Replicas.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.core.NodeId;
+import dev.quorate.server.storage.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.PropertyDefaults;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.constraints.IntRange;
+
+/** A replica finds out that its snapshot is damaged, and writes it again, without help from a client or an operator. */
+@PropertyDefaults(tries = 40, shrinking = ShrinkingMode.OFF)
+class DamagedSnapshotProperties {
+    private static final Path FOLDER = Path.of("data", "snapshots");
+
+    enum Damage {
+        FLIPPED,
+        SHORTENED,
+        DELETED
+    }
+
+    /** @param kept with 0, the snapshot is of the present state, so the new one has the same name */
+    @Property
+    void aFollowerThatNeedsItCatchesUp(
+            @ForAll TestAdapters protocol,
+            @ForAll Damage damage,
+            @ForAll @IntRange(max = 3) int kept,
+            @ForAll long seed)
+            throws IOException {
+        try (Replicas cluster = new Replicas(protocol, options(kept), seed)) {
+            NodeId owner = cluster.id(cluster.leader());
+            List<NodeId> others =
+                    TestAdapters.NODES.stream().filter(id -> !id.equals(owner)).toList();
+            cluster.pass(SECOND);
+            cluster.stop(others.get(0));
+            writeAndDamage(cluster, owner, damage, seed);
+            cluster.stop(others.get(1));
+            cluster.start(others.get(0));
+            assertTrue(cluster.until(() -> cluster.at(others.get(0)).value("k").isPresent(), 10 * SECOND));
+            assertRepaired(cluster, owner);
+        }
+    }
+
+    @Property
+    void itIsFoundEvenIfNobodyNeedsIt(
+            @ForAll TestAdapters protocol,
+            @ForAll Damage damage,
+            @ForAll @IntRange(max = 2) int node,
+            @ForAll long seed)
+            throws IOException {
+        try (Replicas cluster = new Replicas(protocol, options(2), seed)) {
+            NodeId owner = TestAdapters.NODES.get(node);
+            writeAndDamage(cluster, owner, damage, seed);
+            cluster.delayTasks();
+            cluster.jump(owner, SnapshotScrubber.EVERY_MICROS);
+            cluster.pass(SECOND);
+            cluster.continueTasks();
+            cluster.delayTasks();
+            cluster.pass(SECOND);
+            assertTrue(cluster.at(owner).replica.status().alarms().toString().contains("snapshot is damaged"));
+            cluster.continueTasks();
+            cluster.pass(5 * SECOND);
+            assertRepaired(cluster, owner);
+        }
+    }
+
+    @Property(tries = 6)
+    void itReplacesNoPartOfTheLog(@ForAll TestAdapters protocol, @ForAll long seed) {
+        try (Replicas cluster = new Replicas(protocol, options(10), seed)) {
+            NodeId owner = cluster.id(cluster.leader());
+            MemoryDisk disk = cluster.disks.get(owner);
+            while (disk.list(FOLDER).isEmpty()) {
+                cluster.apply(cluster.put("k", "v"));
+            }
+            disk.list(FOLDER).forEach(name -> disk.delete(FOLDER.resolve(name)));
+            cluster.jump(owner, SnapshotScrubber.EVERY_MICROS);
+            cluster.pass(SECOND);
+            cluster.delayTasks();
+            for (int i = 0; i < 12; i++) {
+                cluster.apply(cluster.put("k", "v"));
+            }
+            assertEquals(0, cluster.at(owner).replica.status().snapshotIndex());
+        }
+    }
+
+    private static Replica.Options options(int kept) {
+        return new Replica.Options(64, 1 << 16, 1000, 40, kept, 200);
+    }
+
+    private static void writeAndDamage(Replicas cluster, NodeId owner, Damage damage, long seed) throws IOException {
+        while (cluster.at(owner).replica.status().snapshotIndex() == 0) {
+            cluster.apply(cluster.put("k", "v"));
+            cluster.pass(SECOND / 100);
+        }
+        cluster.pass(SECOND);
+        MemoryDisk disk = cluster.disks.get(owner);
+        for (String name : disk.list(FOLDER)) {
+            try (DiskFile file = disk.open(FOLDER.resolve(name))) {
+                long at = new SplittableRandom(seed).nextLong(file.size());
+                ByteBuffer old = ByteBuffer.allocate(1);
+                file.read(old, at);
+                switch (damage) {
+                    case FLIPPED -> file.write(ByteBuffer.wrap(new byte[] {(byte) ~old.get(0)}), at);
+                    case SHORTENED -> file.truncate(at);
+                    case DELETED -> disk.delete(FOLDER.resolve(name));
+                }
+            }
+        }
+    }
+
+    private static void assertRepaired(Replicas cluster, NodeId owner) {
+        assertEquals(List.of(), cluster.at(owner).replica.status().alarms());
+        cluster.restart(owner, cluster.disk(owner));
+        assertEquals(Optional.of("v"), cluster.at(owner).value("k"));
+        cluster.apply(cluster.put("k", "w"));
+    }
+}
