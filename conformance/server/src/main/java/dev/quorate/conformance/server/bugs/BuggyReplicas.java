@@ -122,7 +122,9 @@ public record BuggyReplicas() implements BugSource.AddedLayer {
         Profile profile = ServerProfiles.SWARM
                 .with(ServerSettings.SICK, 0)
                 .with(ServerSettings.RESIZE, 0)
-                .with(ServerSettings.LOCKERS, 0);
+                .with(ServerSettings.LOCKERS, 0)
+                .with(ServerSettings.LATENCY, 0)
+                .with(ServerSettings.BIT_ROT, 0);
         int size = 3;
         for (String word : words.subList(1, words.size())) {
             if (Character.isDigit(word.charAt(0))) {

@@ -11,6 +11,8 @@ import dev.quorate.paxos.multi.complete.MultiPaxosTiming;
 import dev.quorate.paxos.multi.complete.Node;
 import dev.quorate.server.replica.Compaction;
 import dev.quorate.server.replica.Replica;
+import dev.quorate.server.replica.SnapshotReference;
+import dev.quorate.server.replica.SnapshotStore;
 import dev.quorate.server.replica.StalledLeaderCheck;
 import dev.quorate.zab.Zxid;
 import dev.quorate.zab.complete.Message;
@@ -22,7 +24,7 @@ import dev.quorate.zab.zookeeper.ZabTiming;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** Bugs that lose nothing, but stall a cluster beside a sick server. Our servers once had all of them. */
+/** Bugs that lose nothing, but stall a cluster, most of them beside a sick server. Our servers once had all of them. */
 @Planted(in = MultiPaxosTiming.class, spec = "server", simulate = "multi-paxos sick")
 public final class ProgressBugs {
     private ProgressBugs() {}
@@ -141,4 +143,18 @@ public final class ProgressBugs {
     public static ServerEvent neverJoins(NodeId node, ServerState state) {
         return new ServerEvent.SendNotifications(node);
     }
+
+    @Bug(
+            value = "The answer to a follower's read waits in the leader's buffer until the next turn.",
+            in = Replica.class,
+            method = "flush",
+            simulate = "raft latency=1")
+    public static void unflushedAnswer() {}
+
+    @Bug(
+            value = "A leader sends a damaged snapshot again and again.",
+            in = SnapshotStore.class,
+            method = "suspect",
+            simulate = "raft bit-rot=1")
+    public static void rottenSnapshot(SnapshotReference snapshot) {}
 }

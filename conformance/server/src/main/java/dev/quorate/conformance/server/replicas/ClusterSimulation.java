@@ -156,6 +156,14 @@ public final class ClusterSimulation {
                 withABareMajority();
             }
             withAllServers();
+            if (environment.settings.get(ServerSettings.LATENCY) > 0) {
+                new LatencyCheck(cluster).run(server -> addClient(Workload.ALL, any -> server));
+            }
+            if (environment.settings.get(ServerSettings.BIT_ROT) > 0
+                    && environment.settings.get(ServerSettings.COMPACT_EVERY) > 0
+                    && cluster.majority() < cluster.servers.size()) {
+                withADamagedSnapshot();
+            }
             HistoryReport report =
                     Checker.of(Models.named("key-value").orElseThrow()).check(history.build());
             failure = report.wrong().stream()
@@ -215,15 +223,37 @@ public final class ClusterSimulation {
     }
 
     private void withASickMinority() {
+        SickServers servers = serversWithWriters();
+        // The faults may have left thousands of writes waiting. Over slow links, they alone would take all the time.
+        demandAWrite();
+        servers.storeLargeState();
+        progress = ProgressCheck.check(servers, environment, random.split());
+    }
+
+    private SickServers serversWithWriters() {
         List<SimulatedClient> writers = cluster.servers.stream()
                 .map(server -> addClient(Workload.ALL, any -> server))
                 .toList();
-        // The faults may have left thousands of writes waiting. Over slow links, they alone would take all the time.
+        return new SickServers(cluster, faults, writers, () -> addClient(Workload.ALL, cluster::anyServer));
+    }
+
+    /** Each quorum needs a server that lacks the leader's snapshot. So no write can lead to the next snapshot. */
+    private void withADamagedSnapshot() {
+        cluster.advertised = cluster.servers;
+        SickServers servers = serversWithWriters();
         demandAWrite();
-        SickServers servers =
-                new SickServers(cluster, faults, writers, () -> addClient(Workload.ALL, cluster::anyServer));
-        servers.storeLargeState();
-        progress = ProgressCheck.check(servers, environment, random.split());
+        SimulatedServer owner = cluster.leader().orElseThrow(() -> cluster.stuck("LeaderStays", "nobody leads"));
+        List<SimulatedServer> others = new ArrayList<>(cluster.servers);
+        others.remove(owner);
+        servers.fallBehind(others.remove(random.nextInt(others.size())).number);
+        owner.damageSnapshots();
+        List<SimulatedServer> down = others.subList(0, cluster.servers.size() - cluster.majority());
+        down.forEach(server -> server.switchOff(true));
+        faults.tell(
+                "damaged snapshots",
+                "a bit flips in each snapshot of %s; down: %s".formatted(owner.id, Faults.names(down)));
+        demandAWrite();
+        withAllServers();
     }
 
     /** The others go down at the moment at which the faults stop, so they cannot help to clean up. */
@@ -234,10 +264,11 @@ public final class ClusterSimulation {
         }
         faults.tell("bare majorities", "the faults stop, and only " + Faults.names(left) + " run");
         cluster.advertised = left;
-        demandAWrite();
+        progress = demandAWrite();
     }
 
-    private void demandAWrite() {
+    /** Returns how long it has taken. */
+    private long demandAWrite() {
         SimulatedClient fresh = addClient(Workload.WRITE_FIRST, cluster::anyServer);
         long start = environment.now();
         if (!environment.await(() -> fresh.writes() > 0, ProgressCheck.TIMEOUTS * ELECTION_TIMEOUT)) {
@@ -246,7 +277,7 @@ public final class ClusterSimulation {
                     "a healthy majority acknowledges no write within %d election timeouts"
                             .formatted(ProgressCheck.TIMEOUTS));
         }
-        progress = environment.now() - start;
+        return environment.now() - start;
     }
 
     private void withAllServers() {

@@ -45,6 +45,11 @@ public final class ServerSettings {
     public static final Setting LOCKERS = new Setting(
             "lockers", 0, 1000, "number of further clients that compete for a lock, if the cluster serves etcd's");
 
+    public static final Setting LATENCY =
+            new Setting("latency", 0, 1, "1 if the message delays of requests are counted when all faults have ended");
+    public static final Setting BIT_ROT = new Setting(
+            "bit-rot", 0, 1, "with compact-every above 0 and three or more servers: 1 if a needed snapshot is damaged");
+
     private static final Set<Setting> ONLY_OF_CORES =
             Set.of(Setting.DUPLICATION, Setting.SKEW, Setting.SESSIONS, Setting.SNAPSHOTS);
 
@@ -69,7 +74,9 @@ public final class ServerSettings {
                             RESIZE,
                             SLOW_DISKS,
                             SMALL_DISKS,
-                            LOCKERS))
+                            LOCKERS,
+                            LATENCY,
+                            BIT_ROT))
             .toList();
 
     private ServerSettings() {}

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -62,6 +63,7 @@ final class SimulatedClient {
 
     private long writes;
     private long loadDone;
+    private ObjLongConsumer<Operation> onAnswer = (operation, micros) -> {};
 
     /** Which requests a client sends. */
     enum Workload {
@@ -96,6 +98,11 @@ final class SimulatedClient {
         this.workload = workload;
         cluster.agreement.observe(this::observe);
         connect();
+    }
+
+    /** Tells a listener how many microseconds each request has taken. */
+    void onAnswer(ObjLongConsumer<Operation> listener) {
+        onAnswer = listener;
     }
 
     /** Finishes the current request, and sends no more. */
@@ -227,6 +234,7 @@ final class SimulatedClient {
             if (operation instanceof Get && reply instanceof ClientSession.Done done) {
                 checkRead(used.server, sent, revision, done.revision());
             }
+            onAnswer.accept(operation, environment.now() - sent);
             end(reply);
             next(used);
         });

@@ -157,13 +157,14 @@ final class SimulatedNetwork {
         }
     }
 
-    /** The sockets of one process. What it sends leaves at {@link #sendAll}, so that a slow disk can delay it. */
+    /** The sockets of one process. What it has sent and flushed leaves at {@link #sendAll}, so that a slow disk can delay it. */
     final class Endpoint implements Peers {
         private final int self;
         private final SimulatedProcess process;
         private final Transport.Handler handler;
         private final Consumer<byte[]> tap;
         private final boolean[] isPeer = new boolean[nodes.size()];
+        private final List<Runnable> unflushed = new ArrayList<>();
         private final List<Runnable> unsent = new ArrayList<>();
 
         private Endpoint(
@@ -207,11 +208,14 @@ final class SimulatedNetwork {
             Link link = links[self][nodes.indexOf(peer)];
             long[] knowledge = heard[self].clone();
             knowledge[self] = environment.now();
-            return unsent.add(() -> link.send(this, payload, knowledge));
+            return unflushed.add(() -> link.send(this, payload, knowledge));
         }
 
         @Override
-        public void flush() {}
+        public void flush() {
+            unsent.addAll(unflushed);
+            unflushed.clear();
+        }
 
         boolean hasUnsent() {
             return !unsent.isEmpty();
@@ -224,6 +228,7 @@ final class SimulatedNetwork {
 
         /** The process has ended. What it has sent may still arrive, and so may what it was about to send. */
         void close() {
+            flush();
             sendAll();
             endpoints[self] = null;
             for (Link[] row : links) {

@@ -260,6 +260,7 @@ final class SimulatedServer {
         int applied = (int) environment.settings.get(ServerSettings.APPLIED);
         // The state that many writes leave would take many seconds to send in tiny pieces.
         boolean isLarge = environment.settings.get(ServerSettings.BACKLOG) > 0
+                || environment.settings.get(ServerSettings.BIT_ROT) > 0
                 || environment.settings.get(ServerSettings.SICK) > 0;
         int pieceBytes = isLarge ? 1 << 15 : 200;
         Replica.Options limits = every == 0
@@ -361,6 +362,17 @@ final class SimulatedServer {
         crash(DiskFault.KILL, 0);
         disk = new FaultyDisk(random.nextLong());
         durability = new Durability();
+    }
+
+    /** Flips one bit in each complete snapshot. */
+    void damageSnapshots() {
+        Path folder = FOLDER.resolve("snapshots");
+        for (String name : disk.list(folder)) {
+            if (Character.isDigit(name.charAt(0))) {
+                Path file = folder.resolve(name);
+                disk.corrupt(file, random.nextInt(disk.bytes(file).length), 1 << random.nextInt(Byte.SIZE));
+            }
+        }
     }
 
     /** Limits the free space on the disk to {@code more} bytes. */

@@ -68,6 +68,8 @@ final class Swarm {
         fill(ServerSettings.SLOW_DISKS, 0);
         fill(ServerSettings.SMALL_DISKS, oneOf(0, 0, 0, 1));
         fill(ServerSettings.LOCKERS, oneOf(0, 0, 2, 3));
+        fill(ServerSettings.LATENCY, oneOf(0, 0, 0, 1));
+        fill(ServerSettings.BIT_ROT, oneOf(0, 0, 0, 1));
         if (!drawn.settings().equals(ServerSettings.ALL)
                 || drawn.settings().stream().anyMatch(drawn::isOpen)) {
             throw new IllegalArgumentException("expected a value for each of the ServerSettings");

@@ -78,6 +78,8 @@ class ClusterSimulationTest {
                         "pauses",
                         "slow fsyncs",
                         "power losses",
+                        "requests timed",
+                        "damaged snapshots",
                         "disks lost"));
     }
 
