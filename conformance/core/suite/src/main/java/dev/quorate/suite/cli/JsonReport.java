@@ -6,8 +6,13 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.quorate.checker.model.AtomicFile;
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.suite.report.Results;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,6 +26,19 @@ public final class JsonReport {
     /** Reports a file that cannot be written. Commands call this before their long work starts. */
     public void check() {
         Inputs.checkFolder("--json", file);
+        if (file != null && Files.isRegularFile(file) && !isReport(file)) {
+            throw new BadInputException(
+                    "--json would replace " + file + ", which is no report; name the file to write first");
+        }
+    }
+
+    /** Somebody may forget the name, as in {@code --json *.json}. Traces and histories have this suffix, too. */
+    private static boolean isReport(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(32), StandardCharsets.ISO_8859_1).matches("(?s)(\\{\\s*\"command\".*)?");
+        } catch (IOException e) {
+            throw new BadInputException("--json " + file + ": cannot read this file; name another one", e);
+        }
     }
 
     /** Writes the results of checks, and further parts, if the user wants a report. */
