@@ -48,6 +48,9 @@ public final class FolderChecks {
     /** The models whose configuration states a result. */
     private final Set<Model> recorded = new HashSet<>();
 
+    /** The folder that each name of a spec stands for. */
+    private final Map<String, Path> folders = new HashMap<>();
+
     private final Map<String, String> skipped = new TreeMap<>();
 
     /**
@@ -82,6 +85,9 @@ public final class FolderChecks {
                 add(found, tags, known.computeIfAbsent(own, each -> new Setting(each, caches.apply(each))));
             }
         }
+        SpecFolder.justBelow(given)
+                .filter(file -> all.stream().noneMatch(found -> found.file().equals(file)))
+                .forEach(file -> skipped.put(relative(file.getParent()) + "/", "its models need --recursive"));
         if (models.isEmpty()) {
             throw new BadInputException(given.get(0) + ": every model has the tag @skip, so nothing would be checked");
         }
@@ -93,6 +99,11 @@ public final class FolderChecks {
         String spec = name.contains("/")
                 ? name.substring(0, name.lastIndexOf('/'))
                 : found.file().getParent().getFileName().toString();
+        Path folder = found.file().getParent();
+        if (!folders.computeIfAbsent(spec, first -> folder).equals(folder)) {
+            // With equal names, one model's counterexample would replace the other's.
+            spec = relative(folder).toString().replace('\\', '/').replaceFirst("^/", "");
+        }
         boolean isRecorded = !recording && tags.hasResult();
         Path module = found.module().orElse(file);
         Model model = ModelFile.readPlain(file, spec, module, isRecorded ? tags.expectation() : Expectation.VERIFIED);

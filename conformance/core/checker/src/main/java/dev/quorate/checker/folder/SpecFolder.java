@@ -1,6 +1,7 @@
 package dev.quorate.checker.folder;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.Tags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 /** Finds the TLC configuration files that a user means, and the module of each. */
 final class SpecFolder {
     private static final Pattern SECTION =
-            Pattern.compile("\\b(SPECIFICATION|INIT|CONSTANTS?)\\s+[^\\s=:]|\\\\\\* *@module\\s");
+            Pattern.compile("\\b(" + String.join("|", ModelFile.KEYWORDS) + ")\\s+[^\\s=:]|\\\\\\* *@");
 
     private SpecFolder() {}
 
@@ -35,6 +36,7 @@ final class SpecFolder {
         Optional<Path> module() {
             return Tags.ofPlain(file)
                     .get("module")
+                    .map(given -> Files.exists(file.resolveSibling(given + ".tla")) ? given : "../" + given)
                     .map(given -> file.resolveSibling(given + ".tla").normalize())
                     .or(() -> moduleOf(file));
         }
@@ -53,6 +55,18 @@ final class SpecFolder {
             meantBy(path, recursive).forEach(each -> found.putIfAbsent(each.file(), each));
         }
         return List.copyOf(found.values());
+    }
+
+    /** The configurations that are one folder below these. */
+    static Stream<Path> justBelow(List<Path> given) {
+        return given.stream()
+                .filter(Files::isDirectory)
+                .flatMap(folder -> list(folder.toAbsolutePath().normalize()).stream())
+                .filter(file -> Files.isDirectory(file)
+                        && Files.isReadable(file)
+                        && !name(file).startsWith("."))
+                .flatMap(folder -> inFolder(folder, false).stream())
+                .map(Configuration::file);
     }
 
     private static List<Configuration> meantBy(Path given, boolean recursive) {
@@ -93,7 +107,8 @@ final class SpecFolder {
             for (Path file : files) {
                 if (recursive && Files.isDirectory(file) && !name(file).startsWith(".")) {
                     todo.add(file);
-                } else if (name(file).endsWith(".cfg") && (hasModules || isForTlc(file))) {
+                } else if (name(file).endsWith(".cfg")
+                        && (hasModules || moduleOf(file).isPresent() || isForTlc(file))) {
                     found.add(new Configuration(root.relativize(file).toString().replace('\\', '/'), file));
                 }
             }
@@ -114,19 +129,33 @@ final class SpecFolder {
     }
 
     /**
-     * The module whose name is the longest beginning of the configuration's name: {@code MCPaxos} for
-     * {@code MCPaxos_small.cfg}. If no module fits, a leading {@code MC} does not count, unless there are
-     * modules that begin with the whole name. A folder without modules uses those of the folder above.
+     * The module whose name fits, or else the only one. A folder without modules uses those of the folder above. If the only
+     * module competes with a name that fits above, nobody can know which is meant.
      */
     private static Optional<Path> moduleOf(Path configuration) {
-        Path folder = configuration.getParent();
-        List<Path> beside = list(folder).stream().filter(SpecFolder::isModule).toList();
-        List<Path> modules = !beside.isEmpty() || folder.getParent() == null
-                ? beside
-                : list(folder.getParent()).stream().filter(SpecFolder::isModule).toList();
-        if (beside.size() == 1) {
-            return Optional.of(modules.get(0));
-        }
+        List<Path> beside = modulesIn(configuration.getParent());
+        return byName(configuration, beside).or(() -> {
+            Optional<Path> above = byName(
+                    configuration, modulesIn(configuration.resolveSibling("..").normalize()));
+            if (beside.isEmpty()) {
+                return above;
+            }
+            return beside.size() == 1 && above.isEmpty() ? Optional.of(beside.get(0)) : Optional.empty();
+        });
+    }
+
+    private static List<Path> modulesIn(Path folder) {
+        return Files.isReadable(folder)
+                ? list(folder).stream().filter(SpecFolder::isModule).toList()
+                : List.of();
+    }
+
+    /**
+     * The module whose name is the longest beginning of the configuration's name: {@code MCPaxos} for
+     * {@code MCPaxos_small.cfg}. If no module fits, a leading {@code MC} does not count, unless there are
+     * modules that begin with the whole name.
+     */
+    private static Optional<Path> byName(Path configuration, List<Path> modules) {
         String whole = name(configuration).replaceFirst("\\.cfg$", "");
         boolean hasVariants = modules.stream().anyMatch(module -> stem(module).startsWith(whole));
         return Stream.of(whole, hasVariants ? whole : whole.replaceFirst("^MC_?", ""))

@@ -259,7 +259,8 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
             return List.of(path);
         }
         try (Stream<Path> entries = Files.list(path)) {
-            List<Path> files = entries.filter(Files::isRegularFile).sorted().toList();
+            // What is no file must be refused, and not left out.
+            List<Path> files = entries.sorted().toList();
             if (files.isEmpty()) {
                 throw new BadInputException(path + ": this folder contains no files");
             }

@@ -95,8 +95,27 @@ class CheckFolderTest {
         write("models/Clock_early.cfg", "CONSTANT Hours = 12\nSPECIFICATION Spec\nINVARIANT Early\n");
         write("models/setup.cfg", "[options]\nINIT = none\n");
         check("--recursive").assertEnds(1, "1 of 2 models as expected");
+        check().assertEnds(0, "models/ is skipped");
         write("models/Watch.cfg", read("Clock.cfg"));
         check(specs.resolve("models")).assertEnds(2, "there is no module for this configuration");
+    }
+
+    @Test
+    void theOnlyModuleBesideAConfigurationDoesNotReplaceTheOneThatItNames() throws IOException {
+        Files.createDirectory(specs.resolve("models"));
+        write("models/Other.tla", CLOCK.replace("Clock", "Other"));
+        write("models/Clock.cfg", read("Clock.cfg"));
+        check(specs.resolve("models")).assertEnds(2, "@module NAME");
+        write("models/Clock.cfg", "\\* @module Clock\n" + read("Clock.cfg"));
+        check(specs.resolve("models")).assertEnds(0, "verified");
+    }
+
+    @Test
+    void aReportReplacesOnlyAReport() {
+        check("--json", specs.resolve("Clock.cfg").toString()).assertEnds(2, "--json would replace");
+        for (int run = 0; run < 2; run++) {
+            check("--json", folder.resolve("report").toString()).assertEnds(0, "verified");
+        }
     }
 
     @Test
