@@ -1,6 +1,7 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.source.ModuleTexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * The files of a spec.
  *
  * @param module the root module. If there is a module with the name of the configuration, such as {@code MCTwoPhase},
- *     it is that one
+ *     and it uses the spec, it is that one
  * @param configuration TLC's configuration file
  */
 record SpecFiles(Path module, Path configuration) {
@@ -48,7 +49,14 @@ record SpecFiles(Path module, Path configuration) {
                         model.isPresent() ? candidates.get(0) + ": no such file" : missing(spec, candidates.get(0))));
         Path own = configuration.resolveSibling(
                 configuration.getFileName().toString().replaceFirst("\\.cfg$", "") + ".tla");
-        return new SpecFiles(Files.isRegularFile(own) ? own : spec, configuration);
+        return new SpecFiles(Files.isRegularFile(own) && uses(own, spec) ? own : spec, configuration);
+    }
+
+    private static boolean uses(Path module, Path spec) {
+        Path named = spec.toAbsolutePath().normalize();
+        return new ModuleTexts(module, List.of(named.getParent()))
+                .files().stream()
+                        .anyMatch(file -> file.toAbsolutePath().normalize().equals(named));
     }
 
     /** Says what the configuration file needs. */
