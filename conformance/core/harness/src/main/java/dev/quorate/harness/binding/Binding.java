@@ -110,7 +110,15 @@ public abstract class Binding<S, E, M> {
 
     /** The binding of a spec, if there is one on the classpath. */
     public static Optional<Binding<?, ?, ?>> of(String spec) {
-        return all().stream().filter(binding -> binding.spec().equals(spec)).findFirst();
+        return all().stream().filter(binding -> binding.spec().equals(spec)).reduce((one, other) -> {
+            throw twice(spec, one, other);
+        });
+    }
+
+    /** The error for two bindings of one spec. To take the first would check our code in place of the user's. */
+    static BadInputException twice(String spec, Object one, Object other) {
+        return new BadInputException("both %s and %s are bound to \"%s\"; give your spec another name"
+                .formatted(one.getClass().getName(), other.getClass().getName(), spec));
     }
 
     /** The specs that have a binding on the classpath. */

@@ -71,13 +71,20 @@ public abstract class MachineBinding {
 
     /** The binding of a spec, if there is one on the class path. */
     public static Optional<MachineBinding> of(String spec) {
-        return all().stream().filter(binding -> binding.spec().equals(spec)).findFirst();
+        return all().stream().filter(binding -> binding.spec().equals(spec)).reduce((one, other) -> {
+            throw Binding.twice(spec, one, other);
+        });
+    }
+
+    /** Read only once, because a build may replace the jars while a check runs. */
+    private static final class Providers {
+        static final List<ServiceLoader.Provider<MachineBinding>> ALL =
+                ServiceLoader.load(MachineBinding.class, MachineBinding.class.getClassLoader()).stream()
+                        .toList();
     }
 
     /** The bindings on the class path. */
     public static List<MachineBinding> all() {
-        return ServiceLoader.load(MachineBinding.class, MachineBinding.class.getClassLoader()).stream()
-                .map(ServiceLoader.Provider::get)
-                .toList();
+        return Providers.ALL.stream().map(ServiceLoader.Provider::get).toList();
     }
 }
