@@ -4,6 +4,7 @@ import dev.quorate.checker.check.ParallelTasks;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.Size;
+import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.prover.Prover;
 import dev.quorate.suite.cli.ClaimDecider;
@@ -12,6 +13,7 @@ import dev.quorate.suite.cli.Home;
 import dev.quorate.suite.cli.JsonReport;
 import dev.quorate.suite.report.Results;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -54,6 +56,8 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
         Prover prover = prover();
         List<Model> models = models(prover);
         if (Prover.solver().isEmpty()) {
+            models.forEach(model -> results.add(notRun(model)));
+            json.write("prove", results);
             console.line("prove: " + NO_SOLVER);
             return Status.UNDECIDED.exitStatus();
         }
@@ -72,6 +76,18 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
         }
         console.line("prove: %s, %.1f s", results.status().word(), results.seconds());
         return results.status().exitStatus();
+    }
+
+    static Result notRun(Model model) {
+        return new Result(
+                Result.Kind.PROOF,
+                model.spec(),
+                model.name(),
+                Status.UNDECIDED,
+                0,
+                Map.of(),
+                Map.of("found", "not run"),
+                List.of(NO_SOLVER));
     }
 
     @Override

@@ -10,7 +10,6 @@ import dev.quorate.prover.Prover;
 import dev.quorate.suite.cli.Part;
 import dev.quorate.suite.report.Results;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -39,21 +38,9 @@ public final class ProverPart implements Part {
                                 stored.store(found);
                                 return found;
                             }))
-                            .orElse(List.of(notRun(model)))
+                            .orElse(List.of(ProveCommand.notRun(model)))
                             .stream())
                     .toList();
-        }
-
-        private static Result notRun(Model model) {
-            return new Result(
-                    Kind.PROOF,
-                    model.spec(),
-                    model.name(),
-                    Status.UNDECIDED,
-                    0,
-                    Map.of(),
-                    Map.of("found", ProveCommand.NO_SOLVER),
-                    List.of());
         }
 
         @Override

@@ -20,6 +20,7 @@ final class SarifReport {
     private static final Map<String, String> RULES = new TreeMap<>(Map.of(
             "model", "A model has the expected result.",
             "conformance", "The Java code does what the spec does.",
+            "proof", "The proof holds for any size.",
             "simulation", "The properties hold in simulations, and TLC explains their logs.",
             "trace", "The Java code follows the committed traces."));
 
