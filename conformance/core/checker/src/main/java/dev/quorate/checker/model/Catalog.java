@@ -167,15 +167,12 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
      */
     public List<Model> select(List<String> selectors, Size size) {
         if (selectors.isEmpty()) {
-            return models.stream()
-                    .filter(model -> model.size().compareTo(size) <= 0)
-                    .toList();
+            return upTo(size, models, root.toString());
         }
         Set<Model> selected = new LinkedHashSet<>();
         for (String selector : selectors) {
             List<Model> named = models.stream()
-                    .filter(model -> model.id().equals(selector)
-                            || (isOf(selector, model) && model.size().compareTo(size) <= 0))
+                    .filter(model -> model.id().equals(selector) || isOf(selector, model))
                     .toList();
             if (named.isEmpty()) {
                 Set<String> names = specs();
@@ -183,9 +180,19 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
                 throw new BadInputException("there is no spec or model \"" + selector + "\" in " + root
                         + Similar.to(selector, names) + "; `quorate show` shows all");
             }
-            selected.addAll(named);
+            selected.addAll(named.get(0).id().equals(selector) ? named : upTo(size, named, selector));
         }
         return List.copyOf(selected);
+    }
+
+    private static List<Model> upTo(Size size, List<Model> all, String name) {
+        List<Model> fitting =
+                all.stream().filter(model -> model.size().compareTo(size) <= 0).toList();
+        if (fitting.isEmpty()) {
+            throw new BadInputException(
+                    name + ": all its models are larger, so nothing would be checked; raise --size");
+        }
+        return fitting;
     }
 
     private static boolean isOf(String spec, Model model) {

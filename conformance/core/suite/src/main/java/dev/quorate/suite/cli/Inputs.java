@@ -38,8 +38,8 @@ public final class Inputs {
 
     @Option(
             names = "--size",
-            defaultValue = "SMALL",
-            description = "Largest size of models to check: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
+            description = "Largest size of models to check: ${COMPLETION-CANDIDATES}."
+                    + " Default: MODEST if specs are named, else SMALL.")
     private Size size;
 
     @Option(
@@ -130,7 +130,7 @@ public final class Inputs {
     }
 
     Size size() {
-        return size;
+        return size != null ? size : selectors.isEmpty() ? Size.SMALL : Size.MODEST;
     }
 
     /** An empty word, such as that of an unset variable, would mean the current folder. */
@@ -142,7 +142,7 @@ public final class Inputs {
     }
 
     List<Model> models(Catalog catalog) {
-        return catalog.select(selectors, size);
+        return catalog.select(selectors, size());
     }
 
     /** The models for a check of code. Without a part's binding, only the spec would be checked, and all would seem well. */

@@ -4,6 +4,7 @@ import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.Size;
 import dev.quorate.checker.process.TlcRun;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.trace.Itf;
@@ -17,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -61,6 +63,9 @@ final class TraceWriter {
         List<Model> models = catalog.models().stream()
                 .filter(model -> model.spec().equals(spec))
                 .filter(TraceWriter::isForCoverage)
+                // The traces must not change when a model moves between `verify` and CI.
+                .sorted(Comparator.comparing((Model model) -> model.size().compareTo(Size.MODEST) > 0)
+                        .thenComparing(Model::name))
                 .toList();
         empty(models.get(0));
         BitSet covered = new BitSet();

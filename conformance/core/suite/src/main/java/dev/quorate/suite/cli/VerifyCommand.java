@@ -7,6 +7,7 @@ import dev.quorate.checker.check.ParallelTasks;
 import dev.quorate.checker.check.ResultCache;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.Size;
 import dev.quorate.checker.trace.Traces;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Result.Kind;
@@ -83,6 +84,10 @@ final class VerifyCommand implements Callable<Integer> {
                         .map(Model::spec)
                         .distinct()
                         .count());
+        int larger = catalog.select(inputs.selectors(), Size.LARGE).size() - all.size();
+        if (larger > 0) {
+            console.line("Further models, which need a larger --size: %d.", larger);
+        }
         if (!checks.tlc().jars().isEmpty()) {
             console.line("The logs of the simulations are checked with the bundled TLC, not with that of --tla2tools.");
         }
