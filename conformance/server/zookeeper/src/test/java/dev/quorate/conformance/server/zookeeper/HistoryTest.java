@@ -11,6 +11,8 @@ import dev.quorate.conformance.server.processes.ZooKeeperProgram;
 import dev.quorate.conformance.server.watches.Problem;
 import dev.quorate.conformance.server.watches.zookeeper.HistoryChecker;
 import dev.quorate.conformance.server.watches.zookeeper.Observation;
+import dev.quorate.conformance.server.watches.zookeeper.Observation.Replied;
+import dev.quorate.conformance.server.watches.zookeeper.Request;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +21,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +52,7 @@ class HistoryTest {
     void clientsOfQuorateSeeOneOrderOfTransactions() throws Exception {
         try (FaultyCluster cluster =
                 new FaultyCluster(QuorateProgram.of("zab", "--zookeeper"), 3, 1, folder, answered::get)) {
-            check(cluster.addresses(), clients -> {
+            check(cluster.addresses(), UnaryOperator.identity(), clients -> {
                 cluster.suffer(FAULTS, this::hasSeenEnough, TIMEOUT);
                 cluster.cutOff(cluster.addresses().indexOf(clients.serverOfWatch()));
             });
@@ -64,8 +68,23 @@ class HistoryTest {
                 .collect(Collectors.joining(File.pathSeparator));
         try (Processes servers =
                 Processes.start(new ZooKeeperProgram(ChildProcess.SHORT_LIVED, classPath, MAIN), 3, folder)) {
-            check(servers.addresses(), clients -> ProcessFaults.cause(servers, FAULTS, this::hasSeenEnough, TIMEOUT));
+            check(
+                    servers.addresses(),
+                    HistoryTest::withoutSyncsOfOldLeaders,
+                    clients -> ProcessFaults.cause(servers, FAULTS, this::hasSeenEnough, TIMEOUT));
         }
+    }
+
+    /** Unlike ours, ZooKeeper's {@code sync} asks no quorum. So a leader that wakes up may answer in its old epoch. */
+    private static List<Observation> withoutSyncsOfOldLeaders(List<Observation> history) {
+        Predicate<Replied> isOld = reply -> history.stream()
+                .anyMatch(one -> one instanceof Replied other
+                        && other.end() < reply.start()
+                        && (other.zxid() >> 32) > (reply.zxid() >> 32));
+        return history.stream()
+                .filter(one ->
+                        !(one instanceof Replied reply && reply.request() instanceof Request.Sync && isOld.test(reply)))
+                .toList();
     }
 
     /** The faults go on until then, however busy the machine is. */
@@ -73,11 +92,12 @@ class HistoryTest {
         return answered.get() >= ANSWERS;
     }
 
-    private void check(List<String> servers, Consumer<ObservedLoad> faults) throws IOException {
+    private void check(List<String> servers, UnaryOperator<List<Observation>> promised, Consumer<ObservedLoad> faults)
+            throws IOException {
         try (ObservedLoad clients = new ObservedLoad(String.join(",", servers), CLIENTS, answered)) {
             clients.begin(1);
             faults.accept(clients);
-            List<Observation> history = clients.finish();
+            List<Observation> history = promised.apply(clients.finish());
             Path file = folder.resolve("history.jsonl");
             Observation.FILE.write(history, file);
             List<Problem> problems = HistoryChecker.check(history);
