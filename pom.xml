@@ -590,7 +590,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The soak test: checks of the tiers, with many more samples. -->
+      <!-- The soak test: long random searches, and all recorded finds. -->
       <id>soak</id>
       <properties>
         <surefire.groups>soak | sized</surefire.groups>

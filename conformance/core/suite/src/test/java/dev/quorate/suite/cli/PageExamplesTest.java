@@ -34,7 +34,7 @@ public class PageExamplesTest {
 
     private static final String LAUNCHER = "./quorate ";
 
-    /** Commands that take minutes, run until Ctrl-C or need the viewer. Other tests execute them. */
+    /** Commands that take minutes, run until Ctrl-C or need the viewer. Other tests and {@code .ci/soak} run them. */
     private static final Pattern ELSEWHERE = Pattern.compile("\\S+ (claims|prove|(verify|serve|client|course)\\b.*)");
 
     /** A command in a sentence. One with a capital letter has a placeholder, such as NAME. */
@@ -62,9 +62,7 @@ public class PageExamplesTest {
     @Tag("long")
     @TestFactory
     protected Stream<DynamicTest> soDoTheSlowCommands() {
-        return tests(
-                commands(pages().filter(page -> !page.equals(OUTPUT))).filter(PageExamplesTest::isSlow),
-                PageExamplesTest::follow);
+        return tests(commands(pages()).filter(PageExamplesTest::isSlow), PageExamplesTest::follow);
     }
 
     @TestFactory
