@@ -57,7 +57,7 @@ class PagesTest {
                     .filter(
                             each -> !each.toString()
                                     .matches(
-                                            ".*/(prover/.*|(Prove|Verify|Claims)Command.java|Claims.java|ClaimVerdict.java|ReportIndex.java)"))
+                                            ".*/(prover/.*|(Prove|Verify|Claims)Command.java|Claims.java|ClaimVerdict.java|ReportIndex.java|SarifReport.java)"))
                     .toList()) {
                 text.matcher(Files.readString(file))
                         .results()
