@@ -73,12 +73,10 @@ public final class Compaction {
         timeout = random.nextInt(options.compactEvery() / 2, options.compactEvery()) + 1;
     }
 
-    /** Notices that a snapshot is on disk, could not be written, or was dropped because of damage. */
+    /** Notices that a snapshot is on disk, or could not be written. */
     void poll() {
         try {
             writing.poll().ifPresent(done -> written = Optional.of(done));
-            written =
-                    written.filter(one -> snapshots.has(List.of(one.reference().command())));
         } catch (DiskException | DiskFullException | UncheckedIOException e) {
             LOG.warn("{}: could not write a snapshot, will try again later: {}", node, e.getMessage());
         }
@@ -116,6 +114,15 @@ public final class Compaction {
         }
     }
 
+    /** Gives up the damaged snapshots that the log does not use yet, so that it never will. */
+    void dropDamaged(List<List<Command>> used) {
+        if (writing.isIdle()) {
+            for (Command dropped : snapshots.dropDamaged(used)) {
+                written = written.filter(one -> !one.reference().command().equals(dropped));
+            }
+        }
+    }
+
     /** Starts to write a snapshot in place of a damaged one, unless another is on its way. */
     void replace(long now) {
         snapshots.hurry(true);
@@ -123,7 +130,10 @@ public final class Compaction {
             replaceAt = now + REPLACE_MICROS;
         } else if (now >= replaceAt) {
             replaceAt = now + REPLACE_MICROS;
-            write();
+            // An attempt that fills the disk would stop the log, too.
+            if (hasSpace(0)) {
+                write();
+            }
         }
     }
 

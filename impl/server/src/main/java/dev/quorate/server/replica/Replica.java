@@ -510,8 +510,8 @@ public final class Replica<S, E, M> implements Turns {
      * entries, and need the next snapshot, perhaps for ever. So compaction waits, as in etcd, but only while there is room.
      */
     private void compact() {
-        snapshots.dropDamaged(adapter.log().snapshots(driver.state()));
         compaction.poll();
+        compaction.dropDamaged(adapter.log().snapshots(driver.state()));
         boolean isDamaged = hasDamagedSnapshot();
         if (isDamaged && !mustLoad()) {
             compaction.replace(driver.alarms().now());

@@ -175,14 +175,13 @@ public final class SnapshotStore {
         return !reference.isEmpty() && damaged.contains(reference.get(0));
     }
 
-    /** Removes the damaged snapshots that are not in use, so that they never will be. */
-    void dropDamaged(List<List<Command>> used) {
-        for (Command one : List.copyOf(damaged)) {
-            if (!used.contains(List.of(one))) {
-                present.remove(one);
-                damaged.remove(one);
-            }
-        }
+    /** Removes the damaged snapshots that are not in use, and returns them. */
+    List<Command> dropDamaged(List<List<Command>> used) {
+        List<Command> unused = new ArrayList<>(damaged);
+        used.forEach(unused::removeAll);
+        unused.forEach(present::remove);
+        unused.forEach(damaged::remove);
+        return unused;
     }
 
     /** Notes that a snapshot should be checked. */
