@@ -274,7 +274,7 @@ public final class Spec {
 
     private Report check(Function<SpecGraph, Start> code) {
         long began = System.nanoTime();
-        SpecFiles files = SpecFiles.find(file, model);
+        SpecFiles files = SpecFiles.find(file, model, library);
         try (SpecGraph graph = SpecGraph.open(
                 files.module(), files.configuration(), Project.libraryInThisJvm(files.module(), library))) {
             List<State> initial = graph.initial();

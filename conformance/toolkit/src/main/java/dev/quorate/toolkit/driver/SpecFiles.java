@@ -1,6 +1,7 @@
 package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Project;
 import dev.quorate.checker.source.ModuleTexts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ record SpecFiles(Path module, Path configuration) {
      * @param spec the file of the spec
      * @param model the configuration file, relative to the folder of the spec or to the working folder
      */
-    static SpecFiles find(Path spec, Optional<String> model) {
+    static SpecFiles find(Path spec, Optional<String> model, List<Path> library) {
         if (!Files.isRegularFile(spec)) {
             throw new BadInputException(spec.toAbsolutePath().normalize() + ": no such file");
         }
@@ -49,14 +50,21 @@ record SpecFiles(Path module, Path configuration) {
                         model.isPresent() ? candidates.get(0) + ": no such file" : missing(spec, candidates.get(0))));
         Path own = configuration.resolveSibling(
                 configuration.getFileName().toString().replaceFirst("\\.cfg$", "") + ".tla");
-        return new SpecFiles(Files.isRegularFile(own) && uses(own, spec) ? own : spec, configuration);
+        return new SpecFiles(Files.isRegularFile(own) && uses(own, spec, library) ? own : spec, configuration);
     }
 
-    private static boolean uses(Path module, Path spec) {
-        Path named = spec.toAbsolutePath().normalize();
-        return new ModuleTexts(module, List.of(named.getParent()))
-                .files().stream()
-                        .anyMatch(file -> file.toAbsolutePath().normalize().equals(named));
+    /** A copy of the spec counts, too: the TLA+ Toolbox puts one beside each model. */
+    private static boolean uses(Path module, Path spec, List<Path> library) {
+        try {
+            for (Path used : new ModuleTexts(module, Project.libraryInThisJvm(module, library)).files()) {
+                if (Files.mismatch(used, spec) < 0) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            throw new BadInputException(module + ": cannot read its modules: " + e.getMessage(), e);
+        }
     }
 
     /** Says what the configuration file needs. */

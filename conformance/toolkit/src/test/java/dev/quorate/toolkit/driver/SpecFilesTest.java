@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,6 @@ class SpecFilesTest {
         Files.createFile(folder.resolve("Other.cfg"));
         assertEquals(
                 folder.resolve(root),
-                SpecFiles.find(spec, Optional.of("Other.cfg")).module());
+                SpecFiles.find(spec, Optional.of("Other.cfg"), List.of()).module());
     }
 }

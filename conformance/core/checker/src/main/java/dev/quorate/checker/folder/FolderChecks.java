@@ -102,7 +102,7 @@ public final class FolderChecks {
         Path folder = found.file().getParent();
         if (!folders.computeIfAbsent(spec, first -> folder).equals(folder)) {
             // With equal names, one model's counterexample would replace the other's.
-            spec = relative(folder).toString().replace('\\', '/').replaceFirst("^/", "");
+            spec = folder.toString().replace('\\', '/').replaceFirst("^/", "");
         }
         boolean isRecorded = !recording && tags.hasResult();
         Path module = found.module().orElse(file);
@@ -116,8 +116,8 @@ public final class FolderChecks {
             invalid.put(
                     model,
                     file
-                            + ": there is no module for this configuration. Its name should begin with the module's; or add"
-                            + " the line  \\* @module NAME");
+                            + ": there is no module for this configuration, or more than one. Its name should begin with"
+                            + " the module's; or add the line  \\* @module NAME");
         } else if (setting.checks().tlc().jars().isEmpty()) {
             problemForBundledTlc(file).ifPresent(problem -> invalid.put(model, problem));
         }

@@ -57,11 +57,20 @@ final class SpecFolder {
         return List.copyOf(found.values());
     }
 
-    /** The configurations that are one folder below these. */
+    /** The configurations that are one folder below these folders, or that belong to these modules from there. */
     static Stream<Path> justBelow(List<Path> given) {
         return given.stream()
-                .filter(Files::isDirectory)
-                .flatMap(folder -> list(folder.toAbsolutePath().normalize()).stream())
+                .map(path -> path.toAbsolutePath().normalize())
+                .flatMap(path -> Files.isDirectory(path)
+                        ? justBelow(path)
+                        : isModule(path)
+                                ? justBelow(path.getParent())
+                                        .filter(each -> moduleOf(each).equals(Optional.of(path)))
+                                : Stream.empty());
+    }
+
+    private static Stream<Path> justBelow(Path root) {
+        return list(root).stream()
                 .filter(file -> Files.isDirectory(file)
                         && Files.isReadable(file)
                         && !name(file).startsWith("."))
@@ -85,7 +94,7 @@ final class SpecFolder {
         } else if (name(path).endsWith(".cfg")) {
             return List.of(new Configuration(name(path), path));
         }
-        List<Configuration> beside = inFolder(path.getParent(), false);
+        List<Configuration> beside = inFolder(path.getParent(), recursive);
         List<Configuration> own = beside.stream()
                 .filter(each -> each.module().equals(Optional.of(path)))
                 .toList();
@@ -124,24 +133,26 @@ final class SpecFolder {
                     && SECTION.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
                             .find();
         } catch (IOException e) {
-            throw new BadInputException(file + ": cannot read this file", e);
+            // If it is to be checked, the error shows then.
+            return true;
         }
     }
 
     /**
-     * The module whose name fits, or else the only one. A folder without modules uses those of the folder above. If the only
-     * module competes with a name that fits above, nobody can know which is meant.
+     * The module whose name fits, or else the only one. A folder without modules uses those of the folder above. If a name
+     * above fits better than those beside it, nobody can know which is meant.
      */
     private static Optional<Path> moduleOf(Path configuration) {
         List<Path> beside = modulesIn(configuration.getParent());
-        return byName(configuration, beside).or(() -> {
-            Optional<Path> above = byName(
-                    configuration, modulesIn(configuration.resolveSibling("..").normalize()));
-            if (beside.isEmpty()) {
-                return above;
-            }
-            return beside.size() == 1 && above.isEmpty() ? Optional.of(beside.get(0)) : Optional.empty();
-        });
+        Optional<Path> above = byName(
+                configuration, modulesIn(configuration.resolveSibling("..").normalize()));
+        if (beside.isEmpty()) {
+            return above;
+        }
+        int rival = above.map(module -> name(module).length()).orElse(0);
+        return byName(configuration, beside)
+                .filter(module -> name(module).length() >= rival)
+                .or(() -> beside.size() == 1 && above.isEmpty() ? Optional.of(beside.get(0)) : Optional.empty());
     }
 
     private static List<Path> modulesIn(Path folder) {

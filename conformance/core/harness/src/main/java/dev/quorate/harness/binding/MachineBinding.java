@@ -71,9 +71,15 @@ public abstract class MachineBinding {
 
     /** The binding of a spec, if there is one on the class path. */
     public static Optional<MachineBinding> of(String spec) {
-        return all().stream().filter(binding -> binding.spec().equals(spec)).reduce((one, other) -> {
-            throw Binding.twice(spec, one, other);
-        });
+        Optional<MachineBinding> found = all().stream()
+                .filter(binding -> binding.spec().equals(spec))
+                .reduce((one, other) -> {
+                    throw Binding.twice(spec, one, other);
+                });
+        if (found.isPresent() && Binding.of(spec).isPresent()) {
+            throw Binding.twice(spec, found.get(), Binding.of(spec).get());
+        }
+        return found;
     }
 
     /** Read only once, because a build may replace the jars while a check runs. */

@@ -254,13 +254,19 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
         return Models.named(name).orElseThrow();
     }
 
-    private static List<Path> files(Path path) {
+    private List<Path> files(Path path) {
         if (!Files.isDirectory(path)) {
             return List.of(path);
         }
         try (Stream<Path> entries = Files.list(path)) {
-            // What is no file must be refused, and not left out.
-            List<Path> files = entries.sorted().toList();
+            List<Path> files = new ArrayList<>();
+            for (Path entry : entries.sorted().toList()) {
+                if (Files.isRegularFile(entry)) {
+                    files.add(entry);
+                } else {
+                    console.line("%s is skipped: it is not a file", entry);
+                }
+            }
             if (files.isEmpty()) {
                 throw new BadInputException(path + ": this folder contains no files");
             }

@@ -28,7 +28,7 @@ public final class JsonReport {
         Inputs.checkFolder("--json", file);
         if (file != null && Files.isRegularFile(file) && !isReport(file)) {
             throw new BadInputException(
-                    "--json would replace " + file + ", which is no report; name the file to write first");
+                    "--json would replace " + file + ", which is not a report; name the file to write first");
         }
     }
 
