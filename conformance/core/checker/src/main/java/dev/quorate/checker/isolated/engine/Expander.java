@@ -148,7 +148,7 @@ final class Expander {
             graph.events.record(state, from, moves);
         }
         boolean isDeadlock = checksDeadlock && moves.isEmpty();
-        boolean isSample = isDeadlock || selfCheck.isDue();
+        boolean isSample = isDeadlock || selfCheck.areStepsDue();
         if (isSample) {
             selfCheck.ofSteps(worker, state, moves);
         }

@@ -42,6 +42,7 @@ final class SelfCheck {
     private final long start;
     private long spent;
     private int pause;
+    private boolean hasCheckedSteps;
 
     /**
      * Prepares the comparisons of one worker.
@@ -64,8 +65,14 @@ final class SelfCheck {
         return isDue;
     }
 
+    /** The first steps are always checked. After one slow sample, a short search would otherwise have none. */
+    boolean areStepsDue() {
+        return !hasCheckedSteps || isDue();
+    }
+
     /** Checks that these are the steps from a state. Their order and repetitions cannot change a verdict. */
     void ofSteps(Worker worker, int[] state, List<Move> moves) {
+        hasCheckedSteps = true;
         long begin = System.nanoTime();
         Set<Step> known = moves.stream()
                 .map(move -> {
