@@ -120,9 +120,10 @@ public final class BranchCoverage implements AutoCloseable {
         return reached;
     }
 
-    /** Executes the steps of a trace as if no other trace came before it. */
-    public BitSet traceAlone(Trace trace) {
+    /** Executes the steps of a trace as if only these others came before it. */
+    public BitSet traceAfter(List<Trace> earlier, Trace trace) {
         events.clear();
+        earlier.forEach(this::trace);
         return trace(trace);
     }
 

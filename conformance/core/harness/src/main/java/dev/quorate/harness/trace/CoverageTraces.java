@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Chooses a small set of traces that together execute every branch of the code that a model can reach. */
 public final class CoverageTraces {
@@ -53,7 +54,12 @@ public final class CoverageTraces {
         Binding<?, ?, ?> binding = Binding.of(model.spec()).orElseThrow();
         try (BranchCoverage coverage =
                 new BranchCoverage(binding, model.configuration().constants())) {
-            return fewest(new CoverageTraces(model, coverage).candidates(steps, search.paths()), covered);
+            Map<Trace, BitSet> candidates = new CoverageTraces(model, coverage).candidates(steps, search.paths());
+            List<Trace> chosen = fewest(candidates, covered);
+            // A path to a state that refuses an event may lack that event. It counts after a trace that has it.
+            candidates.replaceAll((trace, alone) -> coverage.traceAfter(chosen, trace));
+            return Stream.concat(chosen.stream(), fewest(candidates, covered).stream())
+                    .toList();
         }
     }
 
@@ -67,7 +73,7 @@ public final class CoverageTraces {
         for (int i = 0; i < places.size(); i++) {
             Trace trace = Trace.of(model, hits.get(places.get(i)), found.get(i));
             // Not all of them will be chosen, so none may rely on another one.
-            candidates.put(trace, coverage.traceAlone(trace));
+            candidates.put(trace, coverage.traceAfter(List.of(), trace));
         }
         return candidates;
     }
@@ -106,11 +112,11 @@ public final class CoverageTraces {
                     candidates.keySet(),
                     Comparator.comparing((Trace trace) -> gain(candidates.get(trace), covered))
                             .thenComparing(trace -> -trace.states().size()));
-            BitSet branches = candidates.remove(best);
+            BitSet branches = candidates.get(best);
             if (gain(branches, covered) == 0) {
                 break;
             }
-            covered.or(branches);
+            covered.or(candidates.remove(best));
             chosen.add(best);
         }
         return chosen;
