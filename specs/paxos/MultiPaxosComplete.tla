@@ -466,6 +466,18 @@ Compact(n, index) ==
 Restart(n) ==
     Step(n, Durable(nodes[n]), {})
 
+\* A leader proposes new commands while it writes them to its own disk. It waits for the disk before
+\* it commits one, steps down, or changes anything else that is durable. Replaceable.
+MayBeUnsynced(s, index) == s.role = "Leader" /\ index >= Max(s.commitIndex, s.floor)
+
+\* Leader n restarts, and its proposals after index have not reached its disk. Safe because n has
+\* told nobody that it has accepted them, and never uses this ballot again. See OneProposalPerBallot
+\* and Consistency.
+LoseTail(n, index) ==
+    LET s == nodes[n]
+    IN  /\ index < LastSlot(s) /\ MayBeUnsynced(s, index)
+        /\ Step(n, Durable([s EXCEPT !.log = SubSeq(@, 1, index - s.snapshot.lastIndex)]), {})
+
 \* Node n has lost its disk, and starts again with an empty one. The operator who replaces the
 \* disk must first ask all other nodes for their ballots (KnowsBallots); n cannot know them by
 \* itself. Messages that n has sent before may still arrive, except for promises of a ballot that
@@ -650,6 +662,7 @@ Next ==
     \/ \E n, p \in Node : SendCommit(n, p) \/ \E slot \in 1..LastSlot(nodes[n]) : SendAccept(n, p, slot)
     \/ \E n, p \in Node : \E slot \in 1..LastSlot(nodes[n]) : SendChosen(n, p, slot)
     \/ \E n \in Node : \E index \in 1..LastSlot(nodes[n]) : Compact(n, index)
+    \/ \E n \in Node : \E index \in 0..LastSlot(nodes[n]) : LoseTail(n, index)
     \/ \E n \in Node, ballot \in Nat \ {0} : KnowsBallots(n, ballot) /\ Replace(n, ballot)
     \/ \E m \in network : Receive(m) \/ Lose(m)
 
@@ -763,7 +776,8 @@ OneProposalPerBallot ==
     \A slot \in Slots : \A p, q \in Visible(slot) : p.ballot = q.ballot => p = q
 
 \* If a proposal is chosen, all proposals with higher ballots have the same command (PMS, section
-\* 2.2, P2b). So no other command is ever chosen in this slot.
+\* 2.2, P2b). So no other command is ever chosen in this slot, unless the quorum has needed a copy
+\* that its leader then loses (LoseTail). Nobody has learned of such a choice.
 ChosenStays ==
     \A n \in Node : \A slot \in 1..LastSlot(nodes[n]) :
         LET p == ProposalAt(nodes[n], slot)
@@ -868,16 +882,18 @@ RecoveryIsComplete ==
 BallotMonotonic ==
     [][\A n \in Node : nodes'[n].ballot >= nodes[n].ballot \/ n \in Replaced]_vars
 
-\* An accepted proposal is only replaced by one with a higher ballot, or by a snapshot.
+\* A proposal on disk is only replaced by one with a higher ballot, or by a snapshot.
 AcceptedMonotonic ==
     [][\A n \in Node : \A slot \in nodes'[n].snapshot.lastIndex + 1..LastSlot(nodes[n]) :
           \/ ProposalAt(nodes'[n], slot).ballot >= ProposalAt(nodes[n], slot).ballot
+          \/ LoseTail(n, LastSlot(nodes'[n])) /\ n \in Leaders /\ slot > Max(nodes[n].commitIndex, nodes[n].floor)
           \/ n \in Replaced]_vars
 
 \* A commit index only decreases when the node restarts.
 CommitIndexMonotonic ==
     [][\A n \in Node :
-          nodes'[n].commitIndex >= nodes[n].commitIndex \/ Restart(n) \/ n \in Replaced]_vars
+          \/ nodes'[n].commitIndex >= nodes[n].commitIndex
+          \/ Restart(n) \/ LoseTail(n, LastSlot(nodes'[n])) \/ n \in Replaced]_vars
 
 \* A confirmed read sees everything that was committed before it began, by any leader.
 ReadsLinearizable ==

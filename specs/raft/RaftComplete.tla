@@ -41,6 +41,20 @@ Init ==
 Restart(n) ==
     Step(n, Durable(nodes[n]), {})
 
+\* A leader sends commands while it writes them to its own disk (thesis, section 10.2.1). It waits
+\* for the disk before it commits one, steps down, or changes anything else that is durable.
+\* Replaceable.
+MayBeUnsynced(s, index) ==
+    /\ s.role = "Leader" /\ index >= s.commitIndex
+    /\ \A i \in index + 1..LastIndex(s.log) : EntryAt(s.log, i).type = "Client"
+
+\* Leader n restarts, and its entries after index have not reached its disk. Safe because only n has
+\* counted these copies, and it never leads this term again. See LogMatching and LeaderCompleteness.
+LoseTail(n, index) ==
+    LET s == nodes[n]
+    IN  /\ index < LastIndex(s.log) /\ MayBeUnsynced(s, index)
+        /\ Step(n, Durable([s EXCEPT !.log.entries = SubSeq(@, 1, index - s.log.snapshot.lastIndex)]), {})
+
 Receive(m) ==
     CASE m.type = "PreVote"            -> HandlePreVote(m)
       [] m.type = "PreVoteReply"       -> HandlePreVoteReply(m)
@@ -63,6 +77,7 @@ Next ==
     \/ \E n \in Node, c \in Command : ClientRequest(n, c)
     \/ \E n, p \in Node : SendAppendEntries(n, p) \/ TransferLeadership(n, p)
     \/ \E n \in Node : \E index \in 1..nodes[n].commitIndex : Compact(n, index)
+    \/ \E n \in Node : \E index \in 0..LastIndex(nodes[n].log) : LoseTail(n, index)
     \/ \E n, p \in Node, as \in {"Voter", "Learner", "Removed"} : ChangeMembership(n, p, as)
     \/ \E m \in network : Receive(m) \/ Lose(m)
 
@@ -160,10 +175,10 @@ LogMatching ==
                     EntriesBetween(one, first, i) = EntriesBetween(other, first, i)
 
 \* The log of all committed entries.
-CommittedLog == [snapshot |-> InitialSnapshot, entries |-> [i \in DOMAIN committed |-> committed[i].entry]]
+LOCAL CommittedLog == [snapshot |-> InitialSnapshot, entries |-> [i \in DOMAIN committed |-> committed[i].entry]]
 
 \* The committed commands up to an index.
-CommittedCommands(index) == Commands([i \in 1..index |-> committed[i].entry])
+LOCAL CommittedCommands(index) == Commands([i \in 1..index |-> committed[i].entry])
 
 \* Does s have the i-th committed entry, or a snapshot that covers it?
 Holds(s, i) ==
@@ -220,7 +235,7 @@ TermMonotonic ==
 \* snapshot never moves back.
 CommitIndexMonotonic ==
     [][\A n \in Node :
-          /\ nodes'[n].commitIndex >= nodes[n].commitIndex \/ Restart(n)
+          /\ nodes'[n].commitIndex >= nodes[n].commitIndex \/ Restart(n) \/ LoseTail(n, LastIndex(nodes'[n].log))
           /\ nodes'[n].log.snapshot.lastIndex >= nodes[n].log.snapshot.lastIndex]_vars
 
 \* A follower has all entries that the leader believes it has.

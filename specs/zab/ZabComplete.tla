@@ -455,6 +455,18 @@ Compact(n, index) ==
 Restart(n) ==
     Step(n, Durable(nodes[n]), HungUp(network, n), <<>>)
 
+\* A leader broadcasts transactions while it writes them to its own disk, as in ZooKeeper. It waits
+\* for the disk before it delivers one, gives up, or changes anything else that is durable.
+\* Replaceable.
+MayBeUnsynced(n, s, index) == s.leader = n /\ s.phase = "Broadcast" /\ index >= s.lastCommitted
+
+\* Leader n restarts, and its transactions after index have not reached its disk. Safe because only
+\* n has counted these copies, and it never leads this epoch again. See DeliveredSurvives.
+LoseTail(n, index) ==
+    LET s == nodes[n]
+    IN  /\ index < Length(s.history) /\ MayBeUnsynced(n, s, index)
+        /\ Step(n, Durable([s EXCEPT !.history = UpTo(@, index)]), HungUp(network, n), <<>>)
+
 \* Server n has lost its disk, and starts again with an empty one. Its epoch is at least as late as
 \* that of any other server (see Next). Safe because it follows no leader of an earlier epoch, and
 \* so keeps the promises that it has forgotten. And it does not count among the servers that accept
@@ -669,6 +681,7 @@ Next ==
     \/ \E n, p \in Node : Elect(n, p)
     \/ \E n \in Node, c \in Command : ClientRequest(n, c)
     \/ \E n \in Node : \E index \in 1..Length(nodes[n].history) : Compact(n, index)
+    \/ \E n \in Node : \E index \in 0..Length(nodes[n].history) : LoseTail(n, index)
     \/ \E n \in Node, epoch \in {nodes[p].acceptedEpoch : p \in Node} : KnowsEpochs(n, epoch) /\ Replace(n, epoch)
     \/ \E m \in Arriving : Receive(m)
     \/ \E n, p \in Node : Disconnect(n, p)

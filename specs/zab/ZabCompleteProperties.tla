@@ -12,10 +12,10 @@ EXTENDS ZabComplete
 
 Epoch == Nat
 Transaction == [zxid : Zxid, command : Command]
-Snapshot == [lastIndex : Nat, lastZxid : Zxid, state : Seq(Command)]
+LOCAL Snapshot == [lastIndex : Nat, lastZxid : Zxid, state : Seq(Command)]
 History == [snapshot : Snapshot, transactions : Seq(Transaction)]
 
-LearnerOK(learner) ==
+LOCAL LearnerOK(learner) ==
     /\ learner.stage \in {"Connected", "Answered", "Accepted", "Synchronizing", "Synchronized", "Active"}
     /\ learner.zxid \in Zxid
 
@@ -167,7 +167,8 @@ CallersCanJoin ==
 
 \* Only a restart makes a server forget what it has delivered.
 LastCommittedMonotonic ==
-    [][\A n \in Node : nodes'[n].lastCommitted >= nodes[n].lastCommitted \/ Restart(n) \/ IsReplaced(n)]_vars
+    [][\A n \in Node : \/ nodes'[n].lastCommitted >= nodes[n].lastCommitted
+                       \/ Restart(n) \/ LoseTail(n, Length(nodes'[n].history)) \/ IsReplaced(n)]_vars
 
 -----------------------------------------------------------------------------
 \* Snapshots.

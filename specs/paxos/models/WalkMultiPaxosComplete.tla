@@ -21,6 +21,7 @@ Take(e) ==
          [] e.type = "CheckQuorum"   -> CheckQuorum(e.node, e.round)
          [] e.type = "ReadIndex"     -> ReadIndex(e.node)
          [] e.type = "Restart"       -> Restart(e.node)
+         [] e.type = "LoseTail"      -> LoseTail(e.node, e.index)
          [] e.type = "ClientRequest" -> ClientRequest(e.node, e.command)
          [] e.type = "SendCommit"    -> SendCommit(e.node, e.peer)
          [] e.type = "SendAccept"    -> SendAccept(e.node, e.peer, e.slot)
@@ -43,6 +44,7 @@ Options ==
        <<30, [type : {"SendCommit"}, node : Leaders, peer : Node]>>,
        <<200, [type : {"SendAccept"}, node : Leaders, peer : Node, slot : Slots]>>,
        <<6, [type : {"SendChosen"}, node : Leaders, peer : Node, slot : Slots]>>,
+       <<2, [type : {"LoseTail"}, node : Leaders, index : Len(committed)..Len(committed) + 2]>>,
        <<6, [type : {"Compact"}, node : Node, index : DOMAIN committed]>>,
        <<1, [type : {"Replace"}, node : Spare, ballot : {nodes[p].ballot + 1 : p \in Node}]>> >>
         \o NetworkOptions(network, event)

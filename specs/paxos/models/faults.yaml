@@ -460,6 +460,18 @@ multi-paxos-complete/caught-up:
   distinct: 1655
   depth: 17
 
+multi-paxos-complete/commits-unsynced:
+  about: >-
+    Planted fault: a leader commits a command that is not on its own disk yet. After a crash, only a minority has it.
+  like: unsynced
+  with: >-
+    MayBeUnsynced <- CommitsUnsynced
+    Node = {n1, n2, n3}  MaxSlot = 1  Command = {a, b}  ACTION_CONSTRAINT NoHeartbeat
+    INVARIANT Consistency
+  size: medium
+  violates: Consistency
+  distinct: 10481
+
 multi-paxos-complete/committed-after-timeout:
   about: >-
     Witness: a client times out, and its command is committed later.

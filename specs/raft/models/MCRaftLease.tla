@@ -45,7 +45,7 @@ LeasesAreBacked ==
         /\ \A m \in network : m.type = "TimeoutNow" => m.term # nodes[n].currentTerm
 
 \* The assumption about clocks.  Replaceable.
-ClocksAgree == event'.type \in {"Timeout", "Restart"} => ~SupportsLease(event'.node)
+ClocksAgree == event'.type \in {"Timeout", "Restart", "LoseTail"} => ~SupportsLease(event'.node)
 
 \* Planted fault, for ClocksAgree: a clock may run at any rate, and a restart may be short.
 AnyClock == TRUE

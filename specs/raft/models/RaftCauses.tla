@@ -91,12 +91,14 @@ OnlySentIsMatched ==
                 /\ \/ sent.type = "AppendEntries" /\ m.matchIndex <= sent.prevLogIndex + Len(sent.entries)
                    \/ sent.type = "InstallSnapshot" /\ m.matchIndex <= sent.snapshot.lastIndex]_vars
 
-\* A log only gets shorter if it has differed from the leader's. Entries that agree may be counted already.
+\* What is on disk only gets shorter if it has differed from the leader's log. Entries that agree may be
+\* counted already.
 OnlyConflictsTruncate ==
     [][\A n \in Node :
           LET last == LastIndex(nodes'[n].log)
           IN  last \in nodes[n].log.snapshot.lastIndex..LastIndex(nodes[n].log) - 1 =>
-                 TermAt(nodes'[n].log, last) # TermAt(nodes[n].log, last)]_vars
+                 \/ TermAt(nodes'[n].log, last) # TermAt(nodes[n].log, last)
+                 \/ LoseTail(n, last) /\ n \in Leaders /\ last >= nodes[n].commitIndex]_vars
 
 \* A new leader has the votes of a quorum of its latest configuration.
 LeadersAreElected ==

@@ -21,6 +21,7 @@ Take(e) ==
          [] e.type = "ReadIndex"          -> ReadIndex(e.node)
          [] e.type = "LeaseExpires"       -> LeaseExpires(e.node)
          [] e.type = "Restart"            -> Restart(e.node)
+         [] e.type = "LoseTail"           -> LoseTail(e.node, e.index)
          [] e.type = "ClientRequest"      -> ClientRequest(e.node, e.command)
          [] e.type = "SendAppendEntries"  -> SendAppendEntries(e.node, e.peer)
          [] e.type = "TransferLeadership" -> TransferLeadership(e.node, e.peer)
@@ -37,6 +38,7 @@ Options ==
        <<10, [type : {"ClientRequest"}, node : Leaders, command : Command]>>,
        <<80, [type : {"SendAppendEntries"}, node : Leaders, peer : Node]>>,
        <<3, [type : {"TransferLeadership"}, node : Leaders, peer : Node]>>,
+       <<2, [type : {"LoseTail"}, node : Leaders, index : Len(committed)..Len(committed) + 2]>>,
        <<6, [type : {"Compact"}, node : Node, index : DOMAIN committed]>>,
        <<8, [type : {"ChangeMembership"}, node : Leaders, member : Node, as : {"Voter"}]>>,
        <<4, [type : {"ChangeMembership"}, node : Leaders, member : Node, as : {"Learner", "Removed"}]>> >>

@@ -364,6 +364,15 @@ raft-complete/change-at-once:
   violates: OneChangeAtATime
   distinct: 15
 
+raft-complete/commits-unsynced:
+  about: >-
+    Planted fault: a leader commits a command that is not on its own disk yet. After a crash, no majority has it.
+  like: unsynced
+  with: MayBeUnsynced <- CommitsUnsynced  INVARIANT MajorityHoldsCommits
+  size: medium
+  violates: MajorityHoldsCommits
+  distinct: 671
+
 raft-complete/compact-all:
   about: >-
     Planted fault: a snapshot contains every command in the log, even those after the snapshot's last entry.

@@ -23,6 +23,7 @@ Take(e) ==
     /\ event' = e
     /\ CASE e.type = "Timeout"       -> Timeout(e.node)
          [] e.type = "Restart"       -> Restart(e.node)
+         [] e.type = "LoseTail"      -> LoseTail(e.node, e.index)
          [] e.type = "ReadIndex"     -> ReadIndex(e.node)
          [] e.type = "Elect"         -> Elect(e.node, e.leader)
          [] e.type = "ClientRequest" -> ClientRequest(e.node, e.command)
@@ -50,6 +51,7 @@ Options ==
        <<4, [type : {"Timeout", "Restart"}, node : Node]>>,
        <<6, [type : {"ReadIndex"}, node : Leading]>>,
        <<15, [type : {"ClientRequest"}, node : WithRoom, command : Command]>>,
+       <<2, [type : {"LoseTail"}, node : Leading, index : Len(committed)..Len(committed) + 2]>>,
        <<6, [type : {"Compact"}, node : Node, index : DOMAIN committed]>>,
        <<1, [type : {"Replace"}, node : Spare, epoch : {nodes[p].acceptedEpoch : p \in Node}]>>,
        <<3, [type : {"Disconnect"}, between : {{c[1], c[2]} : c \in DOMAIN network}]>>,

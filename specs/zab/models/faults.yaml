@@ -450,6 +450,17 @@ zab-complete/by-zxid:
   distinct: 15152
   depth: 34
 
+zab-complete/commits-unsynced:
+  about: >-
+    Planted fault: a leader commits a command that is not on its own disk yet. After a crash, only a minority has it.
+  like: unsynced
+  with: >-
+    MayBeUnsynced <- CommitsUnsynced
+    Node = {n1, n2, n3}  ACTION_CONSTRAINT Calm FollowLeaders  INVARIANT DeliveredSurvives
+  size: medium
+  violates: DeliveredSurvives
+  distinct: 7283
+
 zab-complete/cut-snapshot:
   about: >-
     Planted fault: a snapshot includes transactions that are logged but not delivered (ZOOKEEPER-1549). They are lost

@@ -42,6 +42,9 @@ public sealed interface Event {
     /** The node restarts with what it has on disk. */
     record Restart(NodeId node) implements Event {}
 
+    /** A leader restarts, and its entries after {@code index} have not reached its disk. */
+    record LoseTail(NodeId node, long index) implements Event {}
+
     /** The node receives a message. */
     record Receive(NodeId node, Message message) implements Event {
         public Receive {

@@ -116,6 +116,8 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
             return changeMembership(n, s, change.member(), change.as());
         } else if (event instanceof Event.Restart) {
             return restart(s);
+        } else if (event instanceof Event.LoseTail loss) {
+            return loseTail(s, loss.index());
         } else {
             return receive(n, s, ((Event.Receive) event).message());
         }
@@ -607,6 +609,23 @@ public final class RaftComplete implements Protocol<Node, Event, Message> {
     /** The node restarts with what it has on disk. */
     private static Step<Node, Message> restart(Node s) {
         return Step.to(durable(s));
+    }
+
+    /** Whether all entries after {@code index} may be on their way to the disk (thesis, section 10.2.1). */
+    private static boolean mayBeUnsynced(Node s, long index) {
+        return s.role() == LEADER
+                && index >= s.commitIndex()
+                && s.log().entriesBetween(index + 1, s.log().lastIndex()).stream()
+                        .allMatch(Entry.Client.class::isInstance);
+    }
+
+    /** A leader restarts, and its entries after {@code index} have not reached its disk. */
+    private static Step<Node, Message> loseTail(Node s, long index) {
+        if (index >= s.log().lastIndex() || !mayBeUnsynced(s, index)) {
+            return Step.to(s);
+        }
+        Snapshot snapshot = s.log().snapshot();
+        return restart(s.withLog(new Log(snapshot, s.log().entriesBetween(snapshot.lastIndex() + 1, index))));
     }
 
     private Step<Node, Message> receive(NodeId n, Node s, Message m) {

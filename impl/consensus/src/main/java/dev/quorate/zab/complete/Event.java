@@ -26,6 +26,9 @@ public sealed interface Event {
     /** The server restarts with what it has on disk. */
     record Restart(NodeId node) implements Event {}
 
+    /** A leader restarts, and its transactions after {@code index} have not reached its disk. */
+    record LoseTail(NodeId node, long index) implements Event {}
+
     /**
      * The server has lost its disk, and starts again with an empty one.
      *

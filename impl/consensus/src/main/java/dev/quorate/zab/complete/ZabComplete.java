@@ -120,6 +120,8 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
             return compact(s, compaction.index());
         } else if (event instanceof Event.Restart) {
             return restart(s);
+        } else if (event instanceof Event.LoseTail loss) {
+            return loseTail(n, s, loss.index());
         } else if (event instanceof Event.Replace replacement) {
             return replace(replacement.epoch());
         } else {
@@ -421,6 +423,19 @@ public final class ZabComplete implements Protocol<Node, Event, Message> {
     /** The server restarts with what it has on disk. */
     private static Step<Node, Message> restart(Node s) {
         return Step.to(durable(s));
+    }
+
+    /** Whether all transactions after {@code index} may be on their way to the disk. */
+    private static boolean mayBeUnsynced(NodeId n, Node s, long index) {
+        return leads(n, s) && s.phase() == BROADCAST && index >= s.lastCommitted();
+    }
+
+    /** Leader n restarts, and its transactions after {@code index} have not reached its disk. */
+    private static Step<Node, Message> loseTail(NodeId n, Node s, long index) {
+        if (index >= s.history().length() || !mayBeUnsynced(n, s, index)) {
+            return Step.to(s);
+        }
+        return restart(s.withHistory(s.history().upTo(index)));
     }
 
     /** The server has lost its disk, and starts again with an empty one. No other server has accepted a later epoch. */

@@ -267,6 +267,11 @@ public abstract class Binding<S, E, M> {
         return event.getClass().getSimpleName().equals(RECEIVE);
     }
 
+    /** Whether an event of any protocol is a restart in which a leader loses what it had not synced. */
+    public static boolean losesTail(Object event) {
+        return event.getClass().getSimpleName().equals("LoseTail");
+    }
+
     /** Whether an event of any protocol is a restart. */
     public static boolean isRestart(Object event) {
         return event.getClass().getSimpleName().equals(RESTART);

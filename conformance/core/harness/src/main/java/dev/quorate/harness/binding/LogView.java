@@ -185,7 +185,9 @@ public record LogView<S, T>(
     /** CommitIndexMonotonic: a node forgets what is committed only when it restarts. It never forgets a snapshot. */
     public boolean keepsCommitIndex(S before, Object event, S after) {
         return compacted.applyAsLong(after) >= compacted.applyAsLong(before)
-                && (commitIndex.applyAsLong(after) >= commitIndex.applyAsLong(before) || Binding.isRestart(event));
+                && (commitIndex.applyAsLong(after) >= commitIndex.applyAsLong(before)
+                        || Binding.isRestart(event)
+                        || Binding.losesTail(event));
     }
 
     /** At most one leader in a term. */

@@ -9,6 +9,7 @@ import dev.quorate.paxos.multi.complete.Message.Promise;
 import dev.quorate.paxos.multi.complete.MultiPaxosComplete;
 import dev.quorate.paxos.multi.complete.Node;
 import dev.quorate.paxos.multi.complete.Proposal;
+import dev.quorate.paxos.multi.complete.Role;
 import dev.quorate.paxos.multi.complete.Snapshot;
 import java.util.List;
 import java.util.Optional;
@@ -115,7 +116,9 @@ final class MultiPaxosCompleteProperties {
 
     /** A node gives up a proposal only for one of a higher ballot, or for a snapshot. */
     static boolean acceptedMonotonic(Node before, Event event, Node after) {
+        boolean mayLose = event instanceof Event.LoseTail && before.role() == Role.LEADER;
         return changed(before, after)
+                .filter(slot -> !(mayLose && slot > Math.max(before.commitIndex(), before.floor())))
                 .allMatch(slot -> after.proposalAt(slot).ballot()
                         >= before.proposalAt(slot).ballot());
     }

@@ -35,6 +35,7 @@ final class MultiPaxosCompleteWalks {
                 .sometimes(3, alone(Event.ReadIndex::new))
                 .sometimes(1, withNumber(s -> s.snapshot().lastIndex(), Node::commitIndex, Event.Compact::new))
                 .crashing(0.3, alone(Event.Restart::new))
+                .sometimes(0.3, withNumber(s -> s.commitIndex() - 1, s -> s.lastSlot() - 1, Event.LoseTail::new))
                 .crashing(0.15, (node, cluster) -> canSpare(node, cluster) ? replacements(node, cluster) : List.of())
                 // A cluster that has lost too many disks must stay safe, but it never commits again.
                 .sometimes(0.005, MultiPaxosCompleteWalks::replacements);

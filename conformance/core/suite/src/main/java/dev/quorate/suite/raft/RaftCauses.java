@@ -230,6 +230,7 @@ final class RaftCauses {
     private static boolean onlyConflictsTruncate(Node before, Event event, Node after) {
         long last = after.log().lastIndex();
         return last >= before.log().lastIndex()
+                || (event instanceof Event.LoseTail && before.role() == Role.LEADER && last >= before.commitIndex())
                 || last < before.log().snapshot().lastIndex()
                 || after.log().termAt(last) != before.log().termAt(last);
     }

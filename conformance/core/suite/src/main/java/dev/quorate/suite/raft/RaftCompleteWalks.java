@@ -37,7 +37,9 @@ final class RaftCompleteWalks {
                 .always(4, changes(Configuration.Membership.VOTER))
                 .sometimes(1, changes(Configuration.Membership.LEARNER))
                 .sometimes(1, changes(Configuration.Membership.REMOVED))
-                .sometimes(0.4, alone(Event.Restart::new));
+                .sometimes(0.4, alone(Event.Restart::new))
+                .sometimes(
+                        0.4, withNumber(s -> s.commitIndex() - 1, s -> s.log().lastIndex() - 1, Event.LoseTail::new));
     }
 
     private static WalkRules.Events<Node, Event, Message> changes(Configuration.Membership as) {

@@ -27,7 +27,9 @@ final class RaftLeases {
         return List.of(
                 Property.inEveryStep(
                         CLOCKS_AGREE,
-                        m -> !(m.event() instanceof Event.Timeout || m.event() instanceof Event.Restart)
+                        m -> !(m.event() instanceof Event.Timeout
+                                        || m.event() instanceof Event.Restart
+                                        || m.event() instanceof Event.LoseTail)
                                 || !supportsLease(m)),
                 Property.invariant(
                         "LeaseReadsLinearizable",

@@ -125,8 +125,9 @@ public final class ZabCompleteBinding extends Binding<Node, Event, Message> {
                                 && after.currentEpoch() >= before.currentEpoch())
                 .step(
                         "LastCommittedMonotonic",
-                        (before, event, after) ->
-                                after.lastCommitted() >= before.lastCommitted() || event instanceof Event.Restart)
+                        (before, event, after) -> after.lastCommitted() >= before.lastCommitted()
+                                || event instanceof Event.Restart
+                                || event instanceof Event.LoseTail)
                 .invariant("SnapshotsDelivered", ZabCompleteProperties::snapshotsDelivered)
                 .invariant(
                         "ReadsLinearizable",

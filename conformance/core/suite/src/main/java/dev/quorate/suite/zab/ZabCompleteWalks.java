@@ -43,6 +43,9 @@ final class ZabCompleteWalks {
                 .sometimes(
                         1, withNumber(s -> s.history().snapshot().lastIndex(), Node::lastCommitted, Event.Compact::new))
                 .sometimes(0.2, alone(Event.Restart::new))
+                .sometimes(
+                        0.2,
+                        withNumber(s -> s.lastCommitted() - 1, s -> s.history().length() - 1, Event.LoseTail::new))
                 .sometimes(0.15, (node, cluster) -> canSpare(node, cluster) ? replacements(node, cluster) : List.of())
                 // A cluster that has lost too many disks must stay safe, but it never delivers again.
                 .sometimes(0.005, ZabCompleteWalks::replacements);

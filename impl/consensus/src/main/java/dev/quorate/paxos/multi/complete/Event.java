@@ -50,6 +50,9 @@ public sealed interface Event {
     /** The node restarts with what it has on disk. */
     record Restart(NodeId node) implements Event {}
 
+    /** A leader restarts, and its proposals after {@code index} have not reached its disk. */
+    record LoseTail(NodeId node, long index) implements Event {}
+
     /**
      * The node has lost its disk, and starts again with an empty one.
      *

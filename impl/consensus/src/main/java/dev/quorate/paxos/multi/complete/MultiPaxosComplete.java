@@ -126,6 +126,8 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
             return compact(s, compact.index());
         } else if (event instanceof Event.Restart) {
             return restart(s);
+        } else if (event instanceof Event.LoseTail loss) {
+            return loseTail(s, loss.index());
         } else if (event instanceof Event.Replace replace) {
             return replace(replace.ballot());
         } else {
@@ -490,6 +492,20 @@ public final class MultiPaxosComplete implements Protocol<Node, Event, Message> 
     /** The node restarts with what it has on disk. */
     private Step<Node, Message> restart(Node s) {
         return Step.to(durable(s));
+    }
+
+    /** Whether all proposals after {@code index} may be on their way to the disk. */
+    private static boolean mayBeUnsynced(Node s, long index) {
+        return s.role() == LEADER && index >= Math.max(s.commitIndex(), s.floor());
+    }
+
+    /** A leader restarts, and its proposals after {@code index} have not reached its disk. */
+    private Step<Node, Message> loseTail(Node s, long index) {
+        if (index >= s.lastSlot() || !mayBeUnsynced(s, index)) {
+            return Step.to(s);
+        }
+        int kept = Math.toIntExact(index - s.snapshot().lastIndex());
+        return restart(follower(s).withLog(PersistentList.from(s.log()).first(kept)));
     }
 
     /**
