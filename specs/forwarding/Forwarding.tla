@@ -466,7 +466,9 @@ SilenceAddsUp ==
                   now - nodes[n].duties.timers[x].since >= Silence(ViewAt(i - 1), x)
 
 \* A server that has checked its contact has no sign of life that is unconfirmed for longer than
-\* ContactTimeout. So a client that pings is sent away before its session can expire.
+\* ContactTimeout. So a client that pings is sent away before its session can expire. After
+\* a stall of its own, a server puts that check off. It then refuses each ping that comes too late
+\* for that client's session.
 ContactIsNotOverstated == \A n \in Node : \A q \in Range(nodes[n].reads.asked) : nodes[n].reads.contact <= q.at
 
 -----------------------------------------------------------------------------

@@ -2,6 +2,7 @@ package dev.quorate.core;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The timers of a protocol: which of them run in which state, and which events are due when one expires. A protocol
@@ -25,6 +26,14 @@ public interface Timing<S, E> {
 
     /** The events that are due at a node when a timer expires. Each of them is a separate step. */
     List<E> due(NodeId node, int timer, S state);
+
+    /**
+     * The events with which a leader tells some peers what is committed, without waiting for its next command or heartbeat.
+     * None if the protocol does so by itself.
+     */
+    default List<E> announce(NodeId leader, S state, Predicate<NodeId> peers) {
+        return List.of();
+    }
 
     /**
      * Tells a node which others are fetching its snapshot. They are alive, so a node that needs them must not give up.

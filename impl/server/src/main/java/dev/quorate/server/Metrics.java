@@ -80,7 +80,7 @@ final class Metrics implements AutoCloseable {
         return new Response.Load(operations, (long) nanos, diskBytes);
     }
 
-    /** Reports how many records one turn has made durable. */
+    /** Reports how many records one fsync has made durable. */
     void batch(long records) {
         batch.record((double) records);
     }

@@ -6,17 +6,12 @@ import dev.quorate.server.admin.Response.Cause;
 import dev.quorate.server.admin.Wire;
 import dev.quorate.server.wire.Decoder.MalformedException;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Answers the requests of operators. */
-record OperatorRequests(
-        MemberRequests members,
-        BackupRequests backups,
-        Supplier<Response.ServerStatus> standing,
-        BooleanSupplier isStuck) {
+record OperatorRequests(MemberRequests members, BackupRequests backups, Supplier<Response.ServerStatus> standing) {
     /** @param guard gives the answer to a request that must not be carried out, such as that of a stranger */
     void take(byte[] payload, Function<Request, Optional<Response>> guard, Consumer<byte[]> answer) {
         try {
@@ -41,9 +36,6 @@ record OperatorRequests(
         } else if (!members.membership().hasJoined()) {
             answer.accept(
                     new Response.Refused(Cause.NOT_NOW, members.membership().trouble()));
-        } else if (isStuck.getAsBoolean() && !(request instanceof Request.ContinueBackup)) {
-            // A leader whose disk hangs never learns of its successor. It would accept each change, and make none.
-            answer.accept(new Response.Refused(Cause.NOT_NOW, "the server is stuck; its disk may hang"));
         } else if (request instanceof Request.Members) {
             answer.accept(members.members());
         } else if (request instanceof Request.ChangeMember change) {

@@ -9,35 +9,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 
 /** Sends the messages of a server's replica and its membership, once there is a network. */
 final class ReplicaNetwork implements ServerConnections {
     private final Map<NodeId, InetSocketAddress> listed;
 
-    private final LongSupplier records;
-    private final LongConsumer batch;
-
     /** Set before the replica's first turn. */
     private volatile Optional<Peers> transport = Optional.empty();
 
     private volatile boolean dialsAdvertised;
-    private long flushed;
 
     /**
      * Creates a network without connections.
      *
      * @param listed the addresses in the start command
-     * @param records how many records the replica has on disk
-     * @param batch receives the number of records that a turn has made durable, if there were any
      */
-    ReplicaNetwork(Map<NodeId, InetSocketAddress> listed, LongSupplier records, LongConsumer batch) {
+    ReplicaNetwork(Map<NodeId, InetSocketAddress> listed) {
         this.listed = listed;
-
-        this.records = records;
-        this.batch = batch;
-        flushed = records.getAsLong();
     }
 
     void sendBy(Peers network, boolean alsoToAdvertised) {
@@ -53,12 +41,6 @@ final class ReplicaNetwork implements ServerConnections {
     @Override
     public void flush() {
         transport.ifPresent(Peers::flush);
-        // The turn has just synced, and only this thread appends. So every record counted here is durable.
-        long now = records.getAsLong();
-        if (now > flushed) {
-            batch.accept(now - flushed);
-        }
-        flushed = now;
     }
 
     /** Tries the address that the member advertises, and the one in the start command: either may be out of date. */

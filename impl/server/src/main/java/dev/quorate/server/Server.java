@@ -9,8 +9,8 @@ import dev.quorate.server.peers.Transport;
 import dev.quorate.server.peers.TransportLimits;
 import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.replica.Pace;
+import dev.quorate.server.replica.ReplicaLoop;
 import dev.quorate.server.replica.ReplicaStatus;
-import dev.quorate.server.replica.ReplicaThread;
 import dev.quorate.server.replica.StateComparison;
 import dev.quorate.server.replica.Turns;
 import dev.quorate.server.storage.DiskException;
@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -50,16 +51,22 @@ public final class Server implements AutoCloseable {
     private final Optional<InetSocketAddress> clientProxy;
     private final Metrics metrics = new Metrics();
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-    private final ExecutorService background = Executors.newCachedThreadPool(this::backgroundThread);
+    private final ExecutorService background = Executors.newCachedThreadPool(task -> thread(task, "snapshots"));
+    private final ExecutorService diskThread = Executors.newSingleThreadExecutor(task -> thread(task, "disk"));
+    private final ScheduledExecutorService measuring =
+            Executors.newSingleThreadScheduledExecutor(task -> thread(task, "folder"));
     private final ServerParts parts;
     private final Turns replica;
-    private final ReplicaThread thread;
+    private final ReplicaLoop turns;
     private final GrpcServer admin;
     private final Transport transport;
     private final Optional<HttpPages> http;
     private final Optional<ClientPort> zookeeper;
     private final Optional<EtcdPort> etcd;
     private final AtomicBoolean closed = new AtomicBoolean();
+
+    /** The size of the data folder, a second ago at most. An operator's question must not wait for the disk. */
+    private volatile long diskBytes;
 
     /** @param undo receives what closes each part, in case a later one fails */
     private Server(ServerConfig config, Optional<InetSocketAddress> clientProxy, Deque<Runnable> undo)
@@ -81,8 +88,9 @@ public final class Server implements AutoCloseable {
         zookeeper = openZooKeeper();
         undo.push(() -> zookeeper.ifPresent(ClientPort::close));
         etcd = openEtcd();
+        var unused = measuring.scheduleWithFixedDelay(() -> diskBytes = measureFolder(), 0, 1, TimeUnit.SECONDS);
         // Must come last, because the replica starts here and uses the fields above.
-        thread = new ReplicaThread(replica, this::failed);
+        turns = new ReplicaLoop(replica, transport.thread(), this::failed);
     }
 
     /**
@@ -120,23 +128,24 @@ public final class Server implements AutoCloseable {
                 new FileDisk(),
                 Options.DEFAULT,
                 SupportedProtocols.PAXOS_WINDOW,
+                diskThread,
                 background,
                 () -> Pace.of(SNAPSHOT_BYTES_PER_SECOND),
                 new SecureRandom(),
                 System::currentTimeMillis,
                 metrics::batch,
-                () -> metrics.load(diskBytes()));
+                () -> metrics.load(diskBytes));
     }
 
-    private Thread backgroundThread(Runnable task) {
-        Thread worker = new Thread(task, "snapshots-" + config.id());
+    private Thread thread(Runnable task, String name) {
+        Thread worker = new Thread(task, name + "-" + config.id());
         worker.setDaemon(true);
         worker.setUncaughtExceptionHandler((where, why) -> failure.complete(why));
         return worker;
     }
 
-    /** The size of the data folder. Files that are deleted meanwhile do not count. */
-    private long diskBytes() {
+    /** Files that are deleted meanwhile do not count. */
+    private long measureFolder() {
         try (Stream<Path> files = Files.walk(config.data())) {
             return files.mapToLong(file -> file.toFile().length()).sum();
         } catch (IOException | UncheckedIOException e) {
@@ -269,21 +278,30 @@ public final class Server implements AutoCloseable {
         }
         http.ifPresent(HttpPages::close);
         admin.close();
+        turns.close();
         transport.close();
-        thread.close();
         // After the replica, which tells the port what it applies.
         zookeeper.ifPresent(ClientPort::close);
         etcd.ifPresent(EtcdPort::close);
+        measuring.shutdown();
+        diskThread.shutdown();
         background.shutdown();
-        if (!Uninterruptibles.awaitTerminationUninterruptibly(background, 1, TimeUnit.MINUTES)) {
-            LOG.warn("{}: gave up waiting for a checkpoint or a snapshot", config.id());
-        }
         try {
-            parts.storage.close();
+            // While a thread may still write, the folder must stay locked.
+            if (ends(diskThread, "the log") && ends(background, "a checkpoint or a snapshot")) {
+                parts.storage.close();
+            }
         } catch (DiskException e) {
             LOG.warn("{}: shutdown was not clean: {}", config.id(), e.getMessage());
         }
         metrics.close();
         LOG.info("{}: server stopped; last status: {}", config.id(), replica.status());
+    }
+
+    private boolean ends(ExecutorService threads, String work) {
+        if (!Uninterruptibles.awaitTerminationUninterruptibly(threads, 1, TimeUnit.MINUTES)) {
+            LOG.warn("{}: gave up waiting for {}", config.id(), work);
+        }
+        return threads.isTerminated();
     }
 }

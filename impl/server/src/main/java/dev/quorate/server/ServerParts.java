@@ -86,7 +86,7 @@ public final class ServerParts {
         storage = open();
 
         mailbox = config.replica().mailbox();
-        peers = new ReplicaNetwork(config.members(), () -> storage.position(), host.batch());
+        peers = new ReplicaNetwork(config.members());
         tree = config.zookeeper().map(port -> service(new TreeMachine(), port.tickMillis()));
         keys = config.etcd().map(port -> service(new EtcdMachine(), EtcdPort.TICK_MILLIS));
         machine = service().machine();
@@ -96,7 +96,7 @@ public final class ServerParts {
                     config.id(), () -> membership.roster().present().keySet(), machine, peers);
             addresses = new ClientAddresses(
                     config.id(), () -> membership.roster().present().keySet(), peers);
-            participant = new Participant(membership, mailbox, silent(), this::begin, host.millis());
+            participant = new Participant(membership, mailbox, silent(), this::begin);
         } catch (DiskException | DiskFullException e) {
             storage.close();
             throw new UsageException(e.getMessage(), e);
@@ -104,12 +104,12 @@ public final class ServerParts {
         members = new MemberRequests(membership, participant, membership::connected);
         BackupRequests backups =
                 new BackupRequests(config.cluster(), service(), host.millis().getAsLong());
-        operators = new OperatorRequests(members, backups, this::standing, participant::isStuck);
+        operators = new OperatorRequests(members, backups, this::standing);
     }
 
     Response.ServerStatus standing() {
         return new Response.ServerStatus(
-                participant.isStuck() ? participant.status().stuck() : participant.status(),
+                participant.status(),
                 membership.connected(),
                 version(),
                 membership.trouble(),
@@ -184,6 +184,7 @@ public final class ServerParts {
                 saved,
                 peers,
                 roster -> storage.saveMembers(roster.encode()),
+                host.background(),
                 mailbox);
     }
 
@@ -234,11 +235,22 @@ public final class ServerParts {
                 machine,
                 peers,
                 List.of(membership, comparison, addresses, service()),
+                this::writeLog,
                 host.background(),
                 host.pace().get(),
                 tracer,
                 new SplittableRandom(host.random().nextLong()),
                 config.replica());
+    }
+
+    private void writeLog(Runnable task) {
+        host.diskThread().execute(() -> {
+            long before = storage.synced();
+            task.run();
+            if (storage.synced() > before) {
+                host.batch().accept(storage.synced() - before);
+            }
+        });
     }
 
     /** See {@link Server#found}. */

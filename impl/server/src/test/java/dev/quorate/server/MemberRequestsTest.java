@@ -48,8 +48,8 @@ class MemberRequestsTest {
     void aServerDoesNotCallItselfUpToDateBeforeItIs(boolean recovering, Condition condition) {
         Roster roster = new Roster(Set.of(SELF), Map.of(SELF, new Member(2, 7, "localhost:1", 3)));
         Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
-        Membership membership =
-                new Membership(SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, mailbox);
+        Membership membership = new Membership(
+                SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, Runnable::run, mailbox);
         MemberRequests requests =
                 new MemberRequests(membership, new Replaced(mailbox, recovering, Optional.empty()), List::of);
 
@@ -65,7 +65,8 @@ class MemberRequestsTest {
                 Set.of(SELF, other), Map.of(SELF, new Member(1, 7, "a:1", 0), other, new Member(2, 8, "b:1", -1)));
         Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
         MemberRequests requests = new MemberRequests(
-                new Membership(SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, mailbox),
+                new Membership(
+                        SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, Runnable::run, mailbox),
                 new Replaced(mailbox, false, Optional.of(new Configuration(Set.of(SELF), Set.of(other), true))),
                 () -> List.of(other));
 
@@ -99,7 +100,9 @@ class MemberRequestsTest {
         Stream.of(TWO, THREE).forEach(id -> takesPart(id, requests.membership()));
         Mailbox<Input> mailbox = requests.replica().mailbox();
         List<Input> asked = new ArrayList<>();
+        mailbox.listen();
         mailbox.onWake(() -> {
+            mailbox.listen();
             mailbox.drain(asked, 1);
             ((Input.Transfer) asked.get(asked.size() - 1)).reply().accept(new Reply.Refused("no voter"));
         });
@@ -126,8 +129,8 @@ class MemberRequestsTest {
             }
         };
         Roster roster = membership.roster();
-        Membership other =
-                new Membership(peer, roster, Optional.of(roster), link, saved -> {}, new Mailbox<>(1, Input::bytes));
+        Membership other = new Membership(
+                peer, roster, Optional.of(roster), link, saved -> {}, Runnable::run, new Mailbox<>(1, Input::bytes));
         other.connected(SELF);
         other.turn(0);
         membership.turn(0);
@@ -144,7 +147,8 @@ class MemberRequestsTest {
         Roster roster = Roster.founded(Map.of(SELF, "a:1", TWO, "b:1", THREE, "c:1"), id -> Long.parseLong(id.name()));
         Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
         return new MemberRequests(
-                new Membership(SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, mailbox),
+                new Membership(
+                        SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, Runnable::run, mailbox),
                 new Replaced(mailbox, false, Optional.of(new Configuration(roster.founders(), Set.of(), true))),
                 () -> List.of(TWO, THREE));
     }

@@ -24,7 +24,7 @@ class ReplicaNetworkTest {
                 Peers.class.getClassLoader(),
                 new Class<?>[] {Peers.class},
                 (self, connect, arguments) -> dialled.addAll((List<?>) arguments[1]));
-        ReplicaNetwork network = new ReplicaNetwork(Map.of(PEER, LISTED), () -> 0, records -> {});
+        ReplicaNetwork network = new ReplicaNetwork(Map.of(PEER, LISTED));
         network.sendBy(peers, alsoAdvertised);
         network.connect(PEER, Addresses.text(ADVERTISED));
         return dialled;

@@ -155,6 +155,11 @@ public final class RaftTiming implements Timing<Node, Event> {
         };
     }
 
+    @Override
+    public List<Event> announce(NodeId leader, Node state, Predicate<NodeId> peers) {
+        return send(leader, state, peers.and(p -> !flow.refuses(leader, p)));
+    }
+
     private static List<Event> send(NodeId node, Node state, Predicate<NodeId> which) {
         return state.leading().nextIndex().keySet().stream()
                 .sorted()

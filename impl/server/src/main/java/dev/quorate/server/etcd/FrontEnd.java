@@ -172,7 +172,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     @Override
     public void applied(Submission submission, Answer answer, State state) {
         if (submission.request() instanceof Request.Compact compact) {
-            // Watches must see the events that are gone now.
+            // Watches whose streams have room must see the events that are gone now.
             State before = latest;
             replica.afterTurn(() -> show(before));
             if (submission.connection() != 0
@@ -366,9 +366,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         await(computing, call, () -> call.reply(computing.join()));
     }
 
-    /** Does something after everything that the thread does now. */
-    void soon(Runnable task) {
-        thread.execute(task);
+    /** Does something after a delay. Even without one, the thread first reads its sockets. */
+    void later(long millis, Runnable task) {
+        Future<?> unused = thread.schedule(task, millis, TimeUnit.MILLISECONDS);
     }
 
     long nanos() {

@@ -14,6 +14,9 @@ record HealthPages(FrontEnd frontEnd) {
     private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
 
+    /** A server whose read takes longer is not healthy, as in etcd 3.4. Its disk may hang. */
+    private static final long PROBE_MILLIS = 1000;
+
     void addTo(Methods methods) {
         // A restart would not bring a leader back, so a server without one is alive.
         methods.addPage("/livez", query -> CompletableFuture.completedFuture(plain("")))
@@ -42,6 +45,7 @@ record HealthPages(FrontEnd frontEnd) {
         }
         Probe probe = new Probe(new CompletableFuture<>());
         probe.attempt(() -> frontEnd.read(probe, state -> probe.end()));
+        frontEnd.later(PROBE_MILLIS, () -> probe.trouble().complete("RANGE ERROR:context deadline exceeded"));
         return probe.trouble();
     }
 

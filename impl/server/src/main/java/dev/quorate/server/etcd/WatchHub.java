@@ -110,7 +110,7 @@ final class WatchHub implements FrontEnd.Listener {
     private void schedule() {
         if (!isScheduled && !next.isEmpty()) {
             isScheduled = true;
-            frontEnd.soon(() -> {
+            frontEnd.later(0, () -> {
                 isScheduled = false;
                 catchUp(next.poll());
                 schedule();

@@ -4,6 +4,7 @@ import dev.quorate.core.NodeId;
 import dev.quorate.server.peers.Introduction;
 import dev.quorate.server.peers.Refusal;
 import dev.quorate.server.peers.Transport;
+import dev.quorate.server.replica.BackgroundTask;
 import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.Service;
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -36,13 +38,17 @@ public final class Membership implements Service, Transport.Handler {
     public static final long NOTICE_MICROS = 1_000_000;
     private static final int MAX_APPLICANTS = 100;
 
-    /** A server without a notice for this long takes no turns. Its disk may hang, while its connections stay open. */
+    /** A server without a notice for this long takes no turns, although its connections may be open. */
     public static final long SILENT_MICROS = 3 * NOTICE_MICROS;
 
     private final NodeId self;
     private final Founding founding;
     private final ServerConnections network;
     private final Consumer<Roster> disk;
+
+    /** While a roster is being saved, all decisions wait. Each result continues its decision in a turn. */
+    private final BackgroundTask<Runnable> saving;
+
     private final Mailbox<Input> mailbox;
     private Optional<Turns> replica = Optional.empty();
 
@@ -67,6 +73,9 @@ public final class Membership implements Service, Transport.Handler {
 
     /** New servers that were refused, and wait until somebody admits them. */
     private final Map<NodeId, Introduction> applicants = new ConcurrentSkipListMap<>();
+
+    /** The servers that were accepted before this one had joined. Its roster may have other folders for them. */
+    private final Map<NodeId, Introduction> unchecked = new ConcurrentSkipListMap<>();
 
     private final Set<NodeId> connected = new ConcurrentSkipListSet<>();
 
@@ -99,6 +108,8 @@ public final class Membership implements Service, Transport.Handler {
     /** When the present turn began. */
     private long turnAt;
 
+    private long savingSince;
+
     private record Account(long folder, long heardAt) {}
 
     /**
@@ -107,6 +118,7 @@ public final class Membership implements Service, Transport.Handler {
      * @param own the roster in the start command: as founders all servers, and as member only this one
      * @param saved the roster on disk; empty if this server has not joined the cluster yet
      * @param disk makes a roster durable, in place of the previous one
+     * @param background runs {@code disk}
      * @param mailbox the server's inputs
      */
     public Membership(
@@ -115,11 +127,13 @@ public final class Membership implements Service, Transport.Handler {
             Optional<Roster> saved,
             ServerConnections network,
             Consumer<Roster> disk,
+            Executor background,
             Mailbox<Input> mailbox) {
         this.self = self;
         this.network = network;
         this.disk = disk;
         this.mailbox = mailbox;
+        saving = new BackgroundTask<>(background, mailbox::wake);
         founding = new Founding(self, own);
         joined = saved.isPresent();
         String address = own.members().get(self).address();
@@ -188,7 +202,7 @@ public final class Membership implements Service, Transport.Handler {
         });
     }
 
-    // Called by the network's threads.
+    // Called by the network's thread.
 
     @Override
     public void received(NodeId from, byte[] payload) {
@@ -210,6 +224,10 @@ public final class Membership implements Service, Transport.Handler {
             if (isUnlisted && callers.size() < MAX_APPLICANTS && callers.add(node)) {
                 later(() -> callBack(node, introduction.address()));
             }
+            if (unchecked.size() < MAX_APPLICANTS || unchecked.containsKey(node)) {
+                unchecked.put(node, introduction);
+            }
+            later(this::checkConnections);
             return Optional.empty();
         }
         Optional<Refusal> refusal = Refusals.check(roster, node, introduction);
@@ -313,14 +331,19 @@ public final class Membership implements Service, Transport.Handler {
     @Override
     public void receive(NodeId from, Decoder message) {
         Notice notice = Notice.decode(from, message);
+        if (notice.hasJoined() && !notice.impaired()) {
+            joinedWith.put(from, new Account(notice.sender().folder(), turnAt));
+        } else {
+            joinedWith.remove(from);
+        }
         tasks.add(() -> hear(notice));
     }
 
     @Override
     public long turn(long now) {
         turnAt = now;
-        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-            task.run();
+        while (isSaved() && !tasks.isEmpty()) {
+            tasks.remove().run();
         }
         joinedWith.values().removeIf(account -> now - account.heardAt() > SILENT_MICROS);
         if (joined && replica.isEmpty() && !roster.members().get(self).isFounder()) {
@@ -334,7 +357,7 @@ public final class Membership implements Service, Transport.Handler {
             untold.addAll(connected);
         }
         boolean asks = isDue && !joined;
-        if (asks) {
+        if (asks && saving.isIdle()) {
             decide();
         }
         if (hasLeftovers && mailbox.offer(new Input.Task(() -> sweeps--))) {
@@ -345,6 +368,13 @@ public final class Membership implements Service, Transport.Handler {
             tell(asks);
         }
         return nextNotice;
+    }
+
+    @Override
+    public List<String> alarms() {
+        return saving.isIdle() || turnAt - savingSince < SILENT_MICROS
+                ? List.of()
+                : List.of("the disk has not finished a write of the members for seconds");
     }
 
     private void tell(boolean asks) {
@@ -370,21 +400,22 @@ public final class Membership implements Service, Transport.Handler {
         if (notice.asks()) {
             untold.add(notice.from());
         }
-        if (notice.hasJoined() && !notice.impaired()) {
-            joinedWith.put(notice.from(), new Account(notice.sender().folder(), turnAt));
-        } else {
-            joinedWith.remove(notice.from());
-        }
         if (!joined) {
             heard.put(notice.from(), notice);
             roster = roster.with(notice.from(), notice.sender());
             decide();
-        } else if (notice.hasJoined()) {
+        } else if (notice.hasJoined() && isOfKnownFolder(notice)) {
             // Only a member is believed: a new server also names other new ones, which nobody has admitted.
             // Others may know that this server was replaced or removed. Then they refuse it, but it stays who it is.
             Member me = roster.members().get(self);
             change(roster.merge(notice.roster()).with(self, me));
         }
+    }
+
+    private boolean isOfKnownFolder(Notice notice) {
+        return roster.member(notice.from())
+                .filter(known -> known.folder() == notice.sender().folder())
+                .isPresent();
     }
 
     /** A member was accepted. Its address may be new. */
@@ -426,10 +457,11 @@ public final class Membership implements Service, Transport.Handler {
     }
 
     private void join(Roster members) {
-        if (change(members)) {
+        change(members, () -> {
             joined = true;
             trouble = "";
             heard.clear();
+            checkConnections();
             callers.removeAll(members.present().keySet());
             callers.forEach(network::disconnect);
             callers.forEach(refusals::remove);
@@ -437,7 +469,17 @@ public final class Membership implements Service, Transport.Handler {
                     "{}: joined the cluster of servers {}",
                     self,
                     Roster.names(members.present().keySet()));
-        }
+        });
+    }
+
+    private void checkConnections() {
+        unchecked.forEach((node, introduction) -> {
+            if (joined
+                    && unchecked.remove(node, introduction)
+                    && Refusals.check(roster, node, introduction).isPresent()) {
+                network.reset(node);
+            }
+        });
     }
 
     /** The cluster may have grown since the start command was written. Then the caller's refusal says what to do. */
@@ -464,18 +506,37 @@ public final class Membership implements Service, Transport.Handler {
         trouble = why;
     }
 
-    /** Uses another roster once it is on disk. Returns false if the disk is full; then nothing has changed. */
-    private boolean change(Roster next) {
-        Roster before = roster;
-        if (next.equals(before)) {
-            return true;
+    private void change(Roster next) {
+        change(next, () -> {});
+    }
+
+    /** Uses another roster once it is on disk, and then goes on. If the disk is full, nothing changes. */
+    private void change(Roster next, Runnable then) {
+        if (next.equals(roster)) {
+            then.run();
+            return;
         }
-        try {
+        savingSince = turnAt;
+        saving.start(() -> {
             disk.accept(next);
+            return () -> {
+                use(next);
+                then.run();
+            };
+        });
+    }
+
+    private boolean isSaved() {
+        try {
+            saving.poll().ifPresent(Runnable::run);
         } catch (DiskFullException e) {
             LOG.error("{}: could not save the members of the cluster: {}", self, e.getMessage());
-            return false;
         }
+        return saving.isIdle();
+    }
+
+    private void use(Roster next) {
+        Roster before = roster;
         roster = next;
         next.members().forEach((id, member) -> {
             if (!id.equals(self)) {
@@ -483,7 +544,6 @@ public final class Membership implements Service, Transport.Handler {
             }
         });
         untold.addAll(connected);
-        return true;
     }
 
     private void follow(NodeId id, Optional<Member> before, Member now) {

@@ -15,7 +15,6 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,38 +29,25 @@ public final class Participant implements Turns {
     private final Mailbox<Input> mailbox;
     private final ReplicaStatus silent;
     private final Function<Roster, Replica<?, ?, ?>> begin;
-    private final LongSupplier millis;
     private final Deque<Input> inbox = new ArrayDeque<>();
     private volatile Optional<Replica<?, ?, ?>> replica = Optional.empty();
-
-    /** The time of day when the last turn began. */
-    private volatile long turnAt;
 
     /**
      * Creates the part of a server. If it has joined the cluster before, its replica begins at once.
      *
      * @param silent the status before there is a replica
      * @param begin creates the replica, which uses the same mailbox and has the membership among its services
-     * @param millis the time of day
      */
     public Participant(
             Membership membership,
             Mailbox<Input> mailbox,
             ReplicaStatus silent,
-            Function<Roster, Replica<?, ?, ?>> begin,
-            LongSupplier millis) {
+            Function<Roster, Replica<?, ?, ?>> begin) {
         this.membership = membership;
         this.mailbox = mailbox;
         this.silent = silent;
         this.begin = begin;
-        this.millis = millis;
         beginIfJoined();
-        turnAt = millis.getAsLong();
-    }
-
-    /** Whether it has taken no turn for so long that its status may be stale. Any thread may ask. */
-    public boolean isStuck() {
-        return millis.getAsLong() - turnAt > Membership.SILENT_MICROS / 1000;
     }
 
     private void beginIfJoined() {
@@ -74,7 +60,6 @@ public final class Participant implements Turns {
 
     @Override
     public long turn(long now) {
-        turnAt = millis.getAsLong();
         if (replica.isPresent()) {
             return replica.get().turn(now);
         }

@@ -3,16 +3,25 @@ package dev.quorate.server.peers;
 import dev.quorate.core.NodeId;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** The outgoing connection to one peer. Connects again whenever it fails or ends, until it is closed. */
 final class PeerLink {
+    /** A name server may take seconds, for which the event loop must not wait. */
+    private static final Executor RESOLVER =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("quorate-dns", true));
+
     final NodeId peer;
     private final Transport transport;
     private final EventLoop loop;
@@ -70,7 +79,12 @@ final class PeerLink {
 
     void flush() {
         if (unflushed.get() && unflushed.getAndSet(false)) {
-            loop.execute(this::drain);
+            if (loop.inEventLoop()) {
+                // The peer can begin while the turn goes on.
+                drain();
+            } else {
+                loop.execute(this::drain);
+            }
         }
     }
 
@@ -101,6 +115,20 @@ final class PeerLink {
         List<InetSocketAddress> known = addresses;
         InetSocketAddress next = known.get(attempts % known.size());
         address = Printable.address(next);
+        if (next.isUnresolved()) {
+            var unused = CompletableFuture.supplyAsync(
+                            () -> new InetSocketAddress(next.getHostString(), next.getPort()), RESOLVER)
+                    .thenAcceptAsync(this::connect, loop);
+        } else {
+            connect(next);
+        }
+    }
+
+    private void connect(InetSocketAddress next) {
+        if (next.isUnresolved()) {
+            failed(new UnknownHostException(next.getHostString()));
+            return;
+        }
         DialledConnection connection = new DialledConnection(transport, this);
         NettyChannels.connect(loop, next, transport.config.limits().handshake(), connection::setUp, this::failed);
     }

@@ -2,6 +2,7 @@ package dev.quorate.server.peers;
 
 import dev.quorate.core.NodeId;
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,11 +20,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The network of a node: one port for peers and operators, and an outgoing connection to each peer. A payload to a peer
  * is lost if there is no connection, if the queue is full, or if the connection breaks. Payloads on one connection
- * arrive in order. Runs on Netty's threads. No method blocks except {@link #open} and {@link #close}.
+ * arrive in order. Runs on one event loop. No method blocks except {@link #open} and {@link #close}.
  */
 public final class Transport implements Peers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Transport.class);
-    private static final int THREADS = 2;
 
     final Config config;
     final Handler handler;
@@ -73,7 +73,7 @@ public final class Transport implements Peers, AutoCloseable {
     }
 
     /**
-     * Receives what happens on the network. Called on Netty's threads, so no method may block. The calls for one peer's
+     * Receives what happens on the network. Called on the event loop, so no method may block. The calls for one peer's
      * payloads come one after the other. They may start before {@link #open} has returned.
      */
     public interface Handler {
@@ -115,7 +115,7 @@ public final class Transport implements Peers, AutoCloseable {
         tls = config.tls().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new TlsContext(config.tls().get(), Optional.of(config.self())));
-        port = new Port(THREADS, "quorate-net-" + config.self());
+        port = new Port(1, "quorate-net-" + config.self());
     }
 
     /**
@@ -224,6 +224,11 @@ public final class Transport implements Peers, AutoCloseable {
         return Optional.ofNullable(links.get(peer));
     }
 
+    /** The thread that serves all connections. */
+    public EventLoop thread() {
+        return port.thread();
+    }
+
     /** The address that this node listens on. */
     public InetSocketAddress address() {
         return port.address();
@@ -235,8 +240,7 @@ public final class Transport implements Peers, AutoCloseable {
     }
 
     /**
-     * Closes the port and all connections, and waits until they are closed. Must not be called on one of Netty's
-     * threads.
+     * Closes the port and all connections, and waits until they are closed. Must not be called on the event loop.
      */
     @Override
     public void close() {

@@ -12,24 +12,25 @@ import java.util.function.Supplier;
  *
  * @param <T> the type of the results
  */
-final class BackgroundTask<T> {
+public final class BackgroundTask<T> {
     private final Executor background;
     private final Runnable finished;
     private boolean idle = true;
     private volatile Optional<Supplier<T>> result = Optional.empty();
 
     /** @param finished called on the background thread when there is a result; lets the replica take another turn */
-    BackgroundTask(Executor background, Runnable finished) {
+    public BackgroundTask(Executor background, Runnable finished) {
         this.background = background;
         this.finished = finished;
     }
 
     /** Whether a task can be started: there is none, and the result of the last one was picked up. */
-    boolean isIdle() {
+    public boolean isIdle() {
         return idle;
     }
 
-    void start(Supplier<T> task) {
+    /** Starts a task. Only when {@link #isIdle}. */
+    public void start(Supplier<T> task) {
         idle = false;
         background.execute(() -> {
             result = Optional.of(attempt(task));
@@ -49,7 +50,7 @@ final class BackgroundTask<T> {
     }
 
     /** The result of the task, when it has ended. If the disk failed or was full, throws the task's exception. */
-    Optional<T> poll() {
+    public Optional<T> poll() {
         Optional<Supplier<T>> now = result;
         if (now.isEmpty()) {
             return Optional.empty();

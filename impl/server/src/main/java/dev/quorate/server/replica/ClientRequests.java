@@ -25,12 +25,10 @@ public final class ClientRequests<S, E> {
     private final PendingCommands commands;
     private final Readers<S, E> readers;
     private final Quota quota;
+    private final Announcements announcements;
 
     /** The term in which the replica has accepted the waiting requests; -1 if it does not lead. */
     private long reign = -1;
-
-    /** Whether the followers should learn in this turn what is committed. */
-    private boolean announces;
 
     /** Whether the core has ignored a command in this turn, as a leader does while it hands over. */
     private boolean ignored;
@@ -51,6 +49,7 @@ public final class ClientRequests<S, E> {
         commands = new PendingCommands(MAX_LOGGED, (long) LOGGED_TURNS * options.turnBytes());
         readers = new Readers<>(adapter.log(), options.waiting());
         quota = new Quota(self, options.quota());
+        announcements = new Announcements(driver);
     }
 
     void add(Input.Submit submit) {
@@ -68,31 +67,19 @@ public final class ClientRequests<S, E> {
         }
     }
 
-    /**
-     * Some protocols tell the others what is committed only with the next command or heartbeat. The messages of a read tell
-     * them, too, and at once if there are no commands in the same turn.
-     */
-    void announce() {
-        add(new Input.Read(reply -> {}));
-        announces = true;
+    void add(Input.Announce announce) {
+        announcements.awaitedBy(announce.server());
     }
 
-    /**
-     * Submits commands as long as the turn and the core have room for them, and starts a round for the new reads.
-     *
-     * @param answers whether this turn can answer earlier commands without the disk. Then new commands wait for the next
-     *     turn, because the answers would have to wait for their fsync
-     */
-    void submit(boolean answers) {
-        boolean waits = answers || announces;
-        announces = false;
+    /** Submits commands as long as the turn and the core have room for them, and starts a round for the new reads. */
+    void submit() {
+        announcements.turn(leads(), commands.hasNext());
         ignored = false;
         boolean servesClient = false;
-        while (!waits && canSubmit() && driver.pendingBytes() < options.turnBytes()) {
-            long last = driver.status().lastIndex();
-            driver.step(adapter.log().submit(self, commands.next()));
-            ignored = driver.status().lastIndex() == last;
+        while (canSubmit()) {
+            ignored = !driver.propose(commands.next());
             if (!ignored) {
+                announcements.proposed();
                 servesClient |= !commands.hurries();
                 compaction.admitted(commands.next());
                 commands.logged();
@@ -109,9 +96,15 @@ public final class ClientRequests<S, E> {
         }
     }
 
-    /** Whether a command waits that the core can take now. */
-    boolean canSubmit() {
+    /** When the next turn is due. */
+    long next(long now) {
+        return canSubmit() ? now : announcements.next();
+    }
+
+    /** Whether a command waits that the core can take now. While the disk is busy, commands gather for one message. */
+    private boolean canSubmit() {
         return commands.hasNext()
+                && driver.canWrite(options.turnBytes())
                 && !ignored
                 && leads()
                 && driver.status().term() == reign
@@ -158,7 +151,6 @@ public final class ClientRequests<S, E> {
      * @param current whether all committed entries were applied
      */
     void answer(boolean current) {
-        S state = driver.state();
         boolean leads = leads();
         if (!leads || driver.status().term() != reign) {
             commands.forgetLogged();
@@ -170,7 +162,7 @@ public final class ClientRequests<S, E> {
         }
         reign = leads ? driver.status().term() : -1;
         if (current) {
-            readers.answer(state, new Reply.Current(machine.state()));
+            readers.answer(driver.released(), new Reply.Current(machine.state()));
         }
         quota.watch(machine.bytes());
     }

@@ -7,6 +7,7 @@ import dev.quorate.server.storage.DiskFullException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,9 +116,9 @@ public final class Compaction {
     }
 
     /** Gives up the damaged snapshots that the log does not use yet, so that it never will. */
-    void dropDamaged(List<List<Command>> used) {
-        if (writing.isIdle()) {
-            for (Command dropped : snapshots.dropDamaged(used)) {
+    void dropDamaged(Supplier<List<List<Command>>> used) {
+        if (writing.isIdle() && snapshots.hasDamaged()) {
+            for (Command dropped : snapshots.dropDamaged(used.get())) {
                 written = written.filter(one -> !one.reference().command().equals(dropped));
             }
         }

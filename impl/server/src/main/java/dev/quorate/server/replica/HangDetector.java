@@ -2,7 +2,7 @@ package dev.quorate.server.replica;
 
 import java.util.function.LongSupplier;
 
-/** Notices that work in the background makes no progress. Slow work is fine, however long it takes. */
+/** Notices that work in the background makes no progress. Slow work is fine, as long as each piece takes a few seconds at most. */
 final class HangDetector {
     /** In microseconds. With the next election, this is less than the ten election timeouts that a fault may cost. */
     private static final long LIMIT = 4_000_000;
@@ -26,6 +26,11 @@ final class HangDetector {
         waited = isAwaited && now == seen ? waited + Math.min(micros - lookedAt, LONGEST_STEP) : 0;
         seen = now;
         lookedAt = micros;
+    }
+
+    /** For how many microseconds the work has made no progress. */
+    long waited() {
+        return waited;
     }
 
     boolean hangs() {

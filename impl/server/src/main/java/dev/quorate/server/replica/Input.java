@@ -40,8 +40,8 @@ public sealed interface Input {
         FIRST
     }
 
-    /** Clients at other servers wait until those learn what is committed. */
-    record Announce() implements Input {}
+    /** Clients at another server wait until it learns that the commands so far are committed. */
+    record Announce(NodeId server) implements Input {}
 
     /** A client wants to read the current state, linearizably. */
     record Read(Consumer<Reply> reply) implements Input {}
@@ -52,7 +52,7 @@ public sealed interface Input {
      */
     record Configure(NodeId member, Configuration.Role role) implements Input {}
 
-    /** Does something when all earlier inputs were handled. */
+    /** Does something when all earlier inputs were handled, in a turn whose status shows their effects. */
     record Task(Runnable task) implements Input {}
 
     /** An administrator wants another replica to lead. */

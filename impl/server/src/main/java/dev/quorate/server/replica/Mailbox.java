@@ -2,9 +2,9 @@ package dev.quorate.server.replica;
 
 import java.util.Collection;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToIntFunction;
 
 /**
@@ -22,17 +22,14 @@ public final class Mailbox<T> {
 
     private final int capacity;
     private final ToIntFunction<? super T> bytesOf;
-    private final Parking parking;
     private final ConcurrentLinkedQueue<T> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger size = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
 
-    /** The thread that is waiting for an item, or is about to. */
-    private volatile Thread waiting;
+    /** Whether the taker was called, and has not begun to look. */
+    private final AtomicBoolean woken = new AtomicBoolean();
 
-    private volatile boolean woken;
-
-    private Runnable onWake = () -> {};
+    private volatile Runnable onWake = () -> {};
 
     /**
      * Creates an empty mailbox.
@@ -41,25 +38,8 @@ public final class Mailbox<T> {
      * @param bytesOf the memory that an item holds, unless its sender limits that
      */
     public Mailbox(int capacity, ToIntFunction<? super T> bytesOf) {
-        this(capacity, bytesOf, new Parking() {});
-    }
-
-    /** A mailbox that blocks and wakes threads in another way, for tests. */
-    public Mailbox(int capacity, ToIntFunction<? super T> bytesOf, Parking parking) {
         this.capacity = capacity;
         this.bytesOf = bytesOf;
-        this.parking = parking;
-    }
-
-    /** Blocks and wakes a thread like {@link LockSupport}. A thread that is woken before it blocks does not block. */
-    public interface Parking {
-        default void park(Object at, long nanos) {
-            LockSupport.parkNanos(at, nanos);
-        }
-
-        default void unpark(Thread thread) {
-            LockSupport.unpark(thread);
-        }
     }
 
     /** Adds an item. Returns false if the mailbox is full. */
@@ -78,7 +58,7 @@ public final class Mailbox<T> {
         } while (!size.compareAndSet(before, before + 1));
         bytes.addAndGet(itsBytes);
         queue.add(item);
-        wakeIfWaiting(waiting);
+        wake();
         return true;
     }
 
@@ -103,38 +83,19 @@ public final class Mailbox<T> {
         return queue.isEmpty();
     }
 
-    /**
-     * Waits until there is an item, {@link #wake} is called, or the time is over. Only for the thread that takes.
-     *
-     * @param nanos maximum time to wait; does not wait if this is not positive
-     */
-    public void await(long nanos) {
-        if (nanos > 0) {
-            waiting = Thread.currentThread();
-            // Check only after setting `waiting`: an item that is added later wakes this thread.
-            if (queue.isEmpty() && !woken) {
-                parking.park(this, nanos);
-            }
-            waiting = null;
-        }
-        woken = false;
-    }
-
-    /** Wakes the thread that takes, even if there is no item. */
-    public void wake() {
-        woken = true;
-        wakeIfWaiting(waiting);
-    }
-
-    /** For a taker without a thread: calls back when {@link #await} would return. Only with one thread in all. */
+    /** Sets what calls the taker, from any thread. It is called at most once between two calls of {@link #listen}. */
     public void onWake(Runnable wake) {
         onWake = wake;
     }
 
-    private void wakeIfWaiting(Thread thread) {
-        if (thread != null) {
-            parking.unpark(thread);
-        } else {
+    /** The taker is about to look for work, and must be called again for whatever comes from now on. */
+    public void listen() {
+        woken.set(false);
+    }
+
+    /** Calls the taker, even if there is no item. */
+    public void wake() {
+        if (!woken.get() && woken.compareAndSet(false, true)) {
             onWake.run();
         }
     }

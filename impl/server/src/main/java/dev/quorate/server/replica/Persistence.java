@@ -8,37 +8,72 @@ import dev.quorate.server.wire.Decoder;
 import dev.quorate.server.wire.Decoder.MalformedException;
 import dev.quorate.server.wire.Encoder;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the durable part of a protocol's state on disk: a record for each change. From time to time, a checkpoint
  * replaces all records by fewer.
+ *
+ * <p>After the start, only the disk thread touches the log. It writes and syncs one batch of records, while the next batch
+ * gathers here (group commit). A position is a number of records, counted since the data folder was created.
  */
 final class Persistence<S, E, M> {
     private static final Logger LOG = LoggerFactory.getLogger(Persistence.class);
+
+    /** The pause after a checkpoint could not even begin, in microseconds. */
+    private static final long RETRY_MICROS = 1_000_000;
 
     private final NodeId node;
     private final ProtocolAdapter<S, E, M> adapter;
     private final Storage storage;
     private final Pace pace;
+    private final BackgroundTask<Runnable> diskThread;
     private final BackgroundTask<Boolean> writing;
     private final Encoder encoder = new Encoder();
-    private boolean wantsCheckpoint;
 
-    /** @param pace how fast checkpoints are written */
+    private List<byte[]> pending = new ArrayList<>();
+    private int pendingBytes;
+    private long position;
+    private long synced;
+
+    /** A state that the synced records lead to. */
+    private S durable;
+
+    private long finished;
+
+    /** How often a checkpoint was asked for, after the state of the last one. */
+    private long requests;
+
+    private long checkpointAt = Long.MIN_VALUE;
+
+    /** The index of the last snapshot for which a checkpoint was started. */
+    private long checkpointed;
+
+    /**
+     * Creates the persistence of a node, which must {@link #recover} first.
+     *
+     * @param pace how fast checkpoints are written
+     * @param diskThread writes the log. Each result continues its task on the replica's thread
+     * @param writing writes checkpoints
+     */
     Persistence(
             NodeId node,
             ProtocolAdapter<S, E, M> adapter,
             Storage storage,
             Pace pace,
+            BackgroundTask<Runnable> diskThread,
             BackgroundTask<Boolean> writing) {
         this.node = node;
         this.adapter = adapter;
         this.storage = storage;
         this.pace = pace;
+        this.diskThread = diskThread;
         this.writing = writing;
     }
 
@@ -54,7 +89,8 @@ final class Persistence<S, E, M> {
             S restarted = adapter.protocol()
                     .step(state.get(), adapter.log().restart(node))
                     .state();
-            wantsCheckpoint = adapter.codec().abandonsRecords(state.get(), restarted);
+            requests = adapter.codec().abandonsRecords(state.get(), restarted) ? 1 : 0;
+            continueFrom(restarted);
             return restarted;
         } catch (MalformedException | IllegalArgumentException e) {
             throw new DiskException("cannot restore " + node + ": its records are intact, but they are not from "
@@ -64,19 +100,107 @@ final class Persistence<S, E, M> {
 
     void begin(S state) {
         adapter.begin(state, storage);
+        continueFrom(state);
     }
 
+    private void continueFrom(S state) {
+        position = storage.position();
+        synced = position;
+        durable = state;
+        checkpointed = snapshotIndex(state);
+    }
+
+    /** The position after the last step. */
     long position() {
-        return storage.position();
+        return position;
     }
 
-    /** Records what a step has changed. After the next {@link #sync}, either all of it is on disk or nothing. */
-    void stepped(S before, E event, S after) {
+    /** The position up to which the records are durable. */
+    long synced() {
+        return synced;
+    }
+
+    S durable() {
+        return durable;
+    }
+
+    /** Records what a step has changed, and returns whether there is any. A crash keeps all of it or nothing. */
+    boolean stepped(S before, E event, S after) {
         adapter.codec().changes(before, event, after, encoder.clear());
-        wantsCheckpoint |= adapter.codec().abandonsRecords(before, after);
-        if (encoder.view().hasRemaining()) {
-            storage.append(encoder.view());
+        if (adapter.codec().abandonsRecords(before, after)) {
+            requestCheckpoint();
         }
+        if (!encoder.view().hasRemaining()) {
+            durable = synced == position ? after : durable;
+            return false;
+        }
+        byte[] record = encoder.toBytes();
+        pending.add(record);
+        pendingBytes += record.length;
+        position++;
+        return true;
+    }
+
+    /** Whether the disk thread can take a task. */
+    boolean isIdle() {
+        return diskThread.isIdle();
+    }
+
+    /** How many tasks the disk thread has finished. */
+    long finished() {
+        return finished;
+    }
+
+    /**
+     * Takes the report of the disk thread, if there is one.
+     *
+     * @throws DiskFullException if there was no space. All records that are not synced are dropped
+     * @throws DiskException if the disk failed
+     */
+    void poll() {
+        try {
+            diskThread.poll().ifPresent(report -> {
+                finished++;
+                report.run();
+            });
+        } catch (DiskFullException e) {
+            takePending();
+            position = synced;
+            throw e;
+        }
+    }
+
+    /** Starts to make all records durable, unless the disk thread is busy. They lead to this state. */
+    void sync(S state) {
+        if (isIdle() && !pending.isEmpty()) {
+            syncAnd(state, () -> () -> {});
+        }
+    }
+
+    private void syncAnd(S state, Supplier<Runnable> task) {
+        List<byte[]> batch = takePending();
+        diskThread.start(() -> {
+            batch.forEach(record -> storage.append(ByteBuffer.wrap(record)));
+            storage.sync();
+            Runnable report = task.get();
+            return () -> {
+                synced += batch.size();
+                durable = state;
+                report.run();
+            };
+        });
+    }
+
+    private List<byte[]> takePending() {
+        List<byte[]> taken = pending;
+        pending = new ArrayList<>();
+        pendingBytes = 0;
+        return taken;
+    }
+
+    /** Tells in a later turn whether the records that last found the disk full would fit now. Only when {@link #isIdle}. */
+    void reserveSpace(Runnable found, Runnable stillFull) {
+        diskThread.start(() -> storage.reserveSpace() ? found : stillFull);
     }
 
     boolean isWritingCheckpoint() {
@@ -84,43 +208,46 @@ final class Persistence<S, E, M> {
     }
 
     void requestCheckpoint() {
-        wantsCheckpoint = true;
-    }
-
-    /** Whether a checkpoint would free space, even without a new snapshot. */
-    boolean wantsCheckpoint() {
-        return wantsCheckpoint && storage.position() > 0;
-    }
-
-    void sync() {
-        storage.sync();
-    }
-
-    /** Whether the records that last found the disk full would fit now. */
-    boolean reserveSpace() {
-        return storage.reserveSpace();
+        requests++;
     }
 
     /**
-     * Starts to write a checkpoint of a state that is on disk already. Returns false if another one is being written,
-     * or the disk is full.
+     * Whether a checkpoint can start now, and would free space.
+     *
+     * @param isSick whether the disk is full or hangs. Then only a new snapshot is reason enough
      */
-    boolean checkpoint(S state) {
-        if (isWritingCheckpoint()) {
-            return false;
-        }
-        try {
-            long position = storage.roll();
-            wantsCheckpoint = false;
-            writing.start(() -> {
-                storage.saveCheckpoint(position, records(state));
-                return true;
-            });
+    boolean isCheckpointDue(S state, boolean isSick, long now) {
+        return isIdle()
+                && !isWritingCheckpoint()
+                && now >= checkpointAt
+                && (snapshotIndex(state) > checkpointed || (!isSick && requests > 0 && position > 0));
+    }
+
+    /** Like {@link #sync}, and then starts to write a checkpoint. Only when {@link #isCheckpointDue}. */
+    void checkpoint(S state, long now) {
+        long served = requests;
+        syncAnd(state, () -> {
+            try {
+                long end = storage.roll();
+                return () -> save(end, state, served);
+            } catch (DiskFullException e) {
+                LOG.warn("{}: could not start a checkpoint: {}", node, e.getMessage());
+                return () -> checkpointAt = now + RETRY_MICROS;
+            }
+        });
+    }
+
+    private void save(long end, S state, long served) {
+        requests -= served;
+        checkpointed = snapshotIndex(state);
+        writing.start(() -> {
+            storage.saveCheckpoint(end, records(state));
             return true;
-        } catch (DiskFullException e) {
-            LOG.warn("{}: could not start a checkpoint: {}", node, e.getMessage());
-            return false;
-        }
+        });
+    }
+
+    private long snapshotIndex(S state) {
+        return adapter.log().status(node, state).snapshotIndex();
     }
 
     private Iterator<ByteBuffer> records(S state) {
@@ -148,6 +275,6 @@ final class Persistence<S, E, M> {
 
     /** The number of bytes that wait for {@link #sync}. */
     int pendingBytes() {
-        return storage.pendingBytes();
+        return pendingBytes;
     }
 }

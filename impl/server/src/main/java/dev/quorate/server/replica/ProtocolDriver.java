@@ -1,23 +1,31 @@
 package dev.quorate.server.replica;
 
+import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.Protocol;
 import dev.quorate.core.ReplicatedLog.Status;
 import dev.quorate.core.Step;
 import dev.quorate.server.wire.Encoder;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives the core of a protocol: gives it events, records what they change, runs its timers, and keeps its messages
- * until the changes are on disk.
+ * Drives the core of a protocol: gives it events, records what they change, and runs its timers.
+ *
+ * <p>The core runs ahead of the disk. So its steps are held back, and <i>released</i> in order: only then do their messages
+ * leave, and may clients see their states. A crash may undo the others, of which nobody has heard. A step is released when its
+ * changes are on disk, with one exception: a leader sends new commands at once (Ongaro's thesis, section 10.2.1). A crash may
+ * lose them, which is the specs' action {@code LoseTail}. The step that commits one waits for it.
  *
  * @param <S> the local state of a node
  * @param <E> the events at a node
@@ -33,14 +41,17 @@ public final class ProtocolDriver<S, E, M> {
     private final Replica.Network network;
     private final Tracer<S, E, M> tracer;
     private final Alarms alarms;
-    private final List<Outgoing<M>> outbox = new ArrayList<>();
+    private final Deque<Held<S, M>> held = new ArrayDeque<>();
     private final Encoder encoder = new Encoder();
     private S state;
+    private Status status;
+    private S released;
 
-    /** The state after the last turn that reached the disk. */
-    private S durable;
+    /** The position on disk that the last step waits for. */
+    private long awaited;
 
-    private record Outgoing<M>(NodeId to, M message, Map<NodeId, Long> clock) {}
+    /** A step that is released when the disk has reached a position. */
+    private record Held<S, M>(long position, S state, Set<M> messages, Map<NodeId, Long> clock, Runnable then) {}
 
     /** Continues from what is on disk. */
     ProtocolDriver(
@@ -64,29 +75,50 @@ public final class ProtocolDriver<S, E, M> {
                     .state();
             disk.begin(state);
         }
-        durable = state;
-        tracer.started(state, disk.position());
+        continueFromDisk(state);
     }
 
+    private void continueFromDisk(S restarted) {
+        state = restarted;
+        status = adapter.log().status(self, state);
+        released = state;
+        awaited = disk.synced();
+        tracer.started(state, awaited);
+    }
+
+    /** The state after the last step. Nobody outside this replica may rely on it. */
     S state() {
         return state;
     }
 
+    /** The status of {@link #state}. */
     Status status() {
-        return adapter.log().status(self, state);
+        return status;
     }
 
-    S durable() {
-        return durable;
+    /** The state after the last released step. */
+    S released() {
+        return released;
+    }
+
+    Status releasedStatus() {
+        return adapter.log().status(self, released);
+    }
+
+    /** The snapshots of all states from which the replica may still continue, with or without a crash. */
+    List<List<Command>> liveSnapshots() {
+        return Stream.concat(Stream.of(disk.durable(), released), held.stream().map(Held::state))
+                .flatMap(live -> adapter.log().snapshots(live).stream())
+                .toList();
     }
 
     Alarms alarms() {
         return alarms;
     }
 
-    /** The number of bytes that wait for {@link #sync}. */
-    int pendingBytes() {
-        return disk.pendingBytes();
+    /** Whether the next record would be written at the end of this turn, with fewer than this many bytes before it. */
+    boolean canWrite(int bytes) {
+        return disk.isIdle() && disk.pendingBytes() < bytes;
     }
 
     /** Starts the timers. Before that, the node does not know the time. */
@@ -96,28 +128,43 @@ public final class ProtocolDriver<S, E, M> {
 
     /** Gives one event to the core. */
     void step(E event) {
-        taken(event, protocol.step(state, event));
+        taken(event, protocol.step(state, event), false);
+    }
+
+    /** Gives a client's command to the core. Returns false if the core ignores it. */
+    boolean propose(Command command) {
+        long last = status.lastIndex();
+        E event = adapter.log().submit(self, command);
+        taken(event, protocol.step(state, event), true);
+        return status.lastIndex() > last;
     }
 
     /** Takes a step that was computed before, from a message with this clock. */
     void received(M message, Map<NodeId, Long> clock, E event, Step<S, M> step) {
         tracer.receiving(message, clock);
-        taken(event, step);
+        taken(event, step, false);
     }
 
-    private void taken(E event, Step<S, M> step) {
+    private void taken(E event, Step<S, M> step, boolean isProposal) {
         S before = state;
         state = step.state();
-        disk.stepped(before, event, state);
+        status = adapter.log().status(self, state);
+        boolean hasRecord = disk.stepped(before, event, state);
+        awaited = Math.max(awaited, disk.position() - mayStayUnsynced(status, hasRecord && !isProposal));
         adapter.features().warning(before, event, state).ifPresent(text -> LOG.warn("{}: {}", self, text));
-        Map<NodeId, Long> clock = tracer.stepped(event, before, state, step.messages(), disk.position());
-        for (M message : step.messages()) {
-            // Sorted, so that two runs with the same seed are identical.
-            for (NodeId to : new TreeSet<>(adapter.log().receivers(message))) {
-                outbox.add(new Outgoing<>(NodeNames.server(to), message, clock));
-            }
-        }
+        Map<NodeId, Long> clock = tracer.stepped(event, before, state, step.messages(), disk.position(), awaited);
+        held.add(new Held<>(awaited, state, step.messages(), clock, () -> {}));
         adapter.timing().stepped(before, event, state, alarms);
+    }
+
+    /**
+     * How many of the last records a step need not wait for: the specs' {@code MayBeUnsynced}. Each proposal is one record.
+     * If others are among those counted here, an earlier step waits for them.
+     */
+    private long mayStayUnsynced(Status after, boolean hasOtherRecord) {
+        return !hasOtherRecord && after.leader().equals(Optional.of(self))
+                ? after.lastIndex() - after.commitIndex()
+                : 0;
     }
 
     /** Takes the steps whose timers have expired. If a step starts its timer without a delay, it is taken again. */
@@ -131,13 +178,20 @@ public final class ProtocolDriver<S, E, M> {
     }
 
     private void stepUntilWorthSending(E event) {
-        int earlier = outbox.size();
-        S before;
-        do {
-            outbox.subList(earlier, outbox.size()).clear();
+        S before = state;
+        step(event);
+        while (adapter.timing().skips(before, event, state)) {
+            held.removeLast();
             before = state;
             step(event);
-        } while (adapter.timing().skips(before, event, state));
+        }
+    }
+
+    /** Lets a leader tell some servers what is committed, unless its protocol does so by itself. */
+    void announce(Predicate<NodeId> servers) {
+        adapter.timing()
+                .announce(self, state, node -> servers.test(NodeNames.server(node)))
+                .forEach(this::stepUntilWorthSending);
     }
 
     /** Tells the core which servers are fetching this node's snapshot. */
@@ -149,30 +203,49 @@ public final class ProtocolDriver<S, E, M> {
         adapter.timing().fetching(self, nodes);
     }
 
-    /** Makes all steps durable. Only then may their messages be sent. */
-    void sync() {
-        tracer.flush();
-        disk.sync();
-        durable = state;
-        tracer.kept();
+    /** Does something when all steps so far are released or undone. */
+    void afterSteps(Runnable task) {
+        held.add(new Held<>(awaited, state, Set.of(), Map.of(), task));
     }
 
-    /** Undoes the steps since the last {@link #sync}: the core restarts from what is on disk, as after a crash. */
+    /** Must come before the steps so far reach the disk or the network. */
+    void flushTrace() {
+        tracer.flush();
+    }
+
+    /** Releases the steps that need not wait for the disk any longer. */
+    void release() {
+        while (!held.isEmpty() && held.peek().position() <= disk.synced()) {
+            Held<S, M> step = held.remove();
+            released = step.state();
+            step.messages().forEach(message -> send(message, step.clock()));
+            step.then().run();
+        }
+        network.flush();
+    }
+
+    private void send(M message, Map<NodeId, Long> clock) {
+        Envelope.write(message, clock, adapter.codec(), encoder);
+        // Sorted, so that two runs with the same seed are identical.
+        for (NodeId to : new TreeSet<>(adapter.log().receivers(message))) {
+            network.send(NodeNames.server(to), encoder.toBytes());
+        }
+    }
+
+    /** Undoes all that is not synced, as a crash would. The core must {@link #restart} next. */
     void takeBack() {
-        tracer.takeBack();
-        outbox.clear();
-        state = durable;
+        held.forEach(step -> step.then().run());
+        held.clear();
+        continueFromDisk(
+                protocol.step(disk.durable(), adapter.log().restart(self)).state());
+        // So that the timers and the disk see what the restart forgets.
+        state = disk.durable();
+    }
+
+    /** The core forgets all that is not durable. */
+    void restart() {
         alarms.stopAll();
         adapter.timing().started(alarms);
         step(adapter.log().restart(self));
-    }
-
-    public void send() {
-        for (Outgoing<M> one : outbox) {
-            Envelope.write(one.message(), one.clock(), adapter.codec(), encoder);
-            network.send(one.to(), encoder.toBytes());
-        }
-        outbox.clear();
-        network.flush();
     }
 }

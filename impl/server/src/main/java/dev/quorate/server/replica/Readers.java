@@ -53,7 +53,11 @@ public final class Readers<S, E> {
         });
     }
 
-    /** Answers the reads whose round was confirmed. The given state must include everything that is committed now. */
+    /**
+     * Answers the reads whose round is confirmed in a state. That may be older than their rounds; then they wait.
+     *
+     * @param current includes everything that is committed in that state
+     */
     void answer(S state, Reply current) {
         while (!rounds.isEmpty() && reads.fate(state, rounds.peek().ticket()) == Fate.DONE) {
             reply(rounds.poll().replies(), current);

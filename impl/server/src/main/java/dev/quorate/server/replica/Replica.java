@@ -3,6 +3,7 @@ package dev.quorate.server.replica;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.ReplicatedLog;
+import dev.quorate.core.ReplicatedLog.Status;
 import dev.quorate.core.Step;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFullException;
@@ -27,19 +28,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One replica: the core of a protocol, its durable state on disk, and the state machine that applies its log. It runs
- * in turns. A turn takes all waiting inputs, gives them to the core, and makes the changes durable with one write and
- * one fsync. Only then does it send messages, apply committed entries and answer clients. A replica has no thread and
- * no clock of its own, so that a simulator can drive it just as a server's {@link ReplicaThread} does. Not thread-safe,
- * except for its mailbox and {@link #status}.
- *
- * <p>A full disk is treated like a crash. The turn is undone before anybody was told about it. The replica then neither
- * receives messages nor runs its timers until there is space again, and continues from what is on disk. Suppose that it
- * went on at once. Its history is as good as any, so it can win the next election, and fail at its first write. With
- * Zab, it wins every time if it has the highest id.
- *
- * <p>A replica also falls silent while it waits for a snapshot on a disk that hangs. Suppose that it did not. A leader would
- * take no commands, but its heartbeats would prevent an election. A follower's refusals would keep a leader in office that
- * can commit nothing.
+ * in turns, which never wait for the log. A turn gives all waiting inputs to the core, and their records to a disk thread.
+ * Then it sends messages, applies committed entries and answers clients, as far as the disk has come; see
+ * {@link ProtocolDriver}. A replica has no thread and no clock of its own, so that a simulator can drive it just as a
+ * server's {@link ReplicaLoop} does. Not thread-safe, except for its mailbox and {@link #status}.
  *
  * @param <S> the local state of a node
  * @param <E> the events at a node
@@ -47,9 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replica<S, E, M> implements Turns {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
-
-    /** How often a silent replica tries its disk again, in microseconds. Others can elect a leader in that time. */
-    private static final long SILENT_MICROS = 2_000_000;
 
     /** Sends messages to other replicas. */
     public interface Network {
@@ -145,14 +134,7 @@ public final class Replica<S, E, M> implements Turns {
     private final StateLoader loader;
     private final SnapshotCleanup cleanup;
     private final SnapshotScrubber scrubber;
-    private final HangDetector snapshotDisk;
-
-    /**
-     * Reads for others are watched apart. Suppose that they counted as progress of this replica's own snapshot. A follower
-     * without space fetches again and again, and would hide that its leader's writes hang.
-     */
-    private final HangDetector pieceReads;
-
+    private final DiskHealth health;
     private final List<Service> services;
     private final Network network;
     private final Options options;
@@ -171,20 +153,8 @@ public final class Replica<S, E, M> implements Turns {
     /** Whether the first turn was taken. Before that, the replica does not know the time. */
     private boolean started;
 
-    /** Whether the disk is full or hangs, so that the replica takes no part in the protocol. */
-    private boolean silent;
-
-    /** Which of the two it is. */
-    private boolean hasHung;
-
-    /** When the disk was last found to be so. */
-    private long silentAt;
-
     /** What was applied when the disk last refused a snapshot. Until that grows, nobody can count on this replica. */
     private long stuckAt = -1;
-
-    /** The index of the last snapshot for which a checkpoint was started. */
-    private long checkpointed;
 
     private volatile ReplicaStatus status;
     private volatile Optional<Configuration> configuration;
@@ -197,6 +167,7 @@ public final class Replica<S, E, M> implements Turns {
      * @param mailbox receives the inputs; see {@link Options#mailbox}
      * @param machine a state in which nothing is applied, and whose {@code condense} the adapter uses
      * @param services the other parts of the server that exchange messages with other servers
+     * @param diskThread writes the log, one task at a time
      * @param background runs a few long tasks at the same time while the replica continues
      * @param pace how fast this replica sends snapshots to others, and writes checkpoints
      * @throws DiskException if what is on disk is not complete, or belongs to another protocol
@@ -210,6 +181,7 @@ public final class Replica<S, E, M> implements Turns {
             AppliedState<?, ?> machine,
             Network network,
             List<Service> services,
+            Executor diskThread,
             Executor background,
             Pace pace,
             Tracer<S, E, M> tracer,
@@ -222,7 +194,13 @@ public final class Replica<S, E, M> implements Turns {
         this.network = network;
         this.options = options;
         this.mailbox = mailbox;
-        disk = new Persistence<>(self, adapter, storage, pace, new BackgroundTask<>(background, this::wake));
+        disk = new Persistence<>(
+                self,
+                adapter,
+                storage,
+                pace,
+                new BackgroundTask<>(diskThread, this::wake),
+                new BackgroundTask<>(background, this::wake));
         driver = new ProtocolDriver<>(self, adapter, options.headStart(), disk, network, tracer, random);
         compaction =
                 new Compaction(self, machine, snapshots, options, random, new BackgroundTask<>(background, this::wake));
@@ -237,17 +215,15 @@ public final class Replica<S, E, M> implements Turns {
                 self, machine, snapshots, options.headStart(), new BackgroundTask<>(background, this::wake));
         cleanup = new SnapshotCleanup(self, snapshots, new BackgroundTask<>(background, this::wake));
         scrubber = new SnapshotScrubber(self, snapshots, new BackgroundTask<>(background, this::wake));
-        snapshotDisk = new HangDetector(snapshots::streamed);
-        pieceReads = new HangDetector(snapshots::pieces);
+        health = new DiskHealth(self, disk, snapshots, driver::start);
         this.services = Stream.concat(Stream.of(transfers, catchUps, stalls, complaints), services.stream())
                 .toList();
         requests = new ClientRequests<>(self, adapter, driver, machine, compaction, options);
         S state = driver.state();
-        checkpointed = driver.status().snapshotIndex();
-        if (checkpointed > 0) {
-            loader.loadNow(checkpointed, adapter.log().snapshot(state));
+        if (driver.status().snapshotIndex() > 0) {
+            loader.loadNow(driver.status().snapshotIndex(), adapter.log().snapshot(state));
         }
-        status = ReplicaStatus.of(self, adapter.name(), driver.status(), silent, machine, List.of());
+        status = ReplicaStatus.of(self, adapter.name(), driver.status(), health.isSilent(), machine, List.of());
         configuration = adapter.features().configuration(state);
         impaired = driver.status().recovering();
         LOG.info("{}: recovered from disk: {}", self, status);
@@ -304,50 +280,53 @@ public final class Replica<S, E, M> implements Turns {
         if (inbox.stream().mapToLong(Input::bytes).sum() < Options.DEFAULT.turnBytes()) {
             mailbox.drain(inbox, options.turn() - inbox.size());
         }
-        snapshotDisk.look(now, needsSnapshotDisk());
-        pieceReads.look(now, transfers.isReading());
-        if (hangs()) {
-            if (!silent) {
-                takeBack("the disk hangs on a snapshot");
-            }
-            silentAt = now;
-        } else if (silent && now - silentAt >= SILENT_MICROS) {
-            lookForSpace(now);
+        watchDisk(now);
+        if (!isBackedUp()) {
+            runCore(now);
+        } else {
+            takeInputsOfServices(now);
         }
-        if (transfers.hasFailed()) {
-            // Its refusals would keep a leader in office that can commit nothing.
-            stuckAt = machine.applied();
-            takeBack("no space for a snapshot");
-            cleanup.ranOutOfSpace();
-        }
-        try {
-            resignIfStalled(now);
-            compact();
-            held.release(driver.state(), inbox);
-            while (!inbox.isEmpty() && disk.pendingBytes() < options.turnBytes()) {
-                take(inbox.poll());
-            }
-            boolean answers = canAnswerAtOnce();
-            services.forEach(service -> service.inputs(now).forEach(this::take));
-            requests.submit(answers);
-            help();
-            if (!silent) {
-                driver.ring();
-            }
-            driver.sync();
-        } catch (DiskFullException e) {
-            takeBack(e.getMessage());
-        }
-        driver.send();
+        write(now);
+        driver.release();
         apply();
         scrubber.turn(now);
         report();
-        long next = silent ? silentAt + SILENT_MICROS : driver.alarms().next();
+        long next = nextOwnTurn(now);
         for (Service service : services) {
             next = Math.min(next, service.turn(now));
         }
         flush();
-        return mailbox.isEmpty() && inbox.isEmpty() && !again && !requests.canSubmit() ? next : now;
+        return again || !(isBackedUp() || (mailbox.isEmpty() && inbox.isEmpty())) ? now : next;
+    }
+
+    private void runCore(long now) {
+        resignIfStalled(now);
+        compact();
+        held.release(driver.state(), inbox);
+        while (!inbox.isEmpty() && !isBackedUp()) {
+            take(inbox.poll());
+        }
+        takeInputsOfServices(now);
+        requests.submit();
+        help();
+        if (!health.isSilent()) {
+            driver.ring();
+        }
+    }
+
+    private void takeInputsOfServices(long now) {
+        services.forEach(service -> service.inputs(now).forEach(this::take));
+    }
+
+    /** Whether so much waits for the disk that the core must pause. A silent replica adds nothing to it. */
+    private boolean isBackedUp() {
+        return !health.isSilent() && disk.pendingBytes() >= options.turnBytes();
+    }
+
+    private long nextOwnTurn(long now) {
+        return health.isSilent() || isBackedUp()
+                ? health.next(now)
+                : Math.min(health.next(now), Math.min(driver.alarms().next(), requests.next(now)));
     }
 
     /** Answers to reads, and what the services have sent, must not wait for the next turn. */
@@ -364,8 +343,8 @@ public final class Replica<S, E, M> implements Turns {
             requests.add(submit);
         } else if (input instanceof Input.Read read) {
             requests.add(read);
-        } else if (input instanceof Input.Announce) {
-            requests.announce();
+        } else if (input instanceof Input.Announce announce) {
+            requests.add(announce);
         } else if (input instanceof Input.Transfer transfer) {
             requests.transfer(transfer);
         } else if (input instanceof Input.Configure configure) {
@@ -373,14 +352,14 @@ public final class Replica<S, E, M> implements Turns {
                     .configure(self, configure.member(), configure.role())
                     .ifPresent(driver::step);
         } else if (input instanceof Input.Task task) {
-            task.task().run();
+            driver.afterSteps(task.task());
         } else {
             throw new IllegalArgumentException("unknown input: " + input);
         }
     }
 
     private void receive(Input.Received input) {
-        if (silent) {
+        if (health.isSilent()) {
             return;
         }
         Envelope<M> envelope;
@@ -444,11 +423,13 @@ public final class Replica<S, E, M> implements Turns {
         boolean isInterrupted =
                 canHelp && !stalls.abstains() && services.stream().anyMatch(Service::lacksALeader);
         complaints.look(now, status, isInterrupted, stalls.isReady());
-        if (stalls.leadsTooLongWithoutState(now, status.leads(), mustLoad())) {
+        // The status shows a resignation only when the disk has caught up.
+        boolean leads = driver.status().leader().equals(Optional.of(self));
+        if (stalls.leadsTooLongWithoutState(now, leads, mustLoad())) {
             resign("it is still loading a snapshot");
         } else if (stalls.mustResign()) {
             resign("writes or reads stalled, and a majority of the others is ready; check its links");
-        } else if (complaints.mustResign()) {
+        } else if (leads && complaints.mustResign()) {
             resign("a majority of the servers gets its answers too late; check its links, disk and load");
         }
     }
@@ -466,12 +447,12 @@ public final class Replica<S, E, M> implements Turns {
         return driver.status().snapshotIndex() > machine.applied();
     }
 
-    private boolean needsSnapshotDisk() {
-        return compaction.isOverdue() || transfers.isSaving() || (mustLoad() && !snapshots.isBuildingState());
+    private boolean canLoad() {
+        return driver.releasedStatus().snapshotIndex() > machine.applied();
     }
 
-    private boolean hangs() {
-        return snapshotDisk.hangs() || pieceReads.hangs();
+    private boolean needsSnapshotDisk() {
+        return compaction.isOverdue() || transfers.isSaving() || (canLoad() && !snapshots.isBuildingState());
     }
 
     private void help() {
@@ -485,15 +466,14 @@ public final class Replica<S, E, M> implements Turns {
 
     private void load() {
         // A snapshot that is being written needs the old state. Together with the new one, that is too much memory.
-        if (mustLoad() && !compaction.isWriting()) {
-            loader.load(driver.status().snapshotIndex(), adapter.log().snapshot(driver.state()));
+        if (canLoad() && !compaction.isWriting()) {
+            loader.load(driver.releasedStatus().snapshotIndex(), adapter.log().snapshot(driver.released()));
         }
     }
 
     private Set<Command> neededSnapshots() {
         Set<Command> needed = new HashSet<>();
-        adapter.log().snapshots(driver.state()).forEach(needed::addAll);
-        adapter.log().snapshots(driver.durable()).forEach(needed::addAll);
+        driver.liveSnapshots().forEach(needed::addAll);
         held.snapshot().ifPresent(needed::add);
         compaction.last().ifPresent(snapshot -> needed.add(snapshot.command()));
         transfers.fetched().forEach(snapshot -> needed.add(snapshot.command()));
@@ -511,8 +491,8 @@ public final class Replica<S, E, M> implements Turns {
      */
     private void compact() {
         compaction.poll();
-        compaction.dropDamaged(adapter.log().snapshots(driver.state()));
-        boolean isDamaged = hasDamagedSnapshot();
+        compaction.dropDamaged(driver::liveSnapshots);
+        boolean isDamaged = hasDamagedSnapshot(driver.state());
         if (isDamaged && !mustLoad()) {
             compaction.replace(driver.alarms().now());
         } else if (!mustLoad()) {
@@ -528,53 +508,67 @@ public final class Replica<S, E, M> implements Turns {
         }
     }
 
-    private boolean hasDamagedSnapshot() {
-        return snapshots.isDamaged(adapter.log().snapshot(driver.state()));
+    private boolean hasDamagedSnapshot(S state) {
+        return snapshots.isDamaged(adapter.log().snapshot(state));
+    }
+
+    // The disk.
+
+    private void watchDisk(long now) {
+        try {
+            disk.poll();
+        } catch (DiskFullException e) {
+            driver.takeBack();
+            giveUp(DiskHealth.FULL, e.getMessage());
+        }
+        health.look(now, needsSnapshotDisk(), transfers.isReading())
+                .ifPresent(hang -> giveUp(hang, "no progress for seconds"));
+        services.forEach(service -> service.waitsForDisk(health.logWaited()));
+        if (transfers.hasFailed()) {
+            // Its refusals would keep a leader in office that can commit nothing.
+            stuckAt = machine.applied();
+            giveUp(DiskHealth.FULL, "no space for a snapshot");
+            cleanup.ranOutOfSpace();
+        }
+    }
+
+    private void giveUp(String sickness, String detail) {
+        health.fallSilent(sickness, detail, driver.alarms().now());
+        driver.restart();
+        requests.giveUp();
+    }
+
+    private void write(long now) {
+        driver.flushTrace();
+        S state = driver.state();
+        if (disk.isIdle() && !disk.isWritingCheckpoint() && cleanup.havePiledUp()) {
+            disk.requestCheckpoint();
+        }
+        if (disk.isCheckpointDue(state, health.isSilent(), now)) {
+            cleanup.checkpointing(adapter.log().snapshots(state));
+            disk.checkpoint(state, now);
+        } else {
+            disk.sync(state);
+        }
     }
 
     // Effects.
 
-    /** Undoes the turn: the core restarts from what is on disk, as after a crash. */
-    private void takeBack(String why) {
-        if (!silent) {
-            LOG.error("{}: undid a turn; commands will fail until the disk works again: {}", self, why);
-        }
-        fallSilent();
-        driver.takeBack();
-        requests.giveUp();
-    }
-
-    private void fallSilent() {
-        silent = true;
-        hasHung = hangs();
-        silentAt = driver.alarms().now();
-    }
-
-    private void lookForSpace(long now) {
-        silentAt = now;
-        hasHung = false;
-        if (disk.reserveSpace()) {
-            silent = false;
-            driver.start();
-            LOG.info("{}: the disk works again; commands succeed", self);
-        }
-    }
-
     private void apply() {
-        S state = driver.state();
-        if (loader.hasReached(driver.status().snapshotIndex())) {
+        S state = driver.released();
+        Status released = driver.releasedStatus();
+        if (loader.hasReached(released.snapshotIndex())) {
             long start = machine.weight();
-            while (isBehind() && machine.weight() - start < options.applied()) {
+            while (machine.applied() < released.commitIndex() && machine.weight() - start < options.applied()) {
                 Optional<Command> command = adapter.log().command(state, machine.applied() + 1);
                 machine.apply(command);
                 command.ifPresent(requests::applied);
             }
             again |= isBehind();
         }
-        transfers.cancelIf(snapshot -> machine.hasPassed(snapshot) && !held.needs(snapshot, state));
+        transfers.cancelIf(snapshot -> machine.hasPassed(snapshot) && !held.needs(snapshot, driver.state()));
         cleanUp();
         load();
-        checkpoint(state);
     }
 
     /** Also between two loads: each snapshot may be replaced before it is loaded. */
@@ -587,32 +581,17 @@ public final class Replica<S, E, M> implements Turns {
         }
     }
 
-    private void checkpoint(S state) {
-        if (!disk.isWritingCheckpoint() && cleanup.havePiledUp()) {
-            disk.requestCheckpoint();
-        }
-        long snapshot = driver.status().snapshotIndex();
-        if ((snapshot > checkpointed || (!silent && disk.wantsCheckpoint())) && disk.checkpoint(state)) {
-            checkpointed = snapshot;
-            cleanup.checkpointing(adapter.log().snapshots(state));
-        }
-    }
-
-    /** Whether this turn can apply committed entries without waiting for the disk. */
-    private boolean canAnswerAtOnce() {
-        return isBehind() && disk.pendingBytes() == 0 && !mustLoad();
-    }
-
     /** Whether the replica has not applied all committed entries yet. */
     private boolean isBehind() {
-        return machine.applied() < driver.status().commitIndex();
+        return machine.applied() < driver.releasedStatus().commitIndex();
     }
 
     /** Answers reads, fails the waiting requests if the leadership was lost, and publishes the status. */
     private void report() {
         requests.answer(!isBehind());
-        S state = driver.state();
-        ReplicaStatus now = ReplicaStatus.of(self, adapter.name(), driver.status(), silent, machine, alarms());
+        S state = driver.released();
+        Status released = driver.releasedStatus();
+        ReplicaStatus now = ReplicaStatus.of(self, adapter.name(), released, health.isSilent(), machine, alarms());
         // A server without a majority tries again and again to lead, in higher and higher terms. That is no news.
         if (!now.leader().equals(status.leader()) || (now.leader().isPresent() && now.term() != status.term())) {
             LOG.info(
@@ -625,17 +604,16 @@ public final class Replica<S, E, M> implements Turns {
         }
         status = now;
         configuration = adapter.features().configuration(state);
-        impaired = silent || stuckAt == machine.applied() || driver.status().recovering();
+        impaired = health.alarm().isPresent() || stuckAt == machine.applied() || released.recovering();
     }
 
     private List<String> alarms() {
         List<String> all = new ArrayList<>();
-        if (silent) {
-            all.add("the disk %s, so all commands fail".formatted(hasHung ? "hangs on a snapshot" : "is full"));
-        } else if (stuckAt == machine.applied()) {
+        health.alarm().ifPresent(all::add);
+        if (all.isEmpty() && stuckAt == machine.applied()) {
             all.add("the disk had no space for the snapshot that it needs");
         }
-        if (hasDamagedSnapshot()) {
+        if (hasDamagedSnapshot(driver.released())) {
             all.add("its snapshot is damaged; do not stop it before it has written a new one");
         }
         if (configuration.filter(now -> !now.contains(self)).isPresent()) {

@@ -3,7 +3,6 @@ package dev.quorate.server.replica;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.ReplicatedLog.Status;
 import dev.quorate.server.wire.Utf8;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,23 +40,6 @@ public record ReplicaStatus(
                 log.snapshotIndex(),
                 machine.summary().bytes(),
                 alarms);
-    }
-
-    /** What is left of this status if the replica has taken no turn for long. Another one may lead by now. */
-    public ReplicaStatus stuck() {
-        List<String> all = new ArrayList<>(alarms);
-        all.add("it is stuck; its disk may hang");
-        return new ReplicaStatus(
-                node,
-                protocol,
-                Optional.empty(),
-                term,
-                lastIndex,
-                commitIndex,
-                applied,
-                snapshotIndex,
-                stateBytes,
-                all);
     }
 
     /** Whether this replica leads. */

@@ -46,7 +46,7 @@ public interface Service {
 
     /**
      * The inputs of this service for the replica. Called once in each turn, after the messages of the turn were
-     * received, so that commands in them become durable in the same turn.
+     * received, so that commands in them enter the log in the same turn.
      *
      * @param now a monotonic time, in microseconds
      */
@@ -63,6 +63,9 @@ public interface Service {
     default long turn(long now) {
         return Long.MAX_VALUE;
     }
+
+    /** Called first in each turn: for how many microseconds the log has waited for a disk that may still answer. */
+    default void waitsForDisk(long micros) {}
 
     /** Whether it sends clients away, because no leader answers in time. */
     default boolean lacksALeader() {

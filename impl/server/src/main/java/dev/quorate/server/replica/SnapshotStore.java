@@ -175,6 +175,10 @@ public final class SnapshotStore {
         return !reference.isEmpty() && damaged.contains(reference.get(0));
     }
 
+    boolean hasDamaged() {
+        return !damaged.isEmpty();
+    }
+
     /** Removes the damaged snapshots that are not in use, and returns them. */
     List<Command> dropDamaged(List<List<Command>> used) {
         List<Command> unused = new ArrayList<>(damaged);

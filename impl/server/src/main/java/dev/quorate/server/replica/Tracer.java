@@ -8,8 +8,8 @@ import java.util.Set;
  * Records what a replica does, so that it can be checked against the spec. Called by the replica thread. By
  * default, it records nothing.
  *
- * <p>A step is recorded before its changes are on disk, and its messages are sent after both. So after a crash, the
- * disk may lack the last recorded steps. Nobody has heard of these, and they are taken back.
+ * <p>A step is recorded before its changes reach the disk, and before its messages leave. After a crash, the steps that
+ * still waited for the disk are taken back. Nobody has heard of them.
  *
  * @param <S> the local state of a node
  * @param <E> the events at a node
@@ -26,10 +26,10 @@ public interface Tracer<S, E, M> {
     default void replaced(S initial, E event, long position) {}
 
     /**
-     * The replica has started.
+     * The replica has started, or continues from its disk because that was full.
      *
      * @param state its state, after Restart if it has run before
-     * @param position the number of records on disk that lead to this state; steps recorded after them are taken back
+     * @param position the number of records on disk that lead to this state; steps that await more are taken back
      */
     default void started(S state, long position) {}
 
@@ -44,18 +44,13 @@ public interface Tracer<S, E, M> {
      * A step was taken.
      *
      * @param position the number of records on disk once they include this step
+     * @param awaited the number that must be there before its messages leave
      * @return how many events of each node the replica has seen, including this one
      */
-    default Map<NodeId, Long> stepped(E event, S before, S after, Set<M> sent, long position) {
+    default Map<NodeId, Long> stepped(E event, S before, S after, Set<M> sent, long position, long awaited) {
         return Map.of();
     }
 
     /** Writes everything recorded so far to the file. It need not be durable. */
     default void flush() {}
-
-    /** The changes of all steps so far are on disk. */
-    default void kept() {}
-
-    /** The steps since the last call of {@link #kept} are undone. */
-    default void takeBack() {}
 }

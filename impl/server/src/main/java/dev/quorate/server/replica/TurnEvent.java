@@ -22,7 +22,7 @@ public final class TurnEvent extends Event {
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    /** Without the time for the disk, and for other threads on a busy machine. */
+    /** Without the time for other threads on a busy machine. */
     @Label("CPU time")
     @Timespan
     @SuppressWarnings("UnusedVariable") // The flight recorder reads it.

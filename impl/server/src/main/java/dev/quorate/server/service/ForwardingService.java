@@ -60,6 +60,9 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
      */
     private static final int WINDOW_BYTES = 4 << 20;
 
+    /** After this many ticks without contact, no stall is an excuse. That is a third of the longest session of ZooKeeper. */
+    private static final int MAX_STALL_TICKS = 7;
+
     private final NodeId self;
     private final Mailbox<Input> mailbox;
     private final ForwardingCodec peers;
@@ -95,13 +98,15 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     /** What the replica takes in its next turn. */
     private final List<Input> inputs = new ArrayList<>();
 
-    /** Whether clients at other servers wait until those learn what is committed. */
-    private boolean announces;
-
     private long now;
     private long resendAt = Long.MAX_VALUE;
     private long askAt = Long.MIN_VALUE;
     private long lookedAt;
+    private long turnedAt;
+    private boolean isDiskStalled;
+
+    /** When this server was last held up by itself: its process did not run, or its disk was slow. */
+    private long stalledAt;
 
     /** Whether the last look followed a pause. */
     private boolean wasAway;
@@ -125,7 +130,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
      * @param rules the state machine of the clients' protocol
      * @param status the status of the replica after its last turn
      * @param tickMillis a session's timeout is at least two ticks. So clients are cut off after one tick without a leader,
-     *     before another leader can end their sessions
+     *     before another leader can end their sessions. For a stall of this server, see {@link Listener#contact}
      * @param quota maximum size of the state in bytes
      * @param random the source of random numbers. It must not repeat those of an earlier process
      * @param millis the time of day, in milliseconds since 1970
@@ -209,7 +214,11 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
 
     @Override
     public void receive(NodeId from, Decoder message) {
-        step(new Event.Receive(self, ForwardingCodec.read(from, self, message)));
+        Message read = ForwardingCodec.read(from, self, message);
+        step(new Event.Receive(self, read));
+        if (read instanceof Message.Forward) {
+            inputs.add(new Input.Announce(from));
+        }
     }
 
     @Override
@@ -226,10 +235,6 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
             askLeader();
         }
         hear();
-        if (announces && leads()) {
-            inputs.add(new Input.Announce());
-        }
-        announces = false;
         List<Input> taken = List.copyOf(inputs);
         inputs.clear();
         return taken;
@@ -294,10 +299,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         if (machine.isLoading()) {
             step(new Event.Interrupt(self));
         }
-        step(new Event.Advance(self, now, machine.applied()));
-        if (node.serving()) {
-            listener.get().servesFor(node.reads().contact() + timeout - now);
-        }
+        advance();
         listener.ifPresent(Listener::turnEnded);
         if (now >= resendAt) {
             resendAt = unanswered.isEmpty() ? Long.MAX_VALUE : now + RETRY;
@@ -305,14 +307,43 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         }
         long next = Math.min(resendAt, nextQuestion());
         if (node.serving()) {
-            next = Math.min(next, node.reads().contact() + timeout + 1);
+            next = Math.min(next, Math.min(now + timeout / 4, servesUntil() + 1));
         }
-        if (leads() && !machine.isLoading()) {
+        // Clients cannot connect again while the disk stalls. So that time counts as a pause.
+        if (leads() && !machine.isLoading() && !isDiskStalled) {
             look();
             hear();
             next = Math.min(next, lookedAt + LOOK);
         }
-        return announces || !inputs.isEmpty() || canSubmit() ? now : next;
+        return !inputs.isEmpty() || canSubmit() ? now : next;
+    }
+
+    /**
+     * Suppose that the process has paused for a tick. The contact is then overdue, although the leader may be fine, or be this
+     * server. So it gets another tick to ask before it sends all clients away. No read is released meanwhile.
+     */
+    private void advance() {
+        if (isDiskStalled || now - turnedAt > timeout / 2) {
+            stalledAt = now;
+        }
+        turnedAt = now;
+        boolean isExcused = node.serving() && now > node.reads().contact() + timeout && now <= servesUntil();
+        if (!isExcused) {
+            step(new Event.Advance(self, now, machine.applied()));
+        }
+        if (node.serving()) {
+            listener.get().contact(now - node.reads().contact());
+        }
+    }
+
+    private long servesUntil() {
+        long contact = node.reads().contact();
+        return Math.min(Math.max(contact, stalledAt) + timeout, contact + MAX_STALL_TICKS * timeout);
+    }
+
+    @Override
+    public void waitsForDisk(long micros) {
+        isDiskStalled = micros > timeout / 4;
     }
 
     @Override
@@ -387,9 +418,6 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         @Override
         public void applied(Command command, Executed<C, A> executed, S state) {
             boolean isOwn = unanswered.containsKey(command);
-            if (leads()) {
-                announces |= !isOwn;
-            }
             if (node.serving()) {
                 listener.get().applied(executed.command(), executed.answer(), state);
             }

@@ -50,14 +50,14 @@ public interface ReplicatedService<C, A, S> {
          */
         default void turnEnded() {}
 
-        /** The replica has begun a turn, and has not waited for its disk yet. */
+        /** The replica has begun a turn. */
         default void turnBegan() {}
 
         /**
-         * The server may serve clients for this long after {@link #turnBegan} without more news from the leader. If the replica waits for its disk, it
-         * cannot call {@link #interrupted} in time. So a front end that answers by itself must watch its own clock.
+         * At {@link #turnBegan}, the last contact with the leader was this long ago. After a stall of its own, a server goes
+         * on serving for longer than a short session lasts. So a front end that answers by itself must watch its clock.
          */
-        default void servesFor(long micros) {}
+        default void contact(long microsAgo) {}
 
         /**
          * The leader has answered how long sessions last if it hears nothing more of them. See {@link #ask}.

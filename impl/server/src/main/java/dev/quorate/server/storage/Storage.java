@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * <p>How to use it: open it, and {@link #replay} the records. Then call {@link #append} and {@link #sync} as often as
  * needed. Do not send anything that depends on a record before {@code sync} has returned. From time to time, call
  * {@link #roll}, and {@link #saveCheckpoint} with records that lead to the state as it was then. Only
- * {@code saveCheckpoint} may run in another thread.
+ * {@code saveCheckpoint} and {@link #saveMembers} may run in other threads.
  *
  * <p>After a crash, the storage contains all synced records in order. It may also contain the first few of those
  * appended later, and then they are durable. If a synced record is lost or damaged, the folder is refused, with one
@@ -248,6 +248,11 @@ public final class Storage implements AutoCloseable {
     /** The number of the last appended record, synced or not. Counts all records since the folder was created. */
     public long position() {
         return synced + batch.records();
+    }
+
+    /** The number of the last durable record. */
+    public long synced() {
+        return synced;
     }
 
     /**

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.pcollections.PSet;
 import org.slf4j.Logger;
@@ -41,8 +42,8 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     private Optional<State> state = Optional.empty();
     private boolean admitting;
 
-    /** When the contact with the leader ends, in nanoseconds. The replica's thread writes it. */
-    private volatile long servesUntil = Long.MAX_VALUE;
+    /** The last contact with the leader, in nanoseconds. The replica's thread writes it. */
+    private volatile long contact = Long.MAX_VALUE;
 
     /** Only for the replica's thread. */
     private long turnBegan;
@@ -94,13 +95,13 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     }
 
     @Override
-    public void servesFor(long micros) {
-        servesUntil = turnBegan + micros * 1000;
+    public void contact(long microsAgo) {
+        contact = turnBegan - microsAgo * 1000;
     }
 
-    /** Whether a client may still take an answer from this server as a sign that its session lasts. */
-    boolean hasContact() {
-        return host.nanos() <= servesUntil;
+    /** Whether this server has had contact with the leader within this time. */
+    boolean hasContact(int withinMillis) {
+        return host.nanos() - TimeUnit.MILLISECONDS.toNanos(withinMillis) <= contact;
     }
 
     private void show(Transaction transaction, Outcome outcome, State applied) {

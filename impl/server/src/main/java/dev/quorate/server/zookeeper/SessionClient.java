@@ -65,10 +65,12 @@ final class SessionClient {
      * @throws IOException if the packet breaks the protocol; the connection is closed
      */
     void packet(ByteBuf packet) throws IOException {
-        if (!frontEnd.hasContact()) {
-            throw new IOException(NO_CONTACT);
-        } else if (session.isEmpty()) {
+        if (session.isEmpty()) {
             connect(packet);
+        } else if (!frontEnd.hasContact(
+                Math.max(port.config.tickMillis(), session.get().timeout() / 3))) {
+            // A client takes each answer as a sign that its session lasts for two more thirds of its timeout.
+            throw new IOException(NO_CONTACT);
         } else {
             frontEnd.touch(session());
             request(packet);

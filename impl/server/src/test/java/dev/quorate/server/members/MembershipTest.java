@@ -13,6 +13,7 @@ import dev.quorate.server.replica.Service;
 import dev.quorate.server.wire.Decoder;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +38,8 @@ class MembershipTest {
 
     private final ServerConnections silent = (ServerConnections) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {ServerConnections.class}, (proxy, method, arguments) -> null);
-    private final Membership one =
-            new Membership(ONE, FOUNDED, Optional.of(FOUNDED), silent, roster -> {}, new Mailbox<>(10, Input::bytes));
+    private final Membership one = new Membership(
+            ONE, FOUNDED, Optional.of(FOUNDED), silent, roster -> {}, Runnable::run, new Mailbox<>(10, Input::bytes));
 
     @Test
     void aServerThatAnotherOneHasAdmittedIsNoApplicantAnyMore() {
@@ -119,11 +120,29 @@ class MembershipTest {
     @Test
     void aFounderThatOnlySomeMembersAcceptSaysWhatHelps() {
         Roster own = new Roster(FOUNDED.founders(), Map.of(THREE, new Member(0, 3, "c:1", 0)));
-        Membership three =
-                new Membership(THREE, own, Optional.empty(), silent, roster -> {}, new Mailbox<>(10, Input::bytes));
+        Membership three = new Membership(
+                THREE, own, Optional.empty(), silent, roster -> {}, Runnable::run, new Mailbox<>(10, Input::bytes));
         three.refused(TWO, new Refusal(Refusal.Reason.FOLDER, Refusals.otherData(THREE)));
         hear(three, new Notice(ONE, FOUNDED, 1, false, false));
         assertTrue(three.trouble().contains("empty its data folder once more"), three.trouble());
+    }
+
+    @Test
+    void aRosterCountsOnlyWhenItIsSavedAndTheTurnsGoOnMeanwhile() {
+        List<Runnable> writes = new ArrayList<>();
+        Membership slow = new Membership(
+                ONE, FOUNDED, Optional.of(FOUNDED), silent, roster -> {}, writes::add, new Mailbox<>(10, Input::bytes));
+        Roster next = FOUNDED.with(THREE, new Member(2, NEW_FOLDER, "c:1", 0));
+        hear(slow, new Notice(TWO, next, 1, false, false));
+        slow.turn(2 * Membership.SILENT_MICROS);
+        assertEquals(FOUNDED, slow.roster());
+        assertEquals(1, slow.alarms().size());
+
+        writes.remove(0).run();
+        slow.turn(2 * Membership.SILENT_MICROS);
+
+        assertEquals(next, slow.roster());
+        assertEquals(List.of(), slow.alarms());
     }
 
     /** @param generation the one that the sender gives the new folder */

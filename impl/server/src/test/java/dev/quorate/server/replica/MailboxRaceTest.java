@@ -2,12 +2,10 @@ package dev.quorate.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jetbrains.lincheck.Lincheck;
@@ -157,12 +155,11 @@ class MailboxRaceTest {
         }
     }
 
-    /** Works like the JDK's, but with a monitor. Lincheck assumes that a parked thread may continue at any time. */
-    private static final class Monitor implements Mailbox.Parking {
+    /** Stands for an event loop that has nothing to do. Lincheck assumes that a parked thread may continue at any time. */
+    private static final class Monitor {
         private boolean permit;
 
-        @Override
-        public synchronized void park(Object at, long nanos) {
+        synchronized void park() {
             try {
                 while (!permit) {
                     wait();
@@ -173,86 +170,31 @@ class MailboxRaceTest {
             permit = false;
         }
 
-        @Override
-        public synchronized void unpark(Thread thread) {
+        synchronized void unpark() {
             permit = true;
             notifyAll();
         }
     }
 
-    /** A mailbox to wait for: the real one, or a broken one. */
-    private interface Box {
-        void offer(int item);
-
-        void drain(List<Integer> into);
-
-        void await();
-    }
-
-    private static final class Sound implements Box {
-        private final Mailbox<Integer> mailbox = new Mailbox<>(2, item -> 0, new Monitor());
-
-        @Override
-        public void offer(int item) {
-            assertTrue(mailbox.offer(item));
-        }
-
-        @Override
-        public void drain(List<Integer> into) {
-            mailbox.drain(into, 10);
-        }
-
-        @Override
-        public void await() {
-            mailbox.await(Long.MAX_VALUE);
-        }
-    }
-
-    /** A broken mailbox: it checks for items before it announces that it waits. */
-    private static final class Sleepy implements Box {
-        private final ConcurrentLinkedQueue<Integer> queue = new ConcurrentLinkedQueue<>();
-        private final Monitor monitor = new Monitor();
-        private volatile Thread waiting;
-
-        @Override
-        public void offer(int item) {
-            queue.add(item);
-            Thread thread = waiting;
-            if (thread != null) {
-                monitor.unpark(thread);
-            }
-        }
-
-        @Override
-        public void drain(List<Integer> into) {
-            Integer item;
-            while ((item = queue.poll()) != null) {
-                into.add(item);
-            }
-        }
-
-        @Override
-        public void await() {
-            if (queue.isEmpty()) {
-                waiting = Thread.currentThread();
-                monitor.park(this, Long.MAX_VALUE);
-                waiting = null;
-            }
-        }
-    }
-
     /** One thread adds two items, and the other takes them. If it is not woken for an item, it sleeps for ever. */
-    private static void handsOver(Box box) {
+    private static void handsOver(boolean listensFirst) {
+        Mailbox<Integer> mailbox = new Mailbox<>(2, item -> 0);
+        Monitor taker = new Monitor();
+        mailbox.onWake(taker::unpark);
         Thread offers = new Thread(() -> {
-            box.offer(1);
-            box.offer(2);
+            mailbox.offer(1);
+            mailbox.offer(2);
         });
         offers.start();
         List<Integer> taken = new ArrayList<>();
         while (taken.size() < 2) {
-            box.drain(taken);
-            if (taken.size() < 2) {
-                box.await();
+            taker.park();
+            if (listensFirst) {
+                mailbox.listen();
+                mailbox.drain(taken, 10);
+            } else {
+                mailbox.drain(taken, 10);
+                mailbox.listen();
             }
         }
         assertEquals(List.of(1, 2), taken);
@@ -263,14 +205,13 @@ class MailboxRaceTest {
     @Test
     @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = NEWER)
     void aWaitingThreadIsWoken() {
-        Lincheck.runConcurrentTest(200, () -> handsOver(new Sound()));
+        Lincheck.runConcurrentTest(200, () -> handsOver(true));
     }
 
     @Tag("long")
     @Test
     @EnabledForJreRange(max = JRE.JAVA_17, disabledReason = NEWER)
-    void aMailboxThatForgetsToWakeIsFoundOut() {
-        assertThrows(
-                LincheckAssertionError.class, () -> Lincheck.runConcurrentTest(200, () -> handsOver(new Sleepy())));
+    void aTakerThatListensTooLateIsFoundOut() {
+        assertThrows(LincheckAssertionError.class, () -> Lincheck.runConcurrentTest(200, () -> handsOver(false)));
     }
 }

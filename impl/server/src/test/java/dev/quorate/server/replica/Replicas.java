@@ -143,6 +143,9 @@ final class Replicas implements AutoCloseable {
 
         private long due;
 
+        /** What waits for a log that hangs; empty if it does not. */
+        private Optional<List<Runnable>> unsynced = Optional.empty();
+
         /** How far its clock is ahead, in microseconds. */
         private long ahead;
 
@@ -198,6 +201,7 @@ final class Replicas implements AutoCloseable {
                     applied,
                     network,
                     tree ? List.of(comparison, service) : List.of(comparison),
+                    task -> unsynced.ifPresentOrElse(tasks -> tasks.add(task), task),
                     task -> background.execute(task),
                     Pace.UNLIMITED,
                     new Tracer<>() {},
@@ -209,6 +213,17 @@ final class Replicas implements AutoCloseable {
         void submit(Command command, Runnable done) {
             awaited.put(command, done);
             assertTrue(replica.mailbox().offer(new Input.Submit(command, Priority.NORMAL)), "the mailbox is full");
+        }
+
+        /** Lets the disk write nothing of the log until {@link #continueLog}. */
+        void stallLog() {
+            unsynced = Optional.of(new ArrayList<>());
+        }
+
+        void continueLog() {
+            unsynced.orElseThrow().forEach(Runnable::run);
+            unsynced = Optional.empty();
+            due = now;
         }
 
         State state() {

@@ -66,7 +66,7 @@ final class LineReader {
                 line,
                 "the line",
                 List.of("seq", "node", "event", whole ? "state" : "changes"),
-                List.of("sent", "clock", "disk"));
+                List.of("sent", "clock", "appended", "disk"));
         NodeId node = node(name(line.get("node"), "node"), "node");
         Value event = typed(events, line.get("event"), "event");
         if (!Value.of(node.name()).equals(((Value.Rec) event).fields().get("node"))) {

@@ -12,7 +12,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -92,9 +91,10 @@ public final class LogLines<S, E, M> {
      * @param after the node's new state
      * @param sent the messages that the node sends
      * @param clock the vector clock of the event; may be empty in the log of a single process
-     * @param disk the number of records on the node's disk once the event is durable; empty if unknown
+     * @param disk what a server notes about its disk, by the name of the field
      */
-    public CharSequence event(NodeId node, E event, S after, Set<M> sent, Map<NodeId, Long> clock, OptionalLong disk) {
+    public CharSequence event(
+            NodeId node, E event, S after, Set<M> sent, Map<NodeId, Long> clock, Map<String, Long> disk) {
         S before = last.put(node, after);
         begin();
         line.append("\"node\":");
@@ -115,7 +115,7 @@ public final class LogLines<S, E, M> {
             });
             line.append('}');
         }
-        disk.ifPresent(position -> line.append(",\"disk\":").append(position));
+        new TreeMap<>(disk).forEach((name, records) -> line.append(",\"" + name + "\":" + records));
         return end();
     }
 

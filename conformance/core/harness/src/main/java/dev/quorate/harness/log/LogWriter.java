@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -68,7 +67,7 @@ public final class LogWriter<S, E, M> implements AutoCloseable {
         if (!started.contains(node)) {
             throw new IllegalStateException(node + " has an event before its initial state");
         }
-        write(lines.event(node, event, after, sent, clock, OptionalLong.empty()));
+        write(lines.event(node, event, after, sent, clock, Map.of()));
     }
 
     @Override

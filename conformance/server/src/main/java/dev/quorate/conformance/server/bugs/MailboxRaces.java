@@ -53,26 +53,28 @@ public final class MailboxRaces {
     }
 
     private static void handOver() {
-        Mailbox<Integer> mailbox = new Mailbox<>(2, item -> 0, new Monitor());
+        Mailbox<Integer> mailbox = new Mailbox<>(2, item -> 0);
+        Monitor taker = new Monitor();
+        mailbox.onWake(taker::unpark);
         Thread one = new Thread(() -> mailbox.offer(1));
         Thread other = new Thread(() -> mailbox.offer(2));
         one.start();
         other.start();
         List<Integer> taken = new ArrayList<>();
         while (taken.size() < 2) {
+            mailbox.listen();
             mailbox.drain(taken, 2);
             if (taken.size() < 2) {
-                mailbox.await(Long.MAX_VALUE);
+                taker.park();
             }
         }
     }
 
-    /** Works like the JDK's, but with a monitor. Lincheck assumes that a parked thread may continue at any time. */
-    private static final class Monitor implements Mailbox.Parking {
+    /** Stands for an event loop that has nothing to do. Lincheck assumes that a parked thread may continue at any time. */
+    private static final class Monitor {
         private boolean permit;
 
-        @Override
-        public synchronized void park(Object at, long nanos) {
+        synchronized void park() {
             try {
                 while (!permit) {
                     wait();
@@ -83,8 +85,7 @@ public final class MailboxRaces {
             permit = false;
         }
 
-        @Override
-        public synchronized void unpark(Thread thread) {
+        synchronized void unpark() {
             permit = true;
             notifyAll();
         }

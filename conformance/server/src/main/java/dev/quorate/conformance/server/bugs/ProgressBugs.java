@@ -10,6 +10,7 @@ import dev.quorate.paxos.multi.complete.MultiPaxosComplete;
 import dev.quorate.paxos.multi.complete.MultiPaxosTiming;
 import dev.quorate.paxos.multi.complete.Node;
 import dev.quorate.server.replica.Compaction;
+import dev.quorate.server.replica.DiskHealth;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.SnapshotReference;
 import dev.quorate.server.replica.SnapshotStore;
@@ -93,10 +94,17 @@ public final class ProgressBugs {
 
     @Bug(
             value = "A server with a full disk goes on at once. It wins every election of Zab, and cannot write.",
-            in = Replica.class,
+            in = DiskHealth.class,
             method = "fallSilent",
             simulate = "zab sick")
-    public static void fullDiskStands() {}
+    public static void fullDiskStands(String how, String detail, long now) {}
+
+    @Bug(
+            value = "A server does not notice that its log hangs, and keeps its clients waiting.",
+            in = DiskHealth.class,
+            method = "watchLog",
+            simulate = "raft sick")
+    public static void hangingLog(long now) {}
 
     @Bug(
             value = "A leader whose snapshot hangs takes no commands. Its heartbeats prevent an election.",

@@ -5,6 +5,7 @@ import dev.quorate.bugs.Original;
 import dev.quorate.bugs.Planted;
 import dev.quorate.core.LinearizableReads.Rounds;
 import dev.quorate.core.NodeId;
+import dev.quorate.core.ReplicatedLog.Status;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Reads;
 import dev.quorate.etcd.Request;
@@ -47,11 +48,15 @@ public final class ReplicaBugs {
 
     @Bug(
             value = "Messages leave before what they promise is on disk.",
-            method = "sync",
+            method = "mayStayUnsynced",
             seen = "robustmq/robustmq#2039 votes and entries are confirmed while RocksDB still has them in memory")
-    public static void sentBeforeSync(Original<Void> sync, ProtocolDriver<?, ?, ?> driver) {
-        driver.send();
-        sync.call();
+    public static long sentBeforeSync(Status after, boolean hasOtherRecord) {
+        return Integer.MAX_VALUE;
+    }
+
+    @Bug(value = "A leader counts its own copy of a command before that is on disk.", method = "mayStayUnsynced")
+    public static long committedBeforeSync(Original<Long> unsynced, Status after, boolean hasOtherRecord) {
+        return unsynced.call(new Status(after.term(), after.leader(), 0, 0, after.lastIndex(), false), hasOtherRecord);
     }
 
     @Bug(
@@ -144,12 +149,12 @@ public final class ReplicaBugs {
 
     @Bug(
             value = "A replica is woken only if its mailbox seems to have been empty.",
-            method = "wakeIfWaiting",
+            method = "wake",
             in = Mailbox.class,
             seen = "apache/zookeeper#1877 ZOOKEEPER-4537: a thread is not woken, because it seemed to be awake")
-    public static void missedWakeUp(Original<Void> wake, Mailbox<?> mailbox, Thread waiting) {
+    public static void missedWakeUp(Original<Void> wake, Mailbox<?> mailbox) {
         if (mailbox.size() == 1) {
-            wake.call(waiting);
+            wake.call();
         }
     }
 

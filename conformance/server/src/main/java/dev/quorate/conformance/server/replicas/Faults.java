@@ -254,7 +254,7 @@ final class Faults {
     private void pause(SimulatedServer target, SimulatedServer.Life life, long micros, SplittableRandom random) {
         if (random.nextBoolean()) {
             tell("slow fsyncs", "an fsync of %s takes %d ms".formatted(target.id, micros / 1000));
-            life.stall(micros);
+            life.diskThread.stall(micros, () -> {});
             return;
         }
         tell("pauses", "%s pauses for %d ms".formatted(target.id, micros / 1000));
@@ -322,6 +322,7 @@ final class Faults {
     /** Ends all faults that still last. */
     void stop() {
         environment.calmDown();
+        environment.change(ServerSettings.FSYNC, 0);
         cluster.servers.forEach(SimulatedServer::repair);
         while (!repairs.isEmpty()) {
             repairs.remove(0).run();

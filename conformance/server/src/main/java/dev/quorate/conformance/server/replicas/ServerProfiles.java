@@ -52,7 +52,9 @@ public final class ServerProfiles {
     }
 
     private static Profile withDiskFaults(Profile profile) {
-        return profile.with(ServerSettings.APPLIED, 1).with(ServerSettings.DISK_FAULT_EVERY, 3000);
+        return profile.with(ServerSettings.APPLIED, 1)
+                .with(ServerSettings.DISK_FAULT_EVERY, 3000)
+                .with(ServerSettings.FSYNC, 20);
     }
 
     private static Profile allOpen() {

@@ -49,6 +49,8 @@ public final class ServerSettings {
             new Setting("latency", 0, 1, "1 if the message delays of requests are counted when all faults have ended");
     public static final Setting BIT_ROT = new Setting(
             "bit-rot", 0, 1, "with compact-every above 0 and three or more servers: 1 if a needed snapshot is damaged");
+    public static final Setting FSYNC =
+            new Setting("fsync", 0, 1e6, "longest usual time for an fsync, until the faults end");
 
     private static final Set<Setting> ONLY_OF_CORES =
             Set.of(Setting.DUPLICATION, Setting.SKEW, Setting.SESSIONS, Setting.SNAPSHOTS);
@@ -76,7 +78,8 @@ public final class ServerSettings {
                             SMALL_DISKS,
                             LOCKERS,
                             LATENCY,
-                            BIT_ROT))
+                            BIT_ROT,
+                            FSYNC))
             .toList();
 
     private ServerSettings() {}

@@ -1,6 +1,7 @@
 package dev.quorate.conformance.server.replicas;
 
 import dev.quorate.harness.simulation.Violation;
+import dev.quorate.server.replica.ReplicaStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -196,8 +197,28 @@ record SickServers(
     }
 
     private Runnable hangDisk(int node) {
-        server(node).life().orElseThrow().stall(FOR_EVER);
+        SimulatedServer.Life life = server(node).life().orElseThrow();
+        life.diskThread.stall(FOR_EVER, () -> {
+            demandWhileHanging(
+                    life, 2, "raises no alarm", status -> !status.alarms().isEmpty());
+            demandWhileHanging(
+                    life,
+                    5,
+                    "still counts on a leader",
+                    status -> status.leader().isEmpty());
+        });
         return server(node)::repair;
+    }
+
+    private void demandWhileHanging(
+            SimulatedServer.Life life, int timeouts, String otherwise, Predicate<ReplicaStatus> holds) {
+        life.process.in(timeouts * electionTimeout(), () -> {
+            if (life.diskThread.isStalled() && !holds.test(life.status())) {
+                throw stuck(
+                        "SickSaysSo",
+                        "a server whose disk has hung for %d election timeouts %s".formatted(timeouts, otherwise));
+            }
+        });
     }
 
     /** The fault begins when the log has grown so long that the server needs the snapshot. */

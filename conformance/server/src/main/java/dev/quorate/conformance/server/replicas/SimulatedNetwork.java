@@ -157,7 +157,7 @@ final class SimulatedNetwork {
         }
     }
 
-    /** The sockets of one process. What it has sent and flushed leaves at {@link #sendAll}, so that a slow disk can delay it. */
+    /** The sockets of one process. What it has sent leaves only when it flushes. */
     final class Endpoint implements Peers {
         private final int self;
         private final SimulatedProcess process;
@@ -165,7 +165,6 @@ final class SimulatedNetwork {
         private final Consumer<byte[]> tap;
         private final boolean[] isPeer = new boolean[nodes.size()];
         private final List<Runnable> unflushed = new ArrayList<>();
-        private final List<Runnable> unsent = new ArrayList<>();
 
         private Endpoint(
                 int self, int listed, SimulatedProcess process, Transport.Handler handler, Consumer<byte[]> tap) {
@@ -213,23 +212,13 @@ final class SimulatedNetwork {
 
         @Override
         public void flush() {
-            unsent.addAll(unflushed);
+            unflushed.forEach(Runnable::run);
             unflushed.clear();
-        }
-
-        boolean hasUnsent() {
-            return !unsent.isEmpty();
-        }
-
-        void sendAll() {
-            unsent.forEach(Runnable::run);
-            unsent.clear();
         }
 
         /** The process has ended. What it has sent may still arrive, and so may what it was about to send. */
         void close() {
             flush();
-            sendAll();
             endpoints[self] = null;
             for (Link[] row : links) {
                 row[self].close();

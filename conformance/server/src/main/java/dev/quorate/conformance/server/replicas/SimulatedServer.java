@@ -15,6 +15,7 @@ import dev.quorate.server.admin.Wire;
 import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.server.protocols.SupportedProtocols;
+import dev.quorate.server.replica.Envelope;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.ReplicaStatus;
 import dev.quorate.server.replica.Service;
@@ -97,6 +98,8 @@ final class SimulatedServer {
         final SimulatedProcess process = new SimulatedProcess(environment, random, SimulatedServer.this::down);
         final SimulatedThread frontEnd = new SimulatedThread(process);
         final BackgroundWork background = new BackgroundWork(process, random);
+        final DiskThread diskThread = new DiskThread(
+                process, () -> random.nextLong(1, 100 + environment.profile().micros(ServerSettings.FSYNC)));
         final Methods etcd = new Methods();
         final Optional<ClientPort> zookeeper;
         final ServerParts parts;
@@ -104,11 +107,6 @@ final class SimulatedServer {
 
         /** The time of the next turn. */
         private long due = Long.MAX_VALUE;
-
-        /** How long the next turn that sends a message waits for the disk; 0 if the disk is fast. */
-        private long stall;
-
-        private boolean isStalled;
 
         /** After its disk has failed a turn, the others must get the time for an election without this server. */
         private long staysOutUntil;
@@ -122,11 +120,12 @@ final class SimulatedServer {
                             disk,
                             new dev.quorate.server.storage.Options(SEGMENT_BYTES, 1 << 14, 1 << 24, own::nextLong),
                             paxosWindow(),
+                            diskThread,
                             background,
                             () -> background,
                             own,
                             millis,
-                            records -> {},
+                            durability::synced,
                             () -> new Response.Load(0, 0, 0)));
             sockets = network.open(number, listed, process, parts.handler(), this::sends);
             parts.sendBy(sockets);
@@ -143,9 +142,10 @@ final class SimulatedServer {
         }
 
         private void sends(byte[] message) {
-            Service.Kind kind = Service.Kind.read(new Decoder(ByteBuffer.wrap(message)));
+            Decoder in = new Decoder(ByteBuffer.wrap(message));
+            Service.Kind kind = Service.Kind.read(in);
             if (kind == Service.Kind.PROTOCOL) {
-                durability.sends(id);
+                durability.sends(id, Envelope.readClock(in));
                 if (process.now() < staysOutUntil) {
                     throw new Violation(
                             "SickStaysOut", "a server that cannot write takes part again at once", "at " + id);
@@ -166,22 +166,10 @@ final class SimulatedServer {
             return answers.stream().findFirst();
         }
 
-        /** Lets the next fsync take long. Only the replica's thread waits; connections and the front end go on. */
-        void stall(long micros) {
-            stall = micros;
-        }
-
         /** Stops all threads for ever. */
         void end() {
             process.end();
             background.abandon();
-        }
-
-        private void endStall() {
-            isStalled = false;
-            due = Long.MAX_VALUE;
-            sockets.sendAll();
-            wake();
         }
 
         void wake() {
@@ -193,7 +181,7 @@ final class SimulatedServer {
             if (time < due) {
                 due = time;
                 process.in(micros, () -> {
-                    if (due == time && !isStalled) {
+                    if (due == time) {
                         due = Long.MAX_VALUE;
                         turn();
                     }
@@ -205,6 +193,7 @@ final class SimulatedServer {
             long now = process.now();
             long undone = durability.undone;
             long next;
+            parts.replica().mailbox().listen();
             try {
                 next = parts.replica().turn(now);
             } catch (DiskException | UsageException e) {
@@ -215,18 +204,12 @@ final class SimulatedServer {
             if (durability.undone > undone) {
                 staysOutUntil = now + ClusterSimulation.ELECTION_TIMEOUT;
             }
+            durability.shows(status());
             agreement.reached(id, parts.machine());
             hasBegun |= status().leader().isPresent();
             if (zookeeper.filter(port -> port.faults() > 0).isPresent()) {
                 throw new Violation("NoInternalError", "the front end has thrown an exception", "at " + id);
             }
-            if (stall > 0 && sockets.hasUnsent()) {
-                isStalled = true;
-                process.in(stall, this::endStall);
-                stall = 0;
-                return;
-            }
-            sockets.sendAll();
             if (next != Long.MAX_VALUE) {
                 // A turn takes some time itself.
                 turnIn(Math.max(next - now, random.nextLong(1, 300)));
@@ -395,9 +378,8 @@ final class SimulatedServer {
         limitDisk(Long.MAX_VALUE);
         disk.cancelFaults();
         life.ifPresent(up -> {
-            up.stall(0);
+            up.diskThread.repair();
             up.background.repair();
-            up.process.run(up::endStall);
         });
     }
 

@@ -70,6 +70,7 @@ final class Swarm {
         fill(ServerSettings.LOCKERS, oneOf(0, 0, 2, 3));
         fill(ServerSettings.LATENCY, oneOf(0, 0, 0, 1));
         fill(ServerSettings.BIT_ROT, oneOf(0, 0, 0, 1));
+        fill(ServerSettings.FSYNC, oneOf(0, 0, 5, 50));
         if (!drawn.settings().equals(ServerSettings.ALL)
                 || drawn.settings().stream().anyMatch(drawn::isOpen)) {
             throw new IllegalArgumentException("expected a value for each of the ServerSettings");

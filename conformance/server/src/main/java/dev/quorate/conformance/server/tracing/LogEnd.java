@@ -19,18 +19,19 @@ import java.util.Map;
  * @param length the length of the log in bytes
  * @param lines the number of lines, without the header
  * @param clock the vector clock of the last line
+ * @param appended how many records this node had appended then, if they were not all synced; otherwise 0
  */
-record LogEnd(long length, long lines, Map<NodeId, Long> clock) {
+record LogEnd(long length, long lines, Map<NodeId, Long> clock, long appended) {
     /** The position after all records, whatever their number. */
     static final long ALL = Long.MAX_VALUE;
 
-    private static final LogEnd EMPTY = new LogEnd(0, 0, Map.of());
+    private static final LogEnd EMPTY = new LogEnd(0, 0, Map.of(), 0);
     private static final int BLOCK = 1 << 16;
     private static final String DISK = ",\"disk\":";
 
     /**
-     * Finds the last line whose step is on the replica's disk. After a crash, the log may contain later steps that the
-     * disk does not have, and half a line.
+     * Finds the last line whose step may have been released. After a crash, the log may contain later steps that
+     * waited for the disk, and half a line.
      *
      * @param header the expected first line
      * @param position the number of records on the replica's disk
@@ -111,6 +112,10 @@ record LogEnd(long length, long lines, Map<NodeId, Long> clock) {
         if (!NodeNames.server(new NodeId(of)).equals(NodeNames.server(self))) {
             throw new BadInputException(file + ": expected the log of " + self + ", found that of " + of);
         }
-        return new LogEnd(length, node.path("seq").asLong(), clock);
+        return new LogEnd(
+                length,
+                node.path("seq").asLong(),
+                clock,
+                of.equals(self.name()) ? node.path("appended").asLong() : 0);
     }
 }

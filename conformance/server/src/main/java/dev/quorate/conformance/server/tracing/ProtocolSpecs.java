@@ -1,5 +1,6 @@
 package dev.quorate.conformance.server.tracing;
 
+import dev.quorate.core.NodeId;
 import dev.quorate.core.ProtocolStep;
 import dev.quorate.core.Step;
 import dev.quorate.server.replica.ProtocolAdapter;
@@ -11,6 +12,7 @@ import dev.quorate.zab.zookeeper.ZooKeeper;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A server's protocol in the terms of its specs. Raft and Multi-Paxos have one spec; Zab has a second for its election. */
 public record ProtocolSpecs<S, E, M>(ProtocolAdapter<S, E, M> adapter) {
@@ -36,6 +38,17 @@ public record ProtocolSpecs<S, E, M>(ProtocolAdapter<S, E, M> adapter) {
         }
         Step<S, M> step = adapter.protocol().step(before, event);
         return List.of(new ProtocolStep(first(), event, step.state(), step.messages()));
+    }
+
+    /** The step of the first spec in which a leader restarts with this state, and has lost the end of its log. */
+    ProtocolStep lossOfTail(NodeId node, S state) {
+        long index = adapter.log().status(node, state).lastIndex();
+        Object event = switch (adapter.name()) {
+            case "raft" -> new dev.quorate.raft.complete.Event.LoseTail(node, index);
+            case "zab" -> new dev.quorate.zab.complete.Event.LoseTail(node, index);
+            default -> new dev.quorate.paxos.multi.complete.Event.LoseTail(node, index);
+        };
+        return new ProtocolStep(first(), event, states(state).get(first()), Set.of());
     }
 
     /** The name of the spec that a message belongs to, if any. */

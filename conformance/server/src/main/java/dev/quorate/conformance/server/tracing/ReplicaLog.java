@@ -16,7 +16,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -31,7 +30,6 @@ import java.util.Set;
  * @param <M> the messages
  */
 public final class ReplicaLog<S, E, M> implements AutoCloseable {
-    private final Binding<S, E, M> binding;
     private final NodeId self;
     private final LogHeader header;
     private final Path file;
@@ -41,17 +39,16 @@ public final class ReplicaLog<S, E, M> implements AutoCloseable {
     /** How many events of each node this one has seen. */
     private final Map<NodeId, Long> clock = new HashMap<>();
 
-    /** The end of the lines whose steps are on disk. They are never taken back. */
-    private LogEnd kept;
+    /** Where the log ended when it was opened. */
+    private final LogEnd kept;
 
-    private LogLines<S, E, M> lines;
+    private final LogLines<S, E, M> lines;
 
-    /** The state after the last line. Unknown at first, and after lines were taken back. */
+    /** The state after the last line. Unknown at first. */
     private Optional<S> last = Optional.empty();
 
     private ReplicaLog(
             Binding<S, E, M> binding, NodeId self, LogHeader header, Path file, FileChannel channel, LogEnd end) {
-        this.binding = binding;
         this.self = self;
         this.header = header;
         this.file = file;
@@ -86,6 +83,11 @@ public final class ReplicaLog<S, E, M> implements AutoCloseable {
         return lines.count() == 0;
     }
 
+    /** Whether the log, as it was opened, has steps whose records are not among the first {@code position}. */
+    boolean isAheadOf(long position) {
+        return kept.appended() > position;
+    }
+
     /** The replica has started for the first time. */
     void started(S state) {
         last = Optional.of(state);
@@ -107,13 +109,15 @@ public final class ReplicaLog<S, E, M> implements AutoCloseable {
     }
 
     /** A step was taken. A step that neither receives a message nor has an effect is not logged. */
-    void stepped(E event, S after, Set<M> sent, long position) {
+    void stepped(E event, S after, Set<M> sent, long position, long awaited) {
         if (!Binding.isReceipt(event) && sent.isEmpty() && last.equals(Optional.of(after))) {
             return;
         }
         last = Optional.of(after);
         clock.merge(self, 1L, Long::sum);
-        pending.append(lines.event(self, event, after, sent, clock, OptionalLong.of(position)));
+        Map<String, Long> disk =
+                position > awaited ? Map.of("appended", position, "disk", awaited) : Map.of("disk", awaited);
+        pending.append(lines.event(self, event, after, sent, clock, disk));
     }
 
     void flush() {
@@ -126,27 +130,6 @@ public final class ReplicaLog<S, E, M> implements AutoCloseable {
             throw failure(e);
         }
         pending.setLength(0);
-    }
-
-    void kept() {
-        try {
-            kept = new LogEnd(channel.position(), lines.count(), Map.copyOf(clock));
-        } catch (IOException e) {
-            throw failure(e);
-        }
-    }
-
-    void takeBack() {
-        pending.setLength(0);
-        try {
-            channel.truncate(kept.length());
-        } catch (IOException e) {
-            throw failure(e);
-        }
-        lines = new LogLines<>(binding, kept.lines());
-        last = Optional.empty();
-        clock.clear();
-        clock.putAll(kept.clock());
     }
 
     @Override

@@ -55,7 +55,7 @@ final class SpecTracer<S, E, M> implements Tracer<S, E, M> {
     @Override
     public void replaced(S initial, E event, long position) {
         open(initial, LogEnd.ALL);
-        specs.steps(initial, event).forEach(inner -> write(inner, position));
+        specs.steps(initial, event).forEach(inner -> write(inner, position, position));
         flush();
         logs.values().forEach(ReplicaLog::close);
         logs.clear();
@@ -64,12 +64,16 @@ final class SpecTracer<S, E, M> implements Tracer<S, E, M> {
     @Override
     public void started(S state, long position) {
         open(state, position);
-        specs.steps(state, adapter.log().restart(self)).forEach(inner -> write(inner, position));
+        for (ProtocolStep restart : specs.steps(state, adapter.log().restart(self))) {
+            boolean hasLost = restart.spec().equals(specs.first())
+                    && logs.get(restart.spec()).isAheadOf(position);
+            write(hasLost ? specs.lossOfTail(self, state) : restart, position, position);
+        }
         flush();
-        kept();
     }
 
     private void open(S state, long position) {
+        logs.values().forEach(ReplicaLog::close);
         Map<String, Integer> constants = new TreeMap<>(adapter.constants());
         // A log refers to snapshots, instead of containing them.
         constants.put("Snapshots", 1);
@@ -107,8 +111,8 @@ final class SpecTracer<S, E, M> implements Tracer<S, E, M> {
     }
 
     @Override
-    public Map<NodeId, Long> stepped(E event, S before, S after, Set<M> sent, long position) {
-        specs.steps(before, event).forEach(inner -> write(inner, position));
+    public Map<NodeId, Long> stepped(E event, S before, S after, Set<M> sent, long position, long awaited) {
+        specs.steps(before, event).forEach(inner -> write(inner, position, awaited));
         if (sent.isEmpty()) {
             return Map.of();
         }
@@ -119,22 +123,12 @@ final class SpecTracer<S, E, M> implements Tracer<S, E, M> {
     }
 
     @SuppressWarnings("unchecked") // Only messages of this spec are written to its log.
-    private void write(ProtocolStep inner, long position) {
-        logs.get(inner.spec()).stepped(inner.event(), inner.after(), (Set<Object>) inner.sent(), position);
+    private void write(ProtocolStep inner, long position, long awaited) {
+        logs.get(inner.spec()).stepped(inner.event(), inner.after(), (Set<Object>) inner.sent(), position, awaited);
     }
 
     @Override
     public void flush() {
         logs.values().forEach(ReplicaLog::flush);
-    }
-
-    @Override
-    public void kept() {
-        logs.values().forEach(ReplicaLog::kept);
-    }
-
-    @Override
-    public void takeBack() {
-        logs.values().forEach(ReplicaLog::takeBack);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.conformance.server.replicas.ClusterSimulation.Options;
@@ -13,6 +14,8 @@ import dev.quorate.core.NodeId;
 import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Profile.Setting;
 import dev.quorate.harness.validation.Validation;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -130,18 +134,11 @@ class ClusterSimulationTest {
 
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"raft, chaos", "multi-paxos, chaos", "zab, chaos"})
-    void whatReplicasWriteDownIsABehaviourOfTheSpec(String protocol, String profile, @TempDir Path folder) {
-        TracedProtocol held = new TracedProtocol(protocol, NODES, Optional.of(folder));
-        Result result = ClusterSimulation.run(new Options(
-                held,
-                7,
-                20,
-                ServerProfiles.of(profile).with(Setting.LOST_DISKS, 0.2).with(ServerSettings.ZOOKEEPER, 0)));
-        assertEquals(
-                Optional.empty(),
-                result.violation(),
-                () -> result.statistics().all().toString());
+    @ValueSource(strings = {"raft", "multi-paxos", "zab"})
+    void whatReplicasWriteDownIsABehaviourOfTheSpec(String protocol, @TempDir Path folder) throws IOException {
+        String newDisk = protocol.equals("raft") ? "ChangeMembership" : "Replace";
+        List<String> wanted = List.of("Restart", "LoseTail", newDisk, "Compact", "ReadIndex");
+        TracedProtocol held = firstRunWith(wanted, protocol, folder);
         Map<String, Long> events = new HashMap<>();
         held.logs().forEach((spec, files) -> {
             Validation validation =
@@ -149,10 +146,30 @@ class ClusterSimulationTest {
             assertEquals(Status.OK, validation.status(), () -> String.join("\n", validation.story()));
             events.putAll(validation.events());
         });
-        String newDisk = protocol.equals("raft") ? "ChangeMembership" : "Replace";
-        for (String event : List.of("Restart", newDisk, "Compact", "ReadIndex")) {
-            assertTrue(events.getOrDefault(event, 0L) > 0, () -> event + " in " + events);
+        assertTrue(events.keySet().containsAll(wanted), events::toString);
+    }
+
+    private static TracedProtocol firstRunWith(List<String> events, String protocol, Path folder) throws IOException {
+        Profile profile = ServerProfiles.CHAOS
+                .with(Setting.LOST_DISKS, 0.2)
+                .with(ServerSettings.ZOOKEEPER, 0)
+                .with(ServerSettings.AT_LEADER, 0.5)
+                .with(ServerSettings.FSYNC, 100);
+        for (int seed = 1; seed <= 30; seed++) {
+            Path own = Files.createDirectory(folder.resolve("run" + seed));
+            TracedProtocol held = new TracedProtocol(protocol, NODES, Optional.of(own));
+            assertEquals(
+                    Optional.empty(),
+                    ClusterSimulation.run(new Options(held, seed, 20, profile)).violation());
+            String text = held.logs().values().stream()
+                    .flatMap(List::stream)
+                    .map(ModelFile::readText)
+                    .collect(Collectors.joining());
+            if (events.stream().allMatch(event -> text.contains('"' + event + '"'))) {
+                return held;
+            }
         }
+        throw new AssertionError("no run has all of " + events);
     }
 
     /** If a new disk kept the name of the old one, about one run in seven would lose committed entries. */

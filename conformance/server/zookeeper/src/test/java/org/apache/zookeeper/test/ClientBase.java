@@ -31,11 +31,8 @@ public abstract class ClientBase extends ZKTestCase {
     /** The user "super" with the password "test", which other tests expect. */
     private static final String DEFAULT_SUPERUSER = "super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
-    /**
-     * A stall of one tick disconnects the clients, and the tests do not retry. Only those of the last tier need short
-     * sessions, and so the tick of ZooKeeper's own class.
-     */
-    private static final Duration TICK = Duration.ofSeconds(Boolean.getBoolean("quorate.full") ? 3 : 15);
+    /** As in ZooKeeper's own class. */
+    private static final Duration TICK = Duration.ofSeconds(3);
 
     /** Not registered, because some tests change its settings before they call {@link #setUp()}. */
     private final QuorateCluster cluster = QuorateCluster.zooKeeper(1).tickTime(TICK);

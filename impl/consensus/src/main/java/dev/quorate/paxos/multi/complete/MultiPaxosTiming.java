@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The timers of Multi-Paxos, and when a leader sends. A leader proposes new commands after it has received all
@@ -227,13 +228,13 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
             case CHECK_QUORUM -> checkQuorum(node, state, events);
             case PROPOSAL -> {
                 flow.sendAhead(node, state, proposed, events);
-                sendCommits(node, events);
+                events.addAll(announce(node, state, any -> true));
                 propose(node, state, Math.max(proposed, state.commitIndex()) + 1, state.lastSlot(), events);
                 proposed = state.lastSlot();
             }
             case HEARTBEAT -> {
                 flow.sendAhead(node, state, proposed, events);
-                sendCommits(node, events);
+                events.addAll(announce(node, state, any -> true));
                 silence += heartbeatInterval;
                 // Long commands may still be on their way. Their copies would only keep the next ones waiting.
                 if (silence >= Math.min(2 * electionTimeout, timeToSend(state))) {
@@ -257,12 +258,12 @@ public final class MultiPaxosTiming implements Timing<Node, Event> {
         roundToCheck = state.reading().round() + 1;
     }
 
-    private void sendCommits(NodeId node, List<Event> events) {
-        for (NodeId p : nodes) {
-            if (!p.equals(node)) {
-                events.add(new Event.SendCommit(node, p));
-            }
-        }
+    @Override
+    public List<Event> announce(NodeId leader, Node state, Predicate<NodeId> peers) {
+        return nodes.stream()
+                .filter(p -> !p.equals(leader) && peers.test(p))
+                .<Event>map(p -> new Event.SendCommit(leader, p))
+                .toList();
     }
 
     /** Proposes these slots to the peers that have not accepted them. */

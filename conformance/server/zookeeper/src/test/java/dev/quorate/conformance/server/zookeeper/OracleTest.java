@@ -49,8 +49,7 @@ class OracleTest {
 
     private Void run(long seed) throws Exception {
         try (RealServer real = RealServer.start(folder.resolve("run" + seed));
-                QuorateCluster quorate =
-                        QuorateCluster.zooKeeper(1).tickTime(RealServer.TICK).start();
+                QuorateCluster quorate = QuorateCluster.zooKeeper(1).start();
                 Deployment expected = new Deployment(real.address(), CLIENTS);
                 Deployment actual = new Deployment(quorate.connectString(), CLIENTS)) {
             compare(seed, expected, actual);

@@ -11,8 +11,8 @@ import org.apache.zookeeper.server.ZooKeeperServer;
 
 /** ZooKeeper's own server, in this process. */
 record RealServer(ServerCnxnFactory factory) implements AutoCloseable {
-    /** Long, because Quorate disconnects its clients if the machine stalls for a tick. Two ticks are a client's session. */
-    static final Duration TICK = Duration.ofSeconds(15);
+    /** The default of both systems. */
+    private static final Duration TICK = Duration.ofSeconds(2);
 
     private static final int MAX_CONNECTIONS = 100;
 

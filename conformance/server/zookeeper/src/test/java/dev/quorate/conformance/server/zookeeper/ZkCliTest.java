@@ -21,7 +21,7 @@ class ZkCliTest {
     private static final int SECONDS = 60;
 
     @RegisterExtension
-    final QuorateCluster cluster = QuorateCluster.zooKeeper(1).tickTime(RealServer.TICK);
+    final QuorateCluster cluster = QuorateCluster.zooKeeper(1);
 
     @TempDir
     Path folder;
