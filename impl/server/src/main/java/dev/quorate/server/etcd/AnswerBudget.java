@@ -8,6 +8,7 @@ import dev.quorate.etcd.State;
 import dev.quorate.etcd.Store;
 import dev.quorate.server.grpc.StatusException;
 import io.grpc.Status.Code;
+import java.util.Collection;
 import java.util.List;
 
 /** Bounds the memory and the time that the answer to one request takes at the client's own server. */
@@ -57,6 +58,13 @@ final class AnswerBudget {
         return answer;
     }
 
+    /** Fails the call if a message with these keys would be too large. */
+    void checkKeys(Collection<String> keys) {
+        if (keys.stream().mapToLong(key -> KEY_OVERHEAD + key.length()).sum() > maxBytes) {
+            throw tooLarge();
+        }
+    }
+
     private static long bytes(Answer answer) {
         if (answer instanceof Answer.Executed executed) {
             return executed.answers().stream().mapToLong(AnswerBudget::bytes).sum();
@@ -74,7 +82,7 @@ final class AnswerBudget {
         return keys.stream().mapToLong(AnswerBudget::bytes).sum();
     }
 
-    private static long bytes(KeyValue kv) {
+    static long bytes(KeyValue kv) {
         return (long) KEY_OVERHEAD + kv.key().length() + kv.value().length();
     }
 

@@ -36,6 +36,15 @@ final class ClientWatch {
         return filters.isEmpty() ? events : events.stream().filter(this::wants).toList();
     }
 
+    /** The memory that these events take as messages. */
+    long bytes(List<Event> events) {
+        long bytes = 0;
+        for (Event event : events) {
+            bytes += AnswerBudget.bytes(event.now()) + (wantsPrevious ? AnswerBudget.bytes(event.before()) : 0);
+        }
+        return bytes;
+    }
+
     private boolean wants(Event event) {
         return !filters.contains(event.now().exists() ? FilterType.NOPUT : FilterType.NODELETE);
     }

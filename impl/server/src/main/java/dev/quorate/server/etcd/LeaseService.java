@@ -106,6 +106,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
             state.leases().get(id).ifPresent(lease -> {
                 response.setGrantedTTL(lease.ttl()).setTTL(seconds);
                 if (request.getKeys()) {
+                    new AnswerBudget(call.maxAnswerBytes(), false).checkKeys(lease.keys());
                     lease.keys().forEach(key -> response.addKeys(Messages.bytes(key)));
                 }
             });

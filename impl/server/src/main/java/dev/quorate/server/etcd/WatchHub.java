@@ -5,9 +5,7 @@ import dev.quorate.etcd.State;
 import dev.quorate.etcd.Watch;
 import dev.quorate.etcd.Watches;
 import io.etcd.jetcd.api.Event.EventType;
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -26,13 +24,16 @@ final class WatchHub implements FrontEnd.Listener {
     /** About how many events a watch looks at before it is the turn of others. */
     private static final int TURN = 1000;
 
+    /** So many watches take their turns before the thread reads its sockets again. */
+    private static final int WATCHES_PER_TURN = 32;
+
     private final FrontEnd frontEnd;
     private Optional<State> state = Optional.empty();
     private Watches<ClientWatch> current;
     private final Map<ClientWatch, Watch> behind = new HashMap<>();
 
     /** The watches that are behind and whose clients are ready. */
-    private final Deque<ClientWatch> next = new ArrayDeque<>();
+    private final Set<ClientWatch> next = new LinkedHashSet<>();
 
     private boolean isScheduled;
 
@@ -75,10 +76,16 @@ final class WatchHub implements FrontEnd.Listener {
     }
 
     private void send(ClientWatch watch, List<Event> events) {
-        watch.stream.send(watch, events);
-        if (!watch.stream.isReady()) {
+        OptionalLong left = watch.stream.send(watch, events);
+        // A connection that was closed to make room has lost its watches.
+        if (left.isPresent() && current.byId().containsKey(watch)) {
             fallBehind(watch);
+            continueAt(watch, left.getAsLong());
         }
+    }
+
+    private void continueAt(ClientWatch watch, long revision) {
+        behind.computeIfPresent(watch, (same, later) -> new Watch(later.keys(), revision));
     }
 
     private void fallBehind(ClientWatch watch) {
@@ -112,7 +119,10 @@ final class WatchHub implements FrontEnd.Listener {
             isScheduled = true;
             frontEnd.later(0, () -> {
                 isScheduled = false;
-                catchUp(next.poll());
+                for (ClientWatch watch : next.stream().limit(WATCHES_PER_TURN).toList()) {
+                    next.remove(watch);
+                    catchUp(watch);
+                }
                 schedule();
             });
         }
@@ -130,16 +140,22 @@ final class WatchHub implements FrontEnd.Listener {
         } else if (progress.isBehind(now)) {
             Watch.Delivery delivery = progress.deliver(now, TURN);
             behind.put(watch, delivery.rest());
-            if (!delivery.events().isEmpty()) {
-                watch.stream.send(watch, delivery.events());
+            OptionalLong left = watch.stream.send(watch, delivery.events());
+            if (left.equals(OptionalLong.of(progress.next()))) {
+                // This one revision is too large for a message. As after a compaction, the client must read the keys
+                // again.
+                behind.remove(watch);
+                watch.stream.compacted(watch, progress.next() + 1);
             }
+            left.ifPresent(revision -> continueAt(watch, revision));
             messages.clear();
-            resume(watch);
-        } else {
-            behind.remove(watch);
-            current = current.add(watch, progress);
+        }
+        // In this turn, because another write may come before each next one.
+        if (behind.containsKey(watch) && !behind.get(watch).isBehind(now)) {
+            current = current.add(watch, behind.remove(watch));
             notifyProgress();
         }
+        resume(watch);
     }
 
     /** Notifies a client of its progress as soon as all of its watches are up to date. */

@@ -104,12 +104,44 @@ final class WatchStream implements Receiver<WatchRequest> {
         return call.isReady();
     }
 
-    /** Sends events to a watch. A revision is never divided, unless the client allows it. */
-    void send(ClientWatch watch, List<Event> events) {
+    /**
+     * Sends the first of these events to a watch: whole revisions, and about one message. Returns the first revision that is
+     * left, if any.
+     */
+    OptionalLong send(ClientWatch watch, List<Event> events) {
         List<Event> selected = watch.select(events);
-        if (selected.isEmpty()) {
-            return;
+        int end = 0;
+        long bytes = 0;
+        while (end < selected.size() && bytes < KeyService.MAX_BYTES && isReady()) {
+            int next = endOfRevision(selected, end);
+            long more = watch.bytes(selected.subList(end, next));
+            if (more > call.maxAnswerBytes()) {
+                break;
+            }
+            bytes += more;
+            end = next;
         }
+        if (end > 0) {
+            sendAll(watch, selected.subList(0, end));
+            // It has filled the stream. When there is room again, the other watches come first.
+            if (!isReady() && watches.remove(watch.id, watch)) {
+                watches.put(watch.id, watch);
+            }
+        }
+        return end < selected.size() ? OptionalLong.of(selected.get(end).revision()) : OptionalLong.empty();
+    }
+
+    private static int endOfRevision(List<Event> events, int start) {
+        int end = start;
+        while (end < events.size()
+                && events.get(end).revision() == events.get(start).revision()) {
+            end++;
+        }
+        return end;
+    }
+
+    /** A revision is never divided, unless the client allows it. */
+    private void sendAll(ClientWatch watch, List<Event> selected) {
         watch.isBusy = true;
         long compacted = hub.state().orElseThrow().store().compacted();
         List<io.etcd.jetcd.api.Event> part = new ArrayList<>();

@@ -114,6 +114,9 @@ final class GrpcCall implements Call {
 
         @Override
         public void onReady() {
+            if (isReady()) {
+                server.unread.release(GrpcCall.this);
+            }
             unlessEnded(receiver::ready);
         }
 
@@ -126,6 +129,7 @@ final class GrpcCall implements Call {
         public void onComplete() {
             hasEnded = true;
             release();
+            server.unread.release(GrpcCall.this);
             receiver.closed();
         }
     }
@@ -157,13 +161,19 @@ final class GrpcCall implements Call {
 
     @Override
     public void send(MessageLite message) {
-        if (hasEnded) {
+        long bytes = message.getSerializedSize();
+        if (hasEnded || !server.unread.admits(this, bytes)) {
             return;
         } else if (!hasSentHeaders) {
             hasSentHeaders = true;
             call.sendHeaders(new Metadata());
         }
+        boolean wasReady = call.isReady();
         call.sendMessage(message);
+        if (!hasEnded && (method.isStream() ? !call.isReady() : bytes > UnreadAnswers.FEW_BYTES)) {
+            // The library does not say when a stream's messages leave. So they count only while the stream is full.
+            server.unread.add(this, connection, bytes + (method.isStream() && wasReady ? QUEUED_BYTES : 0));
+        }
     }
 
     /** Other threads may call this, too. */

@@ -61,6 +61,7 @@ public final class GrpcServer implements AutoCloseable {
     final int maxBytes;
     final Meter meter;
     final RateLimitedLog log = new RateLimitedLog(LOG, System::nanoTime);
+    final UnreadAnswers unread = new UnreadAnswers(Runtime.getRuntime().maxMemory() / 4, System::nanoTime, log);
 
     /** The library listens here, where there is no socket, and takes what arrives for an accepted connection. */
     private final LocalServerChannel entrance = new LocalServerChannel();

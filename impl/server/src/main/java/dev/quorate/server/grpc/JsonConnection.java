@@ -11,13 +11,16 @@ import dev.quorate.server.peers.NettyChannels;
 import io.grpc.Status.Code;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -55,7 +58,10 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         boolean keepAlive = HttpUtil.isKeepAlive(request);
         Optional<Methods.PageSource> page = methods.page(uri.rawPath());
         Optional<MethodDescriptor> method = methods.json(uri.rawPath());
-        if (current.isPresent() || isMakingPage || request.decoderResult().isFailure()) {
+        if (current.isPresent()
+                || isMakingPage
+                || !context.channel().isWritable()
+                || request.decoderResult().isFailure()) {
             NettyChannels.close(context);
         } else if (request.headers().contains(HttpHeaderNames.ORIGIN)) {
             // Any page that the user of this machine visits could send this.
@@ -107,7 +113,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         };
     }
 
-    private static void respond(ChannelHandlerContext context, Page page, boolean keepAlive) {
+    private void respond(ChannelHandlerContext context, Page page, boolean keepAlive) {
         ByteBuf content = ByteBufUtil.writeUtf8(context.alloc(), page.text());
         DefaultFullHttpResponse response =
                 new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(page.status()), content);
@@ -115,8 +121,13 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
                 .set(HttpHeaderNames.CONTENT_TYPE, page.type())
                 .set(HttpHeaderNames.CONTENT_LENGTH, content.readableBytes());
         HttpUtil.setKeepAlive(response, keepAlive);
-        var unused =
-                context.writeAndFlush(response).addListener(keepAlive ? written -> {} : ChannelFutureListener.CLOSE);
+        var unused = write(context, response).addListener(keepAlive ? written -> {} : ChannelFutureListener.CLOSE);
+    }
+
+    private ChannelFuture write(ChannelHandlerContext context, HttpContent part) {
+        ChannelPromise promise = context.newPromise();
+        server.unread.add(promise, context.channel(), part.content().readableBytes());
+        return context.writeAndFlush(part, promise).addListener(written -> server.unread.release(promise));
     }
 
     @Override
@@ -174,12 +185,13 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         void closed() {
             hasEnded = true;
             current = Optional.empty();
-            receiver.ifPresent(Receiver::closed);
+            // Later, as with gRPC: a call can fail while its receiver is sending.
+            receiver.ifPresent(one -> context.executor().execute(one::closed));
         }
 
         @Override
         public void send(MessageLite message) {
-            if (hasEnded) {
+            if (hasEnded || !server.unread.admits(this, message.getSerializedSize())) {
                 return;
             }
             String json = messages.response(message);
@@ -198,8 +210,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
 
         private void writeLine(String json) {
-            var unused =
-                    context.writeAndFlush(new DefaultHttpContent(ByteBufUtil.writeUtf8(context.alloc(), json + "\n")));
+            var unused = write(context, new DefaultHttpContent(ByteBufUtil.writeUtf8(context.alloc(), json + "\n")));
         }
 
         @Override

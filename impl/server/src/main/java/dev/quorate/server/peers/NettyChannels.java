@@ -67,7 +67,7 @@ public final class NettyChannels {
         channel.writeAndFlush(frame.encode());
     }
 
-    public static void write(ChannelOutboundInvoker channel, ByteBuf bytes) {
+    static void write(ChannelOutboundInvoker channel, ByteBuf bytes) {
         channel.write(bytes);
     }
 

@@ -6,6 +6,7 @@ import dev.quorate.zookeeper.Identity;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -26,14 +27,16 @@ import org.apache.jute.Record;
  */
 final class ClientConnection extends ChannelInboundHandlerAdapter {
     private static final int MAX_REQUESTS = 1_000;
-    private static final long MAX_REQUEST_BYTES = 4L << 20;
+
+    /** A client may always have this many bytes of requests, however much the others have. */
+    private static final int FEW_BYTES = 4 << 10;
 
     final ReplyQueue replies;
 
     private final ClientPort port;
     private final SessionClient client;
     private final Deque<ByteBuf> packets = new ArrayDeque<>();
-    private final Deque<List<? extends Record>> unread = new ArrayDeque<>();
+    private final Deque<Unread> unread = new ArrayDeque<>();
     private Channel channel;
     private boolean paused;
     private boolean continuing;
@@ -44,9 +47,16 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     long sent;
 
+    /** The memory that is reserved for all replies, and for the one that is being made. */
+    private long reserved;
+
+    private long reservedForNext;
+
+    private record Unread(List<? extends Record> records, long bytes) {}
+
     ClientConnection(ClientPort port) {
         this.port = port;
-        replies = new ReplyQueue(port.statistics);
+        replies = new ReplyQueue(port.statistics, port::countRequests);
         client = new SessionClient(port, this);
     }
 
@@ -87,8 +97,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         handlePackets();
     }
 
-    private void handlePackets() {
-        while (!paused && !ending && !packets.isEmpty() && isKeepingUp()) {
+    void handlePackets() {
+        while (!paused && !ending && !packets.isEmpty() && isKeepingUp() && hasRoom()) {
             ByteBuf packet = packets.remove();
             received++;
             port.statistics.received++;
@@ -105,7 +115,37 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** Whether the client reads its replies, and few requests wait for theirs. Otherwise, further requests have to wait. */
     private boolean isKeepingUp() {
-        return unread.isEmpty() && replies.size() < MAX_REQUESTS && replies.bytes() < MAX_REQUEST_BYTES;
+        return unread.isEmpty() && replies.size() < MAX_REQUESTS;
+    }
+
+    private boolean hasRoom() {
+        return replies.bytes() + packets.getFirst().readableBytes() <= FEW_BYTES || port.admitsRequestOf(this);
+    }
+
+    /**
+     * Reserves memory for the next reply, until that has left. Returns false if this one reply is too large. To make room,
+     * this client may be disconnected, too.
+     */
+    boolean reserve(long bytes) {
+        if (bytes > ClientPort.MAX_REPLY_BYTES) {
+            return false;
+        }
+        reservedForNext = bytes;
+        count(bytes);
+        port.limitReplies();
+        return true;
+    }
+
+    /** The memory that it has reserved. */
+    long reserved() {
+        return reserved;
+    }
+
+    private void count(long bytes) {
+        if (isOpen()) {
+            reserved += bytes;
+            port.replyBytes += bytes;
+        }
     }
 
     private void limitInput() {
@@ -117,7 +157,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (!channel.isActive()) {
             return;
         }
-        unread.add(records);
+        unread.add(new Unread(records, reservedForNext));
+        reservedForNext = 0;
         port.limitUnread(1);
         write();
     }
@@ -129,6 +170,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     private void forgetUnread() {
         port.limitUnread(-unread.size());
+        port.replyBytes -= reserved;
+        reserved = 0;
         unread.clear();
     }
 
@@ -143,7 +186,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             sent++;
             port.statistics.sent++;
             port.limitUnread(-1);
-            NettyChannels.write(channel, Packets.write(channel.alloc(), unread.remove()));
+            Unread next = unread.remove();
+            ChannelFuture written = channel.write(Packets.write(channel.alloc(), next.records()));
+            if (next.bytes() > 0) {
+                var unused = written.addListener(done -> count(-next.bytes()));
+            }
         }
         channel.flush();
         if (ending && unread.isEmpty()) {
@@ -184,6 +231,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         packets.forEach(ByteBuf::release);
         packets.clear();
         forgetUnread();
+        // Its writes are still on their way to the log.
+        if (replies.bytes() > 0) {
+            var unused = port.frontEnd
+                    .host()
+                    .thread()
+                    .schedule(replies::abandon, port.config.tickMillis(), TimeUnit.MILLISECONDS);
+        }
         client.closed();
     }
 

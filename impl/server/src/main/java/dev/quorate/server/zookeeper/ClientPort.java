@@ -41,6 +41,15 @@ public final class ClientPort implements AutoCloseable {
     private static final int MAX_UNREAD = 500_000;
 
     /**
+     * While the open requests of all clients are this long, further ones wait. The quota sees a write only when it is applied,
+     * and a request can add about ten times its length.
+     */
+    private static final long MAX_REQUEST_BYTES = 4L << 20;
+
+    /** The memory for all lists of names, and replies to multi-reads, that have not left yet. */
+    static final long MAX_REPLY_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+    /**
      * The configuration of the port.
      *
      * @param bind the address to listen on; port 0 picks a free one
@@ -84,6 +93,11 @@ public final class ClientPort implements AutoCloseable {
     final Set<ClientConnection> connections = new LinkedHashSet<>();
     private Optional<Port> socket = Optional.empty();
     private int unread;
+    long replyBytes;
+    private long requestBytes;
+
+    /** The connections whose next request waits for room, in the order in which they get it. */
+    private final Set<ClientConnection> waiting = new LinkedHashSet<>();
 
     /**
      * Creates a port without a socket. It serves the connections given to {@link #accept}, after {@link #start}. Only a
@@ -157,6 +171,43 @@ public final class ClientPort implements AutoCloseable {
                         new PacketDecoder(),
                         new FourLetterWords(this),
                         connection);
+    }
+
+    /** Whether there is room for another request. If not, the connection is continued when there is. */
+    boolean admitsRequestOf(ClientConnection connection) {
+        if (requestBytes >= MAX_REQUEST_BYTES) {
+            waiting.add(connection);
+        }
+        return requestBytes < MAX_REQUEST_BYTES;
+    }
+
+    void countRequests(long moreBytes) {
+        requestBytes += moreBytes;
+        if (moreBytes < 0 && requestBytes < MAX_REQUEST_BYTES && !waiting.isEmpty()) {
+            frontEnd.host().thread().execute(this::continueWaiting);
+        }
+    }
+
+    private void continueWaiting() {
+        while (requestBytes < MAX_REQUEST_BYTES && !waiting.isEmpty()) {
+            ClientConnection first = waiting.iterator().next();
+            waiting.remove(first);
+            first.handlePackets();
+        }
+    }
+
+    /** If the replies take too much memory, disconnects the clients that have the most. They can ask again. */
+    void limitReplies() {
+        while (replyBytes > MAX_REPLY_BYTES) {
+            Optional<ClientConnection> most = connections.stream()
+                    .filter(one -> one.reserved() > 0)
+                    .max(Comparator.comparingLong(ClientConnection::reserved));
+            if (most.isEmpty()) {
+                // The rest belongs to connections that have just ended.
+                return;
+            }
+            most.get().fail(new IOException("the client does not read its replies"));
+        }
     }
 
     /** More replies and events wait for clients, or fewer. If they are too many, the slowest client is disconnected. */

@@ -31,7 +31,14 @@ import org.apache.zookeeper.proto.WhoAmIResponse;
  * The requests that this server answers from its own state. A request is read from its packet at once, and answered when
  * its turn has come.
  */
-record ReadRequests(FrontEnd frontEnd, SessionClient client) {
+record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection connection) {
+    /** ZooKeeper has no error of its own for this. Its clients do not repeat the request. */
+    private static final ReplyBody TOO_LARGE = ReplyBody.failed(ErrorCode.MARSHALLING_ERROR);
+
+    /** The memory of a name in a list, and of a part of a multi-read, besides their characters. */
+    private static final int NAME_BYTES = 8;
+
+    private static final int PART_BYTES = 256;
 
     /**
      * Reads a request from a packet. The result answers it.
@@ -39,17 +46,12 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client) {
      * @throws IOException if the packet does not contain such a request
      */
     Supplier<ReplyBody> read(OpCode code, ByteBuf packet) throws IOException {
-        return read(code, packet, true);
-    }
-
-    /** @param mayWatch false for the parts of a multi-read, whose watches ZooKeeper ignores */
-    private Supplier<ReplyBody> read(OpCode code, ByteBuf packet, boolean mayWatch) throws IOException {
         switch (code) {
             case EXISTS, GET_DATA, GET_CHILDREN, GET_CHILDREN2 -> {
                 // These requests have the same fields.
                 GetDataRequest get = Packets.read(packet, new GetDataRequest());
                 String path = Packets.path(get.getPath());
-                return () -> reply(code, znode(code, path, mayWatch && get.getWatch()));
+                return () -> reply(code, znode(code, path, get.getWatch()));
             }
             case GET_ACL -> {
                 String path =
@@ -100,7 +102,23 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client) {
         return answer;
     }
 
-    private static ReplyBody reply(OpCode code, Answer answer) {
+    private static long bytes(List<String> names) {
+        return names.stream().mapToLong(name -> NAME_BYTES + name.length()).sum();
+    }
+
+    /** A list is a copy, while the data of a znode is shared until it is sent. */
+    private static long copiedBytes(Answer answer) {
+        if (answer instanceof Answer.Children children) {
+            return bytes(children.names());
+        }
+        return answer instanceof Answer.Paths found ? bytes(found.paths()) : 0;
+    }
+
+    private ReplyBody reply(OpCode code, Answer answer) {
+        return connection.reserve(copiedBytes(answer)) ? body(code, answer) : TOO_LARGE;
+    }
+
+    private static ReplyBody body(OpCode code, Answer answer) {
         return answer instanceof Answer.Failed failed
                 ? ReplyBody.failed(failed.error())
                 : ReplyBody.of(new LateRecord(() -> record(code, answer)));
@@ -129,21 +147,37 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client) {
         return new ClientInfo(identity.scheme(), name);
     }
 
+    private record Part(OpCode code, String path) {}
+
     private Supplier<ReplyBody> several(ByteBuf packet) throws IOException {
-        List<Supplier<List<Record>>> parts = new ArrayList<>();
+        List<Part> parts = new ArrayList<>();
         for (OpCode code = Multi.next(packet); code != OpCode.ERROR; code = Multi.next(packet)) {
             if (code != OpCode.GET_DATA && code != OpCode.GET_CHILDREN) {
                 throw new IOException(code + " in a multi-read");
             }
-            OpCode type = code;
-            Supplier<ReplyBody> read = read(code, packet, false);
-            parts.add(() -> Multi.part(type, read.get()));
+            // ZooKeeper ignores the watches of a multi-read.
+            parts.add(new Part(
+                    code,
+                    Packets.path(Packets.read(packet, new GetDataRequest()).getPath())));
         }
-        return () -> {
-            List<Record> records = new ArrayList<>();
-            parts.forEach(part -> records.addAll(part.get()));
-            records.add(Multi.END);
-            return ReplyBody.of(records);
-        };
+        return () -> replyToAll(parts);
+    }
+
+    private ReplyBody replyToAll(List<Part> parts) {
+        List<Record> records = new ArrayList<>();
+        long bytes = 0;
+        for (Part part : parts) {
+            Answer answer = znode(part.code(), part.path(), false);
+            bytes += PART_BYTES
+                    + (answer instanceof Answer.Data found
+                            ? found.data().orElse("").length()
+                            : copiedBytes(answer));
+            if (bytes > ClientPort.MAX_REPLY_BYTES) {
+                return TOO_LARGE;
+            }
+            records.addAll(Multi.part(part.code(), body(part.code(), answer)));
+        }
+        records.add(Multi.END);
+        return connection.reserve(bytes) ? ReplyBody.of(records) : TOO_LARGE;
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.server.zookeeper;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * Keeps the replies of a connection in the order of its requests. A write waits until it is applied, and everything that
@@ -10,10 +11,13 @@ import java.util.Optional;
  */
 final class ReplyQueue {
     private final PortStatistics statistics;
+    private LongConsumer counted;
     private final Deque<Place> places = new ArrayDeque<>();
     private long bytes;
 
-    ReplyQueue(PortStatistics statistics) {
+    /** @param counted is told each change of {@link #bytes} */
+    ReplyQueue(PortStatistics statistics, LongConsumer counted) {
+        this.counted = counted;
         this.statistics = statistics;
     }
 
@@ -38,17 +42,28 @@ final class ReplyQueue {
     Place next(int requestBytes) {
         Place place = new Place(requestBytes);
         places.add(place);
-        bytes += requestBytes;
+        count(requestBytes);
         return place;
     }
 
     private void sendReady() {
         while (!places.isEmpty() && places.getFirst().reply.isPresent()) {
             Place first = places.removeFirst();
-            bytes -= first.requestBytes;
+            count(-first.requestBytes);
             first.reply.get().run();
             statistics.nanos.accept(System.nanoTime() - first.start);
         }
+    }
+
+    /** The connection has ended. Its requests no longer count for the port, and may never be answered. */
+    void abandon() {
+        counted.accept(-bytes);
+        counted = ignored -> {};
+    }
+
+    private void count(long more) {
+        bytes += more;
+        counted.accept(more);
     }
 
     /** The number of requests that have no reply yet. */

@@ -55,7 +55,7 @@ final class SessionClient {
         frontEnd = port.frontEnd;
         this.port = port;
         this.connection = connection;
-        reads = new ReadRequests(frontEnd, this);
+        reads = new ReadRequests(frontEnd, this, connection);
         watches = new WatchRequests(frontEnd, this);
     }
 

@@ -1,27 +1,49 @@
 package dev.quorate.conformance.server.processes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import com.google.protobuf.MessageLite;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
 import dev.quorate.server.grpc.CallException;
+import dev.quorate.testing.Await;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchRequest;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.Marshaller;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.protobuf.lite.ProtoLiteUtils;
+import io.grpc.stub.ClientCalls;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -34,9 +56,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
+import net.jqwik.api.constraints.Size;
 
 /**
- * Sends expensive transactions to a server with a small heap. It must answer or refuse each, go on serving, and start again
+ * Sends expensive requests to a server with a small heap. It must answer or refuse each, go on serving, and start again
  * from its log.
  */
 class EtcdCostProperties {
@@ -85,12 +108,7 @@ class EtcdCostProperties {
     @Property(tries = 4, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
     void aServerSurvives(@ForAll("lengths") int valueBytes, @ForAll("attacks") List<Attack> attacks)
             throws IOException {
-        Path folder = Files.createTempDirectory("cost");
-        QuorateProgram program = QuorateProgram.of("raft", "--etcd")
-                .withJvm(server -> QuorateProgram.COLLECTOR)
-                .withJvm(server -> List.of("-Xmx320m", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError"));
-        try (Processes servers = Processes.start(program, 1, folder);
-                EtcdClient client = EtcdClient.open(servers.endpoints(), Optional.empty(), PATIENCE)) {
+        survives((client, address) -> {
             fill(client, valueBytes);
             for (Attack attack : attacks) {
                 List<TxnRequest> requests = Stream.generate(() -> request(attack))
@@ -107,6 +125,119 @@ class EtcdCostProperties {
                 }
                 assertEquals(Optional.of("here"), EtcdClient.await(client.get("still")), attack::toString);
             }
+        });
+    }
+
+    /** How a client reads the whole state. */
+    enum Reader {
+        /** It gets every event, and reads them. */
+        WATCH_OF_HISTORY,
+        UNREAD_WATCHES_ON_ONE_STREAM,
+        UNREAD_STREAMS,
+        UNREAD_RANGES
+    }
+
+    @Tag("long")
+    @Example
+    void eachKindOfReaderIsBounded() throws IOException {
+        aServerSurvivesItsReaders(1_000_000, List.of(Reader.values()));
+    }
+
+    @Tag("soak")
+    @Property(tries = 4, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
+    void aServerSurvivesItsReaders(
+            @ForAll("lengths") int valueBytes, @ForAll @Size(min = 1, max = 4) List<Reader> readers)
+            throws IOException {
+        survives((client, address) -> {
+            fill(client, valueBytes);
+            for (Reader reader : readers) {
+                ManagedChannel channel = NettyChannelBuilder.forAddress(address)
+                        .usePlaintext()
+                        .flowControlWindow(1 << 16)
+                        .build();
+                try {
+                    read(reader, client, channel);
+                    awaitEarlierCalls(channel);
+                    client.await(
+                            EtcdMethod.PUT,
+                            key(created++)
+                                    .setValue(ByteString.copyFrom(new byte[1 << 20]))
+                                    .build());
+                    assertEquals(Optional.of("here"), EtcdClient.await(client.get("still")), reader::toString);
+                    // The client repeats this until the server has disconnected the one that does not read.
+                    assertTrue(EtcdClient.await(client.get("k" + (created - 1))).isPresent());
+                } finally {
+                    channel.shutdownNow();
+                }
+            }
+        });
+    }
+
+    /** The server takes a connection's calls in order. On a slow machine, it may disconnect this client first. */
+    private static void awaitEarlierCalls(Channel channel) {
+        try {
+            ClientCalls.blockingUnaryCall(
+                    call(channel, "KV/Range"),
+                    ALL.toBuilder().setCountOnly(true).build());
+        } catch (StatusRuntimeException e) {
+            assertEquals(Status.Code.UNAVAILABLE, e.getStatus().getCode(), e::toString);
+        }
+    }
+
+    private void read(Reader reader, EtcdClient client, Channel channel) {
+        switch (reader) {
+            case WATCH_OF_HISTORY -> {
+                AtomicInteger events = new AtomicInteger();
+                var end = client.stream(
+                        EtcdMethod.WATCH, watch(1), response -> events.addAndGet(response.getEventsCount()));
+                Await.within(PATIENCE, () -> events.get() == created || end.isDone());
+                assertEquals(created, events.get());
+            }
+            case UNREAD_WATCHES_ON_ONE_STREAM -> sendAndNeverRead(channel, "Watch/Watch", watch(0), 1, 1000);
+            case UNREAD_STREAMS -> sendAndNeverRead(channel, "Watch/Watch", watch(1), 400, 1);
+            case UNREAD_RANGES -> sendAndNeverRead(channel, "KV/Range", ALL, 50, 1);
+        }
+    }
+
+    private static WatchRequest watch(long revision) {
+        return WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(FIRST)
+                        .setRangeEnd(END)
+                        .setStartRevision(revision))
+                .build();
+    }
+
+    private static void sendAndNeverRead(Channel channel, String method, MessageLite request, int calls, int copies) {
+        for (int i = 0; i < calls; i++) {
+            ClientCall<MessageLite, MessageLite> call = call(channel, method);
+            call.start(new ClientCall.Listener<>() {}, new Metadata());
+            Collections.nCopies(copies, request).forEach(call::sendMessage);
+            call.halfClose();
+        }
+    }
+
+    private static ClientCall<MessageLite, MessageLite> call(Channel channel, String method) {
+        Marshaller<MessageLite> any = ProtoLiteUtils.marshaller(Empty.getDefaultInstance());
+        return channel.newCall(
+                MethodDescriptor.newBuilder(any, any)
+                        .setFullMethodName("etcdserverpb." + method)
+                        .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+                        .build(),
+                CallOptions.DEFAULT.withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    }
+
+    private void survives(BiConsumer<EtcdClient, InetSocketAddress> attack) throws IOException {
+        Path folder = Files.createTempDirectory("cost");
+        QuorateProgram program = QuorateProgram.of("raft", "--etcd")
+                .withJvm(server -> QuorateProgram.COLLECTOR)
+                .withJvm(server -> List.of("-Xmx320m", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError"));
+        try (Processes servers = Processes.start(program, 1, folder);
+                EtcdClient client = EtcdClient.open(servers.endpoints(), Optional.empty(), PATIENCE)) {
+            attack.accept(client, servers.endpoints().get(0));
+            // The JVM does not exit if only its memory for sockets runs out.
+            assertFalse(
+                    String.join("\n", servers.process(0).printed()).contains("MemoryError"), "out of direct memory");
             servers.killAll();
             servers.startAll();
             assertEquals(Optional.of("here"), EtcdClient.await(client.get("still")));

@@ -1,0 +1,75 @@
+package dev.quorate.server.grpc;
+
+import dev.quorate.server.peers.NettyChannels;
+import dev.quorate.server.peers.RateLimitedLog;
+import io.grpc.Status.Code;
+import io.netty.channel.Channel;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** Bounds the memory of the answers that wait for their clients. Only for the port's thread. */
+final class UnreadAnswers {
+    /** A call may always have this many unread bytes. */
+    static final int FEW_BYTES = 1 << 10;
+
+    /** When memory is short, a client that has not finished reading an answer after this long is disconnected. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final long maxBytes;
+    private final LongSupplier nanos;
+    private final RateLimitedLog log;
+
+    /** By their owners, the oldest first. */
+    private final Map<Object, Unread> all = new LinkedHashMap<>();
+
+    private long total;
+
+    private record Unread(Channel connection, long since, long bytes) {}
+
+    UnreadAnswers(long maxBytes, LongSupplier nanos, RateLimitedLog log) {
+        this.maxBytes = maxBytes;
+        this.nanos = nanos;
+        this.log = log;
+    }
+
+    /** Counts more bytes for an owner, until it is {@linkplain #release released}. */
+    void add(Object owner, Channel connection, long bytes) {
+        total += bytes;
+        all.merge(
+                owner,
+                new Unread(connection, nanos.getAsLong(), bytes),
+                (old, more) -> new Unread(connection, old.since(), old.bytes() + bytes));
+    }
+
+    void release(Object owner) {
+        Unread gone = all.isEmpty() ? null : all.remove(owner);
+        total -= gone == null ? 0 : gone.bytes();
+    }
+
+    /**
+     * Whether a call may send this many bytes. If not, it is failed as if its connection had broken: a write may have taken
+     * effect, and a watch can be continued.
+     */
+    boolean admits(Call call, long bytes) {
+        if (total < maxBytes || (bytes <= FEW_BYTES && call.isReady())) {
+            return true;
+        }
+        log.warn("unread", "clients have not read " + (total >> 20) + " MB of answers, so calls fail");
+        while (total >= maxBytes) {
+            Map.Entry<Object, Unread> oldest = all.entrySet().iterator().next();
+            Unread unread = oldest.getValue();
+            if (nanos.getAsLong() - unread.since() < PATIENCE_NANOS) {
+                call.fail(new StatusException(Code.UNAVAILABLE, "etcdserver: too many answers are unread"));
+                return false;
+            }
+            release(oldest.getKey());
+            // Past all handlers, which would wait until the client has read everything.
+            if (unread.connection().isOpen()) {
+                NettyChannels.close(unread.connection().pipeline().firstContext());
+            }
+        }
+        return !call.hasEnded();
+    }
+}
