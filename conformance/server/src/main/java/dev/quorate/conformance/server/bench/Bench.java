@@ -84,7 +84,7 @@ public final class Bench {
         Trial trial = new Trial(contender, options, Files.createDirectories(place));
         try (trial) {
             trial.start();
-            for (Workload workload : options.workloads()) {
+            for (Workload workload : trial.workloads()) {
                 AtomicInteger slices = new AtomicInteger();
                 contender.scenario().run(trial, workload, level -> {
                     measurements.add(new Row(workload, slices.getAndIncrement(), name), level);

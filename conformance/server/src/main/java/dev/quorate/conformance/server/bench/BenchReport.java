@@ -18,17 +18,15 @@ import java.util.stream.Stream;
  *     their own clients
  */
 public record BenchReport(Measurements measurements, String ours) {
-    /**
-     * The throughput that we want to reach, as a multiple of another system's.
-     *
-     * @param writes if all requests are writes
-     * @param reads if some of them are reads
-     */
-    private record Goal(double writes, double reads) {}
+    /** The throughput that we want to reach, as a multiple of another system's, by the number of clients. */
+    private static final Map<String, Map<Integer, Double>> GOALS = Map.of(
+            "zookeeper", Map.of(1, 1.0, 64, 1.2, 256, 1.2),
+            "etcd", Map.of(1, 1.3, 64, 1.3, 256, 1.3),
+            "jraft", Map.of(1, 1.0, 256, 0.75));
 
-    private static final Map<String, Goal> GOALS =
-            Map.of("zookeeper", new Goal(1.2, 1), "etcd", new Goal(1.2, 1), "jraft", new Goal(1, 1));
-    private static final List<Integer> GOAL_LEVELS = List.of(1, 64, 256);
+    private static final Map<String, String> REMARKS = Map.of(
+            "jraft", "keeps a hash map without revisions, watches or leases, behind a lighter protocol than gRPC",
+            "zookeeper", "reads after a sync, which asks the leader but no quorum, so it is not quite linearizable");
 
     /** The speed of the disk, and a row for each system and workload. */
     public List<String> table() {
@@ -39,16 +37,24 @@ public record BenchReport(Measurements measurements, String ours) {
         List<Column> columns = Stream.of(Column.values())
                 .filter(column -> measurements.rows().stream().anyMatch(row -> !Double.isNaN(value(row, column))))
                 .toList();
-        lines.add(format("reads  clients  %-34s", "system") + cells(columns, column -> column.heading));
+        lines.add(format("reads  clients  at        %-34s", "system") + cells(columns, column -> column.heading));
         for (Row row : measurements.rows()) {
             lines.add(format(
-                            "%4d%%  %7d  %-34s",
-                            row.workload().readPercent(), row.workload().clients(), row.system())
+                            "%4d%%  %7d  %-8s  %-34s",
+                            row.workload().readPercent(),
+                            row.workload().clients(),
+                            row.workload().at(),
+                            row.system())
                     + cells(columns, column -> number(value(row, column), column.decimals)));
         }
         columns.stream()
                 .filter(column -> !column.explanation.isEmpty())
                 .forEach(column -> lines.add(column.heading + ": " + column.explanation));
+        measurements.rows().stream()
+                .map(Row::system)
+                .distinct()
+                .filter(REMARKS::containsKey)
+                .forEach(system -> lines.add(system + ": " + REMARKS.get(system)));
         return lines;
     }
 
@@ -76,16 +82,16 @@ public record BenchReport(Measurements measurements, String ours) {
     public List<String> goals() {
         List<String> lines = new ArrayList<>();
         for (Row row : measurements.rows()) {
-            Goal goal = GOALS.get(row.system());
+            Map<Integer, Double> goal = GOALS.get(row.system());
             double ratio = value(row, Column.RATIO);
             if (goal == null || Double.isNaN(ratio)) {
                 continue;
             }
             Workload workload = row.workload();
-            double wanted = workload.readPercent() == 0 ? goal.writes() : goal.reads();
-            if (GOAL_LEVELS.contains(workload.clients())) {
+            Double wanted = goal.get(workload.clients());
+            if (wanted != null) {
                 lines.add(format(
-                        "goal %s: %s: %.2f x the throughput of %s; the goal is %.1f",
+                        "goal %s: %s: %.2f x the throughput of %s; the goal is %s",
                         word(ratio >= wanted), workload, ratio, row.system(), wanted));
             }
             double ours99 = value(rival(row), Column.P99_MILLIS);
@@ -106,7 +112,8 @@ public record BenchReport(Measurements measurements, String ours) {
         for (Row row : measurements.rows()) {
             ObjectNode entry = systems.withArrayProperty(row.system()).addObject();
             entry.put("readPercent", row.workload().readPercent())
-                    .put("clients", row.workload().clients());
+                    .put("clients", row.workload().clients())
+                    .put("at", row.workload().at().toString());
             if (!Double.isNaN(value(row, Column.RATIO))) {
                 entry.put("ratio", value(row, Column.RATIO));
             }

@@ -23,6 +23,11 @@ public record Contender(
         Client client,
         Scenario scenario) {
 
+    /** Whether a follower serves clients. The client of jraft always looks for the leader. */
+    boolean servesAtFollowers() {
+        return size > 1 && !client.target().equals("jraft");
+    }
+
     /**
      * The library that connects to the servers.
      *

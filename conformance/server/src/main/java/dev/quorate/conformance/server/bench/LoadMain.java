@@ -27,6 +27,9 @@ public final class LoadMain {
 
     static final int FILLERS = 64;
 
+    /** In place of the index of the one server to connect to. */
+    static final int ALL_SERVERS = -1;
+
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
@@ -69,7 +72,8 @@ public final class LoadMain {
             int[] numbers =
                     Stream.of(line.split(" ", -1)).mapToInt(Integer::parseInt).toArray();
             Workload workload = new Workload(numbers[0], numbers[1], numbers[2]);
-            try (Target target = provider.open(servers, workload.clients())) {
+            List<String> chosen = numbers[3] == ALL_SERVERS ? servers : List.of(servers.get(numbers[3]));
+            try (Target target = provider.open(chosen, workload.clients())) {
                 for (int client = 0; client < workload.clients(); client++) {
                     put(target, client, Workload.key(0), "v");
                 }

@@ -1,8 +1,10 @@
 package dev.quorate.conformance.server.bench;
 
+import dev.quorate.conformance.server.bench.Workload.Place;
 import dev.quorate.conformance.server.processes.ChildProcess;
 import dev.quorate.conformance.server.processes.LocalServer;
 import dev.quorate.conformance.server.processes.Processes;
+import dev.quorate.conformance.server.processes.ServerProgram.Role;
 import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +49,20 @@ final class Trial implements AutoCloseable {
                 .mapToInt(Workload::readPercent)
                 .average()
                 .orElseThrow();
-        begin(new Workload((int) reads, LoadMain.FILLERS, 0), options.runIn());
+        rehearse(new Workload((int) reads, LoadMain.FILLERS, 0), options.runIn());
+        // A JVM throws compiled code away when a new load takes other branches. That must not happen in a measurement.
+        workloads().forEach(workload -> rehearse(workload, options.warmUp()));
+    }
+
+    /** The workloads that this system can run. */
+    List<Workload> workloads() {
+        return options.workloads().stream()
+                .filter(workload -> workload.at() != Place.FOLLOWER || contender.servesAtFollowers())
+                .toList();
+    }
+
+    private void rehearse(Workload workload, Duration time) {
+        begin(workload, time);
         ask("measure");
         ask("stop");
     }
@@ -74,7 +89,10 @@ final class Trial implements AutoCloseable {
     }
 
     private void begin(Workload workload, Duration warmUp) {
-        ask(workload.readPercent() + " " + workload.clients() + " " + workload.rate());
+        int server = workload.at() == Place.ALL || !contender.servesAtFollowers()
+                ? LoadMain.ALL_SERVERS
+                : servers.awaitServer(workload.at() == Place.LEADER ? Role.LEADER : Role.FOLLOWER);
+        ask(workload.readPercent() + " " + workload.clients() + " " + workload.rate() + " " + server);
         letRun(warmUp);
     }
 

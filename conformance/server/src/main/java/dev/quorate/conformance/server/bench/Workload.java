@@ -2,6 +2,7 @@ package dev.quorate.conformance.server.bench;
 
 import dev.quorate.conformance.server.processes.Load;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -12,10 +13,34 @@ import java.util.stream.Stream;
  * @param readPercent the percentage of reads; the other requests are writes
  * @param clients the number of clients
  * @param rate the requests per second; 0 if each client sends its next request when the last one is answered
+ * @param at the servers that the clients are given
  */
-public record Workload(int readPercent, int clients, int rate) {
-
+public record Workload(int readPercent, int clients, int rate, Place at) {
     private static final int VALUES = 64;
+
+    /** Where clients connect. For a single one, this makes a difference of about a half. */
+    public enum Place {
+        ALL,
+        LEADER,
+        FOLLOWER;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Clients that choose their servers as their library does. */
+    public Workload(int readPercent, int clients, int rate) {
+        this(readPercent, clients, rate, Place.ALL);
+    }
+
+    /** This workload; or, for a single client, one at the leader and one at a follower. */
+    public Stream<Workload> atEachPlace() {
+        return clients > 1
+                ? Stream.of(this)
+                : Stream.of(Place.LEADER, Place.FOLLOWER).map(place -> new Workload(readPercent, clients, rate, place));
+    }
 
     /** The name of a key. */
     static String key(int number) {
@@ -54,6 +79,7 @@ public record Workload(int readPercent, int clients, int rate) {
             case 100 -> "reads";
             default -> readPercent + " % reads";
         };
-        return requests + " of " + clients + " clients";
+        return requests + " of " + (clients == 1 ? "1 client" : clients + " clients")
+                + (at == Place.ALL ? "" : " at the " + at);
     }
 }

@@ -15,6 +15,7 @@ import dev.quorate.suite.cli.Inputs;
 import dev.quorate.suite.cli.JsonReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class BenchCommand implements Callable<Integer> {
             names = "--clients",
             split = ",",
             paramLabel = "N",
-            description = "Numbers of clients to measure with. Default: 1,16,64,256; 64 with --entries; 1 with a rate.")
+            description = "Numbers of clients to measure with. Default: 1,64,256; 64 with --entries; 1 with a rate.")
     private List<Integer> levels;
 
     @Option(
@@ -70,7 +71,7 @@ final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--run-in",
-            defaultValue = "30",
+            defaultValue = "60",
             paramLabel = "SECONDS",
             description = {
                 "How long 64 clients warm up the servers' JVMs before the first measurement.",
@@ -80,14 +81,15 @@ final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--warm-up",
-            defaultValue = "3",
+            defaultValue = "5",
             paramLabel = "SECONDS",
-            description = "How long to run before each measurement. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "How long each load runs after that, and again before its measurement. Default: ${DEFAULT-VALUE}.")
     private int warmUp;
 
     @Option(
             names = "--seconds",
-            defaultValue = "10",
+            defaultValue = "5",
             description = "How long each measurement takes. Default: ${DEFAULT-VALUE}.")
     private int seconds;
 
@@ -104,9 +106,9 @@ final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--reads",
             split = ",",
-            defaultValue = "0",
             paramLabel = "PERCENT",
-            description = "Percentages of requests that are linearizable reads. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Percentages of requests that are linearizable reads. Default: 0,100; 0 with --entries or --state.")
     private List<Integer> reads;
 
     @Option(
@@ -160,6 +162,7 @@ final class BenchCommand implements Callable<Integer> {
         List<Workload> workloads = reads.stream()
                 .flatMap(percent ->
                         levels.stream().map(clients -> new Workload(percent, clients, rate == null ? 0 : rate)))
+                .flatMap(workload -> hasScenario() ? Stream.of(workload) : workload.atEachPlace())
                 .toList();
         Bench.Options options = new Bench.Options(
                 workloads,
@@ -171,7 +174,12 @@ final class BenchCommand implements Callable<Integer> {
                 valueBytes);
         Measurements measurements;
         try {
-            measurements = new Bench(options, folder.toAbsolutePath(), console::progress).run(contenders);
+            // The disk may have real data folders with the names that a benchmark uses.
+            Path own = Files.createTempDirectory(Files.createDirectories(folder.toAbsolutePath()), "run-");
+            measurements = new Bench(options, own, console::progress).run(contenders);
+            if (measurements.failures().isEmpty()) {
+                Files.delete(own);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("bench: " + folder + ": " + e.getMessage(), e);
         }
@@ -199,8 +207,11 @@ final class BenchCommand implements Callable<Integer> {
             rate = 200;
         }
         if (levels == null) {
-            List<Integer> closedLoops = entries == null ? List.of(1, 16, 64, 256) : List.of(64);
+            List<Integer> closedLoops = entries == null ? List.of(1, 64, 256) : List.of(64);
             levels = rate == null ? closedLoops : List.of(1);
+        }
+        if (reads == null) {
+            reads = hasScenario() ? List.of(0) : List.of(0, 100);
         }
         if (rounds == null) {
             rounds = hasScenario() ? 1 : 3;

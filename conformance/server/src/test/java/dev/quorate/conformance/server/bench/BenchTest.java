@@ -145,14 +145,14 @@ class BenchTest {
                 goals.contains("goal met: writes of 64 clients: 2.50 x the throughput of zookeeper; the goal is 1.2"),
                 goals);
         assertTrue(
-                goals.contains("goal missed: writes of 64 clients: 1.15 x the throughput of etcd; the goal is 1.2"),
+                goals.contains("goal missed: writes of 64 clients: 1.15 x the throughput of etcd; the goal is 1.3"),
                 goals);
         assertTrue(
                 goals.contains("goal missed: writes of 64 clients: p99 is 100.00 ms; that of etcd is 6.00 ms"), goals);
         assertFalse(goals.contains("jraft"), "it was not measured");
         String table = String.join("\n", report.table());
         assertTrue(
-                table.replaceAll(" +", " ").contains("\n 0% 64 quorate/raft 3,000 - 100.00 10 3\n"),
+                table.replaceAll(" +", " ").contains("\n 0% 64 all quorate/raft 3,000 - 100.00 10 3\n"),
                 "three errors: " + table);
         assertFalse(table.contains("flushes"), "they are unknown");
         assertEquals(

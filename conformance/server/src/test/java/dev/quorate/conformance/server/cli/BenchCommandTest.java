@@ -9,6 +9,7 @@ import dev.quorate.suite.cli.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ class BenchCommandTest {
     private JsonNode measure(String options, String expected) throws IOException {
         Path json = folder.resolve("report.json");
         Path data = folder.resolve("data");
+        Path foreign = Files.createDirectories(data.resolve("quorate-zab-1"));
         String brief = "bench --run-in 0 --warm-up 0 --seconds 1 --keys 100 " + options;
         Run.of(Stream.concat(
                                 Stream.of(brief.split(" ", -1)),
@@ -30,7 +32,7 @@ class BenchCommandTest {
                         .toArray(String[]::new))
                 .assertEnds(0, expected);
         try (Stream<Path> left = Files.list(data)) {
-            assertEquals(0, left.count(), "data are deleted");
+            assertEquals(List.of(foreign), left.toList(), "only its own data are deleted");
         }
         return JsonMapper.builder()
                 .build()
