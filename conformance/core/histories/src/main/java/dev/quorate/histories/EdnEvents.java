@@ -96,10 +96,17 @@ final class EdnEvents {
             }
         }
         if (!(map.get(PROCESS) instanceof Long process)) {
-            events.fault(line, String.valueOf(map.get(FUNCTION)).replaceFirst("^:", ""), map.get(VALUE));
+            events.fault(
+                    line,
+                    String.valueOf(map.get(PROCESS)),
+                    String.valueOf(map.get(FUNCTION)).replaceFirst("^:", ""),
+                    map.get(VALUE));
             return;
         }
         String type = name(line, TYPE, map);
+        if (Events.needsValue(type, name(line, FUNCTION, map)) && !map.containsKey(VALUE)) {
+            throw events.wrong(line, "expected " + VALUE + ", found " + Events.shortened(map));
+        }
         events.add(
                 line,
                 new Events.Event(

@@ -2,9 +2,15 @@ package dev.quorate.histories;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Collects the events that a file reader finds, and builds the history from them. */
 final class Events {
+    private static final Set<String> OF_CLIENTS =
+            Models.ALL.stream().flatMap(model -> model.functions().stream()).collect(Collectors.toSet());
+    private static final Set<String> WITHOUT_ARGUMENT = Set.of("read", "get", "delete");
+
     private final String name;
     private final History.Builder builder;
     private int skipped;
@@ -23,6 +29,11 @@ final class Events {
         return type.equals("invoke") || type.equals("ok");
     }
 
+    /** Whether an event makes no sense without a value. If that field has another name, all values would be nil. */
+    static boolean needsValue(String type, String function) {
+        return type.equals("invoke") && OF_CLIENTS.contains(function) && !WITHOUT_ARGUMENT.contains(function);
+    }
+
     void add(int line, Event event) {
         any = true;
         builder.at(line);
@@ -38,6 +49,12 @@ final class Events {
                             "expected a response to the " + called + " of process " + event.process
                                     + ", found a response to " + event.function);
                 });
+        if (event.key.isPresent()
+                && builder.openKey(event.process)
+                        .filter(key -> !key.equals(event.key.get()))
+                        .isPresent()) {
+            throw wrong(line, "expected a response with the key of its request, found " + shortened(event.key.get()));
+        }
         builder.end(
                 event.process,
                 switch (event.type) {
@@ -51,7 +68,10 @@ final class Events {
     }
 
     /** Notes an event of a process that is not a client. It is usually a fault that Jepsen's nemesis has caused. */
-    void fault(int line, String function, Object value) {
+    void fault(int line, String process, String function, Object value) {
+        if (process.matches("\\d+") || OF_CLIENTS.contains(function)) {
+            throw wrong(line, "expected a number as the process of a client, found \"" + shortened(process) + "\"");
+        }
         skipped++;
         builder.at(line).fault(function, value == null ? "" : shortened(value));
     }

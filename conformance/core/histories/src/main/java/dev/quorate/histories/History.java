@@ -128,6 +128,12 @@ public record History(String name, List<RecordedOperation> operations, List<Faul
                     .map(index -> operations.get(index).function());
         }
 
+        /** The key of the process's open call. */
+        Optional<Datum> openKey(long process) {
+            return Optional.ofNullable(open.get(process))
+                    .flatMap(index -> operations.get(index).key());
+        }
+
         Builder end(long process, Outcome outcome, Datum result, OptionalLong version) {
             line++;
             Integer index = open.remove(process);

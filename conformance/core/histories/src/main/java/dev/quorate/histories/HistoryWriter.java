@@ -37,10 +37,14 @@ public final class HistoryWriter implements AutoCloseable {
         Path partial = file.resolveSibling(file.getFileName() + ".partial");
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            try (HistoryWriter writer = new HistoryWriter(Files.newOutputStream(partial))) {
+            // A link, a pipe or a device must stay what it is.
+            boolean isInPlace = Files.isSymbolicLink(file) || (Files.exists(file) && !Files.isRegularFile(file));
+            try (HistoryWriter writer = new HistoryWriter(Files.newOutputStream(isInPlace ? file : partial))) {
                 writer.write(history);
             }
-            Files.move(partial, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            if (!isInPlace) {
+                Files.move(partial, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            }
         } catch (IOException | UncheckedIOException e) {
             try {
                 Files.deleteIfExists(partial);

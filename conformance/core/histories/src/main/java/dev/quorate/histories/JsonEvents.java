@@ -96,10 +96,15 @@ final class JsonEvents {
         if (process.isTextual()) {
             JsonNode value = object.path("value");
             events.fault(
-                    number, function, value.isMissingNode() || value.isNull() ? null : value.asText(value.toString()));
+                    number,
+                    process.textValue(),
+                    function,
+                    value.isMissingNode() || value.isNull() ? null : value.asText(value.toString()));
             return;
         } else if (!process.isIntegralNumber() || !process.canConvertToLong()) {
             throw events.wrong(number, "\"process\": expected an integer, found " + Events.shortened(process));
+        } else if (Events.needsValue(type, function)) {
+            required(number, object, "value");
         }
         JsonNode key = object.path("key");
         events.add(

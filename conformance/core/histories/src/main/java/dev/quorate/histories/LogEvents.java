@@ -68,6 +68,7 @@ final class LogEvents {
         if (fault.find()) {
             events.fault(
                     number,
+                    "nemesis",
                     fault.group(1) == null ? "fault" : fault.group(1),
                     fault.group(2).strip());
         } else if (BEGUN.matcher(line).find() || (last && PREFIX.startsWith(line))) {

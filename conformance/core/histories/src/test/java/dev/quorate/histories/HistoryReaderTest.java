@@ -158,12 +158,22 @@ class HistoryReaderTest {
         assertRefused("[]", "h: expected operations of clients (processes with a numeric id), found none");
         assertRefused("INFO  jepsen.core - Worker 0 starting\n", "found none");
         assertRefused(
-                "{\"process\":\"c1\",\"type\":\"invoke\",\"f\":\"read\"}", "found only 1 events of other processes");
+                "{\"process\":\"c1\",\"type\":\"invoke\",\"f\":\"start\"}", "found only 1 events of other processes");
         Path bytes = Files.write(folder.resolve("bytes"), new byte[] {'{', (byte) 0xff, (byte) 0xfe, 0});
         assertTrue(assertThrows(InvalidHistoryException.class, () -> HistoryReader.read(bytes, Optional.empty()))
                 .getMessage()
                 .contains("expected text in UTF-8"));
         assertThrows(InvalidHistoryException.class, () -> HistoryReader.read(folder.resolve("none"), Optional.empty()));
+    }
+
+    @Test
+    void anEventThatWouldBeMisunderstoodIsRejected() {
+        String call = "{:process 0, :type :invoke, :f :write, :key 1, :value 1}\n";
+        assertRefused(call + call.replace("process 0", "process \"1\""), "h:2: expected a number as the process");
+        assertRefused(call.replace(":value", ":val"), "h:1: expected :value");
+        assertRefused("{\"process\":0,\"type\":\"invoke\",\"f\":\"put\"}", "expected a field \"value\"");
+        assertRefused(
+                call + call.replace("invoke", "ok").replace("key 1", "key 2"), "h:2: expected a response with the key");
     }
 
     @Test
