@@ -391,6 +391,11 @@
     <pluginManagement>
       <plugins>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
@@ -774,7 +779,6 @@
             -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
             <executions>
               <execution>
                 <id>defer-failed-tests</id>
@@ -816,7 +820,7 @@
                       for (report : reports.exists() ? reports.listFiles() : new File[0]) {
                         if (report.getName().endsWith(".xml") && report.lastModified() >= session.getStartTime().getTime()) {
                           text = new String(java.nio.file.Files.readAllBytes(report.toPath()), "UTF-8");
-                          if (java.util.regex.Pattern.compile("<testsuite [^>]* (failures|errors)=\"[1-9]").matcher(text).find()) {
+                          if (java.util.regex.Pattern.compile("<testsuite [^>]* (failures|errors|flakes)=\"[1-9]").matcher(text).find()) {
                             failed.add(report.getName().replaceAll("^TEST-|.xml$", "") + " in " + module.getArtifactId());
                           }
                         }

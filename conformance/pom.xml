@@ -16,11 +16,6 @@
     <module>core</module>
   </modules>
 
-  <properties>
-    <!-- Modules that have benchmarks say so. -->
-    <jmh.skip>true</jmh.skip>
-  </properties>
-
   <profiles>
     <profile>
       <!-- Maven fetches a plugin even if it is skipped. -->
@@ -120,6 +115,25 @@
       <build>
         <plugins>
           <plugin>
+            <!-- JMH fails in a module without the wanted benchmark. So it skips those that are only built for others. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>only-the-named-module</id>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source>
+                    users = session.getProjectDependencyGraph().getDownstreamProjects(project, false);
+                    project.getProperties().setProperty("exec.skip", String.valueOf(!users.isEmpty()));
+                  </source>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <!-- Classes that are compiled already would not be given to JMH's processor. -->
             <artifactId>maven-clean-plugin</artifactId>
             <executions>
@@ -172,7 +186,6 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${jmh.skip}</skip>
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
                   <commandlineArgs>-cp %classpath org.openjdk.jmh.Main ${jmh.arguments}</commandlineArgs>

@@ -12,7 +12,6 @@
   <description>Tests anybody's Raft by the rules that every Raft must keep</description>
 
   <properties>
-    <jmh.skip>false</jmh.skip>
     <javadoc.files>dev/quorate/judge/*.java,dev/quorate/judge/adapter/*.java,dev/quorate/judge/rules/*.java</javadoc.files>
   </properties>
 

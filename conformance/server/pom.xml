@@ -12,7 +12,6 @@
   <description>Tests whole servers: in a simulation, as processes under faults, and under load</description>
 
   <properties>
-    <jmh.skip>false</jmh.skip>
     <mutants.classes>*</mutants.classes>
   </properties>
 

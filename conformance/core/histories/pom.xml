@@ -12,7 +12,6 @@
   <description>Decides whether a recorded history is linearizable; needs nothing else of Quorate</description>
 
   <properties>
-    <jmh.skip>false</jmh.skip>
     <mutants.classes>*</mutants.classes>
   </properties>
 
