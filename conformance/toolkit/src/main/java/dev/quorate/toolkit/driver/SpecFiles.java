@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The files of a spec.
  *
  * @param module the root module. If there is a module with the name of the configuration, such as {@code MCTwoPhase},
- *     and it uses the spec, it is that one
+ *     and it extends the spec, it is that one
  * @param configuration TLC's configuration file
  */
 record SpecFiles(Path module, Path configuration) {
@@ -55,16 +55,8 @@ record SpecFiles(Path module, Path configuration) {
 
     /** A copy of the spec counts, too: the TLA+ Toolbox puts one beside each model. */
     private static boolean uses(Path module, Path spec, List<Path> library) {
-        try {
-            for (Path used : new ModuleTexts(module, Project.libraryInThisJvm(module, library)).files()) {
-                if (Files.mismatch(used, spec) < 0) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (IOException e) {
-            throw new BadInputException(module + ": cannot read its modules: " + e.getMessage(), e);
-        }
+        return new ModuleTexts(module, Project.libraryInThisJvm(module, library))
+                .includes(new ModuleTexts(spec, Project.libraryInThisJvm(spec, library)));
     }
 
     /** Says what the configuration file needs. */

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * How models are checked. {@link #check} leads from a model to its verdict.
@@ -76,6 +77,13 @@ public record Checks(
         Project both = project.under(library, tlc.properties());
         return new Checks(
                 both.library(), tlc.withProperties(both.properties()), output, engine, threads, isAlone, searcher);
+    }
+
+    /** The same checks, in which no library hides the modules of this folder. */
+    public Checks lookingFirstIn(Path folder) {
+        List<Path> all =
+                Stream.concat(Stream.of(folder), library.stream()).distinct().toList();
+        return new Checks(all, tlc, output, engine, threads, isAlone, searcher);
     }
 
     /** The same checks with another way to run the engine. */

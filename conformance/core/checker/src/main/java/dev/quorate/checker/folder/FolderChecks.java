@@ -79,13 +79,17 @@ public final class FolderChecks {
             boolean isAlone =
                     all.size() == 1 && !recording && tags.get("length").isEmpty();
             Checks own = (isAlone ? checks.alone() : checks).in(project);
+            if (found.file().getParent().endsWith("models")) {
+                // A module in there usually extends the spec above.
+                own = own.lookingFirstIn(found.file().getParent().getParent());
+            }
             if (tags.get("skip").isPresent()) {
                 skipped.put(found.name(), tags.get("skip").get());
             } else {
                 add(found, tags, known.computeIfAbsent(own, each -> new Setting(each, caches.apply(each))));
             }
         }
-        SpecFolder.justBelow(given)
+        SpecFolder.below(given)
                 .filter(file -> all.stream().noneMatch(found -> found.file().equals(file)))
                 .forEach(file -> skipped.put(relative(file.getParent()) + "/", "its models need --recursive"));
         if (models.isEmpty()) {

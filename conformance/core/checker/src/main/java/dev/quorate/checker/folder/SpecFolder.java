@@ -1,6 +1,7 @@
 package dev.quorate.checker.folder;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.Tags;
 import java.io.IOException;
@@ -23,6 +24,9 @@ final class SpecFolder {
     private static final Pattern SECTION =
             Pattern.compile("\\b(" + String.join("|", ModelFile.KEYWORDS) + ")\\s+[^\\s=:]|\\\\\\* *@");
 
+    /** How deep to look for models that a check leaves out. Somebody may name a whole home folder. */
+    private static final int LEVELS_BELOW = 5;
+
     private SpecFolder() {}
 
     /**
@@ -39,6 +43,20 @@ final class SpecFolder {
                     .map(given -> Files.exists(file.resolveSibling(given + ".tla")) ? given : "../" + given)
                     .map(given -> file.resolveSibling(given + ".tla").normalize())
                     .or(() -> moduleOf(file));
+        }
+
+        boolean belongsTo(Path module) {
+            return module().filter(own -> Files.exists(own) && Catalog.isSame(own, module))
+                    .isPresent();
+        }
+
+        /** If its module is unclear, it counts for every module. Then it is refused, and not dropped in silence. */
+        boolean mayBelongTo(Path module) {
+            try {
+                return belongsTo(module) || (module().filter(Files::exists).isEmpty() && isForTlc(file));
+            } catch (BadInputException unreadable) {
+                return true;
+            }
         }
     }
 
@@ -57,29 +75,44 @@ final class SpecFolder {
         return List.copyOf(found.values());
     }
 
-    /** The configurations that are one folder below these folders, or that belong to these modules from there. */
-    static Stream<Path> justBelow(List<Path> given) {
+    /** The configurations that are a few folders below these folders, or that may belong to these modules from there. */
+    static Stream<Path> below(List<Path> given) {
         return given.stream()
-                .map(path -> path.toAbsolutePath().normalize())
+                .map(SpecFolder::absolute)
                 .flatMap(path -> Files.isDirectory(path)
-                        ? justBelow(path)
+                        ? below(path, LEVELS_BELOW)
                         : isModule(path)
-                                ? justBelow(path.getParent())
-                                        .filter(each -> moduleOf(each).equals(Optional.of(path)))
-                                : Stream.empty());
-    }
-
-    private static Stream<Path> justBelow(Path root) {
-        return list(root).stream()
-                .filter(file -> Files.isDirectory(file)
-                        && Files.isReadable(file)
-                        && !name(file).startsWith("."))
-                .flatMap(folder -> inFolder(folder, false).stream())
+                                ? below(path.getParent(), 2).filter(each -> each.mayBelongTo(path))
+                                : Stream.empty())
                 .map(Configuration::file);
     }
 
+    private static Stream<Configuration> below(Path root, int levels) {
+        return list(root).stream()
+                .filter(file -> levels > 0
+                        && Files.isDirectory(file)
+                        && Files.isReadable(file)
+                        && !name(file).startsWith("."))
+                .flatMap(folder -> Stream.concat(inFolder(folder, false).stream(), below(folder, levels - 1)));
+    }
+
+    /** After a link, {@code ..} leads to the folder above its target. Other links keep their names. */
+    private static Path absolute(Path given) {
+        Path path = given.toAbsolutePath().getRoot();
+        try {
+            for (Path name : given.toAbsolutePath()) {
+                path = (name.endsWith("..") ? path.toRealPath() : path)
+                        .resolve(name)
+                        .normalize();
+            }
+            return path;
+        } catch (IOException e) {
+            throw new BadInputException(given + ": there is no such file", e);
+        }
+    }
+
     private static List<Configuration> meantBy(Path given, boolean recursive) {
-        Path path = given.toAbsolutePath().normalize();
+        Path path = absolute(given);
         if (!Files.exists(path)) {
             throw new BadInputException(given + ": there is no such file");
         } else if (Files.isDirectory(path)) {
@@ -95,16 +128,13 @@ final class SpecFolder {
             return List.of(new Configuration(name(path), path));
         }
         List<Configuration> beside = inFolder(path.getParent(), recursive);
-        List<Configuration> own = beside.stream()
-                .filter(each -> each.module().equals(Optional.of(path)))
-                .toList();
-        if (own.isEmpty()) {
+        if (beside.stream().noneMatch(each -> each.belongsTo(path))) {
             String others = beside.stream().map(Configuration::name).collect(Collectors.joining(", "));
             throw new BadInputException("%s: this module has no configuration; write %s.cfg beside it%s"
                     .formatted(
                             given, stem(path), others.isEmpty() ? "" : ", or name one for another module: " + others));
         }
-        return own;
+        return beside.stream().filter(each -> each.mayBelongTo(path)).toList();
     }
 
     private static List<Configuration> inFolder(Path root, boolean recursive) {

@@ -1,6 +1,7 @@
 package dev.quorate.checker.model;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,10 @@ public final class AtomicFile {
     /** Writes a file, and creates its folder. If this fails, the file does not exist or keeps its old content. */
     public static void write(Path file, String text) {
         try {
+            if (isSpecial(file)) {
+                Files.writeString(file, text);
+                return;
+            }
             Files.createDirectories(file.toAbsolutePath().getParent());
             Files.writeString(partial(file), text);
             if (Files.exists(file) && Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {
@@ -32,6 +37,18 @@ public final class AtomicFile {
 
     /** Replaces a file by its {@link #partial} content. */
     public static void commit(Path file) throws IOException {
-        Files.move(partial(file), file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        if (isSpecial(file)) {
+            try (OutputStream out = Files.newOutputStream(file)) {
+                Files.copy(partial(file), out);
+            }
+            Files.delete(partial(file));
+        } else {
+            Files.move(partial(file), file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    /** A link, a pipe or a device, such as {@code /dev/stdout}, must stay what it is. So it is written in place. */
+    private static boolean isSpecial(Path file) {
+        return Files.isSymbolicLink(file) || (Files.exists(file) && !Files.isRegularFile(file));
     }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,7 +55,9 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         ModuleWords modules = new ModuleWords(added);
         for (Path folder : folders(root)) {
             Path files = folder.resolve(MODELS);
+            refuseModelsIn(folder);
             if (Files.isDirectory(files)) {
+                folders(files).forEach(Catalog::refuseModelsIn);
                 List<Model> plain = list(files).stream()
                         .filter(Catalog::isModel)
                         .map(file -> ModelFile.read(file, modules))
@@ -79,8 +82,18 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
             }
         }
         Catalog catalog = new Catalog(root, List.copyOf(models), added);
-        catalog.refuseEqualNames();
+        catalog.refuseEqualNames(any -> true);
         return catalog;
+    }
+
+    private static void refuseModelsIn(Path folder) {
+        for (Path file : list(folder)) {
+            if (file.toString().endsWith(".cfg")
+                    && !Files.isSymbolicLink(file)
+                    && ModelFile.readModule(file).contains("@expect")) {
+                throw new BadInputException(file + " would not be checked; a model is a file FOLDER/models/NAME.cfg");
+            }
+        }
     }
 
     private static boolean isModel(Path file) {
@@ -98,7 +111,8 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
                         .anyMatch(other -> !Files.isSymbolicLink(other) && isSame(file, other));
     }
 
-    private static boolean isSame(Path one, Path other) {
+    /** Whether two paths lead to one file. */
+    public static boolean isSame(Path one, Path other) {
         try {
             return Files.isSameFile(one, other);
         } catch (IOException e) {
@@ -106,15 +120,25 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         }
     }
 
-    /** TLC takes the first module of a name that it finds. So a model could check another spec than its own. */
-    private void refuseEqualNames() {
+    /**
+     * TLC takes the first module of a name that it finds. So a model could check another spec than its own.
+     *
+     * @param matters tests the name of a file
+     * @throws BadInputException if two different modules have such a name
+     */
+    public void refuseEqualNames(Predicate<Path> matters) {
         Map<Path, Path> modules = new HashMap<>();
-        ownFolders()
+        List<Path> own = ownFolders().toList();
+        library().stream()
+                .filter(Files::isDirectory)
                 .flatMap(folder -> list(folder).stream())
-                .filter(file -> file.toString().endsWith(".tla"))
+                .filter(file -> file.toString().endsWith(".tla") && matters.test(file.getFileName()))
                 .forEach(file -> {
-                    Path other = modules.put(file.getFileName(), file);
-                    if (other != null && !ModelFile.readText(file).equals(ModelFile.readText(other))) {
+                    // Among the added folders, the user has chosen the order.
+                    Path other = own.contains(file.getParent())
+                            ? modules.put(file.getFileName(), file)
+                            : modules.get(file.getFileName());
+                    if (other != null && !ModelFile.readModule(file).equals(ModelFile.readModule(other))) {
                         throw new BadInputException(
                                 "two modules have the same name, and TLC would take one for the other: " + other
                                         + " and " + file + "; rename one of them");

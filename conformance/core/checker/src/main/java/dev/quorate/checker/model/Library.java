@@ -36,7 +36,16 @@ public final class Library {
 
     /** Writes entries like a class path, with absolute paths. */
     public static String join(Stream<Path> entries) {
-        return entries.map(entry -> entry.toAbsolutePath().toString()).collect(Collectors.joining(File.pathSeparator));
+        return entries.map(Library::asEntry).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static String asEntry(Path entry) {
+        String text = entry.toAbsolutePath().toString();
+        if (text.contains(File.pathSeparator)) {
+            throw new BadInputException(
+                    text + ": TLC would take this for two folders; use a path without \"" + File.pathSeparator + "\"");
+        }
+        return text;
     }
 
     /**

@@ -48,7 +48,20 @@ public final class ModuleText {
         this.code = code;
         this.text = text;
         written = text;
-        imports = IMPORT.matcher(code)
+        imports = importsIn(code);
+    }
+
+    boolean isWrittenLike(ModuleText other) {
+        return written.equals(other.written);
+    }
+
+    /** The imports whose definitions become its own: all but named instances. */
+    List<String> included() {
+        return importsIn(code.replaceAll("(==|\u225C)\\s*INSTANCE\\b", "=="));
+    }
+
+    private static List<String> importsIn(String code) {
+        return IMPORT.matcher(code)
                 .results()
                 .flatMap(found ->
                         Stream.of(found.group(found.group(1) == null ? 2 : 1).split("\\s*,\\s*", -1)))

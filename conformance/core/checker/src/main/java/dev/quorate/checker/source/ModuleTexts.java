@@ -45,6 +45,7 @@ public final class ModuleTexts {
     /** The initial value of a variable for which a PlusCal algorithm gives none. */
     private static final String UNDEFINED = "defaultInitValue";
 
+    private final String rootName;
     private final Path home;
     private final List<Path> library;
     private final Set<String> seen = new HashSet<>();
@@ -69,7 +70,8 @@ public final class ModuleTexts {
     public ModuleTexts(Path root, List<Path> library) {
         home = root.toAbsolutePath().getParent();
         this.library = library;
-        add(root.getFileName().toString().replaceFirst("\\.tla$", ""));
+        rootName = root.getFileName().toString().replaceFirst("\\.tla$", "");
+        add(rootName);
         for (ModuleText module : modules.values()) {
             module.translate().ifPresent(difference -> report(module, difference));
             module.error().ifPresent(error -> warnings.add("warning: " + error));
@@ -156,6 +158,22 @@ public final class ModuleTexts {
     /** The files of the modules, apart from the standard ones. */
     public List<Path> files() {
         return modules.values().stream().map(module -> module.file).distinct().toList();
+    }
+
+    /** Whether the definitions of another root are this one's, too, and all its modules have the same text here. */
+    public boolean includes(ModuleTexts other) {
+        Set<String> included = new HashSet<>();
+        include(rootName, included);
+        return included.contains(other.rootName)
+                && other.modules.entrySet().stream()
+                        .allMatch(theirs -> modules.containsKey(theirs.getKey())
+                                && modules.get(theirs.getKey()).isWrittenLike(theirs.getValue()));
+    }
+
+    private void include(String name, Set<String> included) {
+        if (modules.containsKey(name) && included.add(name)) {
+            modules.get(name).included().forEach(next -> include(next, included));
+        }
     }
 
     /** A module that is in one of the user's files, and not in a jar. */

@@ -5,6 +5,8 @@ import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.Project;
+import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.trace.Traces;
 import dev.quorate.checker.verdict.Status;
@@ -45,7 +47,14 @@ public final class ProtocolModel {
         Path own = Catalog.folderOf(model.module());
         List<Path> library =
                 new ArrayList<>(List.of(model.module().toAbsolutePath().getParent(), own));
-        library.addAll(new Catalog(own.getParent(), List.of()).library());
+        Catalog around = new Catalog(own.getParent(), List.of(), Project.libraryInThisJvm(model.module(), List.of()));
+        library.addAll(around.library());
+        List<Path> borrowed = new ModuleTexts(model.module(), library)
+                .files().stream()
+                        .filter(file -> !Catalog.folderOf(file).equals(own))
+                        .map(Path::getFileName)
+                        .toList();
+        around.refuseEqualNames(borrowed::contains);
         CodeChecks checks = new CodeChecks(new Checks(library, TlcOptions.DEFAULT, OUTPUT), new Traces(OUTPUT));
         ModelOutcome outcome = checks.conform(model, new StepChecker(protocol, model), progress -> {});
         if (outcome.status() != Status.OK) {
