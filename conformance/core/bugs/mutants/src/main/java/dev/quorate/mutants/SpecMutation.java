@@ -43,8 +43,8 @@ final class SpecMutation {
     /** How many mutants each model has noticed. The next mutant is checked first where others were noticed. */
     private final Map<Model, AtomicInteger> noticed = new ConcurrentHashMap<>();
 
-    /** Why the engine refuses a model without a mutant; empty if it does not. */
-    private final Map<Model, String> refusals = new ConcurrentHashMap<>();
+    /** What is wrong with a model without a mutant; empty if nothing is. */
+    private final Map<Model, String> problems = new ConcurrentHashMap<>();
 
     /** @param folder where results are kept, to continue from them */
     SpecMutation(String spec, Catalog catalog, Optional<Path> folder, Consumer<String> progress) {
@@ -115,10 +115,8 @@ final class SpecMutation {
                     Files.copy(model.module(), root);
                 }
                 Optional<StepChecker> code = code(model);
+                checkUnchanged(model, code);
                 StepEngine.Answer answer = search(at(root, model), code);
-                if (answer.result().isEmpty()) {
-                    checkUnchanged(model, code);
-                }
                 if (answer.result().isEmpty() || answer.result().get().verdict() == Verdict.VIOLATED) {
                     noticed.get(model).incrementAndGet();
                     return Optional.empty();
@@ -153,13 +151,23 @@ final class SpecMutation {
                 line -> {}));
     }
 
-    /** A model that the engine always refuses would seem to notice every mutant. */
+    /** A model that fails anyway would seem to notice every mutant. */
     private void checkUnchanged(Model model, Optional<StepChecker> code) {
-        String refusal =
-                refusals.computeIfAbsent(model, any -> search(model, code).refusal());
-        if (!refusal.isEmpty()) {
-            throw new BadInputException(model + ": mutants need the engine, which refuses this model: " + refusal);
+        String problem = problems.computeIfAbsent(model, any -> problem(model, code));
+        if (!problem.isEmpty()) {
+            throw new BadInputException(model + ": " + problem);
         }
+    }
+
+    private String problem(Model model, Optional<StepChecker> code) {
+        StepEngine.Answer answer = search(model, code);
+        if (answer.result().isEmpty()) {
+            return "mutants need the engine, which refuses this model: " + answer.refusal();
+        }
+        boolean passes = answer.result().get().verdict() == Verdict.VERIFIED
+                && answer.result().get().distinct() == states(model)
+                && answer.steps().stream().allMatch(steps -> code.orElseThrow().conforms(steps));
+        return passes ? "" : "it fails even without a mutant; run  quorate verify " + model;
     }
 
     /**

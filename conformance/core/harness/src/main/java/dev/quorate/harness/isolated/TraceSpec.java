@@ -24,6 +24,8 @@ import java.util.regex.Pattern;
 final class TraceSpec {
     private static final String MODULE = "LoggedSpec";
     private static final Pattern BY_HAND = Pattern.compile("\\b(INIT|SPECIFICATION)\\b");
+    private static final Pattern PROPERTIES =
+            Pattern.compile("\\b(INVARIANTS?|PROPERTY|PROPERTIES|CONSTRAINTS?|POSTCONDITIONS?)\\b");
 
     private static final String CONFIGURATION = """
 
@@ -85,6 +87,11 @@ final class TraceSpec {
                         .formatted(name, binding.spec(), library)));
         Path module = file.resolveSibling(name + ".tla");
         String configuration = ModelFile.withValues(ModelFile.readText(file), constants);
+        if (PROPERTIES.matcher(ModelFile.code(configuration)).find()) {
+            throw new BadInputException(
+                    file
+                            + ": a log is compared only with the steps of its spec; invariants, properties and constraints on states belong in a model");
+        }
         try {
             if (BY_HAND.matcher(configuration).find()) {
                 return SpecEvaluator.read(module, file, library);

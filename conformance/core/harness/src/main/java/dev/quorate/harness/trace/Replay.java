@@ -40,9 +40,9 @@ public record Replay(
         OptionalInt divergedAt,
         List<String> differences,
         Map<String, Value> reached) {
-    /** Whether the code follows the trace completely, or up to the state that it must refuse to reach. */
+    /** Whether the code follows the trace completely, or up to the state that it must refuse to reach. A crash is no refusal. */
     public boolean isAsExpected(Trace trace) {
-        return divergedAt.equals(trace.header().refusedAt());
+        return divergedAt.equals(trace.header().refusedAt()) && (divergedAt.orElse(0) == 0 || !reached.isEmpty());
     }
 
     /**

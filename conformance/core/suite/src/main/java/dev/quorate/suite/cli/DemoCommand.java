@@ -4,6 +4,7 @@ import dev.quorate.checker.engine.StepEngine;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.harness.transition.ConformanceReport;
 import dev.quorate.harness.transition.Divergence;
 import dev.quorate.harness.transition.StepChecker;
@@ -38,12 +39,20 @@ final class DemoCommand implements Callable<Integer> {
         console.line("");
         StepEngine.Answer answer = StepEngine.check(new StepEngine.Task(
                 model, catalog.library(), Optional.of(SpecSteps.Kind.PROTOCOL), Optional.empty(), line -> {}));
+        Optional<ConformanceReport> passed = answer.result()
+                .filter(result -> result.verdict() == Verdict.VERIFIED)
+                .flatMap(verified -> answer.steps())
+                .map(StepChecker.of(model)::check)
+                .filter(ConformanceReport::conforms);
+        if (passed.isEmpty()) {
+            console.line("   This check fails already. To see why, run  %s conform %s", PROGRAM, MODEL);
+            return 1;
+        }
         SpecSteps spec = answer.steps().orElseThrow();
-        ConformanceReport report = StepChecker.of(model).check(spec);
         console.line(
                 "   specs/raft/Raft.tla   %,d states of a cluster of three, and no violation",
                 answer.result().orElseThrow().distinct());
-        console.line("   Raft.java             takes each of %,d local steps as the spec does", steps(report));
+        console.line("   Raft.java             takes each of %,d local steps as the spec does", steps(passed.get()));
 
         console.line("");
         console.line(

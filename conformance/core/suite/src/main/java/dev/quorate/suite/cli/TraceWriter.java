@@ -2,10 +2,10 @@ package dev.quorate.suite.cli;
 
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.Size;
-import dev.quorate.checker.process.TlcRun;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
@@ -19,8 +19,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -40,7 +42,11 @@ final class TraceWriter {
     Status run(Catalog catalog) {
         Status status = Status.OK;
         Set<String> covered = new LinkedHashSet<>();
-        for (Model model : inputs.models(catalog)) {
+        List<Model> models = inputs.models(catalog);
+        if (models.stream().noneMatch(model -> model.expectation().violates().isPresent() || isForCoverage(model))) {
+            throw new BadInputException("--write-traces: none of these models has a trace; name their spec");
+        }
+        for (Model model : models) {
             if (model.expectation().violates().isPresent()) {
                 status = status.and(counterexample(catalog, model));
             } else if (isForCoverage(model)) {
@@ -67,16 +73,18 @@ final class TraceWriter {
                 .sorted(Comparator.comparing((Model model) -> model.size().compareTo(Size.MODEST) > 0)
                         .thenComparing(Model::name))
                 .toList();
-        empty(models.get(0));
         BitSet covered = new BitSet();
-        models.forEach(model -> coverage(catalog, model, covered));
+        Map<Path, Trace> traces = new LinkedHashMap<>();
+        models.forEach(model -> coverage(catalog, model, covered, traces));
+        // Only now, because a search may fail or be interrupted.
+        traces.forEach((file, trace) -> write(trace, file));
+        deleteOthers(inputs.traces().coverageOf(models.get(0)), traces.keySet());
     }
 
-    private void empty(Model model) {
-        Path folder = inputs.traces().coverageOf(model);
+    private static void deleteOthers(Path folder, Set<Path> kept) {
         try {
-            if (Files.isDirectory(folder)) {
-                for (Path old : Traces.files(folder)) {
+            for (Path old : Traces.files(folder)) {
+                if (!kept.contains(old)) {
                     Files.delete(old);
                 }
             }
@@ -86,27 +94,34 @@ final class TraceWriter {
     }
 
     private Status counterexample(Catalog catalog, Model model) {
-        TlcResult result = new TlcRun(model, catalog.library(), inputs.tlc()).run();
+        TlcResult result = inputs.checks(catalog)
+                .withOneWorker()
+                .check(model, console::progress)
+                .result();
         if (!result.property().equals(model.expectation().violates())) {
             console.line(
-                    "%s: expected %s; TLC found %s %s", model, model.expectation(), result.verdict(), result.message());
+                    "%s: expected %s; found %s %s", model, model.expectation(), result.verdict(), result.message());
             return Status.FAILED;
         }
         write(CodeChecks.traceOf(model, result), inputs.traces().fileOf(model));
         return Status.OK;
     }
 
-    private void coverage(Catalog catalog, Model model, BitSet covered) {
+    private void coverage(Catalog catalog, Model model, BitSet covered, Map<Path, Trace> files) {
         Search search = inputs.checks(catalog).withOneWorker().steps(model, SpecSteps.Kind.PROTOCOL, console::progress);
         List<Trace> traces = CoverageTraces.of(model, search, covered);
         Path folder = inputs.traces().coverageOf(model);
         for (int i = 0; i < traces.size(); i++) {
-            write(traces.get(i), folder.resolve("%s-%02d%s".formatted(model.name(), i + 1, Traces.SUFFIX)));
+            files.put(folder.resolve("%s-%02d%s".formatted(model.name(), i + 1, Traces.SUFFIX)), traces.get(i));
         }
     }
 
     private void write(Trace trace, Path file) {
         Itf.write(trace, file);
         console.line("%s: %d states", file, trace.states().size());
+        trace.header()
+                .refusedAt()
+                .ifPresent(step -> console.line(
+                        "    the code refuses step %d; unless a fault is planted there, the code is wrong", step));
     }
 }
