@@ -11,6 +11,7 @@ import dev.quorate.checker.verdict.Status;
 import dev.quorate.suite.report.Results;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** The options of {@code quorate check DIR}, which checks specs that were written for plain TLC. */
@@ -47,6 +48,10 @@ final class FolderOptions {
 
     /** Checks a folder, prints the results, and returns the exit status. */
     int check(Inputs inputs, ReportOption report, Distributor distributor) {
+        if (recursive) {
+            report.check(Integer.MAX_VALUE);
+            inputs.checkOwnFolder(Integer.MAX_VALUE);
+        }
         Console console = new Console();
         Checks given = distributor.in(inputs.checks(inputs.run().home().library(), inputs.tlc()));
         // With --engine tlc, one model after the other gets all cores. Otherwise each gets one worker, which finds the
@@ -64,7 +69,7 @@ final class FolderOptions {
         if (record) {
             console.line("recorded in the configuration of each model that has a verdict");
         }
-        inputs.json().write("check", results);
+        inputs.json().write("check", results, Map.of("skipped", specs.skipped()));
         report.write(results, List.of(), Path.of(""), inputs, console);
         console.line("check: %s, %.1f s", results.asExpected("models"), results.seconds());
         return tlcExit

@@ -30,8 +30,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -119,11 +121,14 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
     @Spec
     private CommandSpec command;
 
+    private final Set<Path> saved = ConcurrentHashMap.newKeySet();
     private final Console console = new Console();
 
     @Override
     public Integer call() {
         json.check();
+        // The name of a saved part has two suffixes.
+        Inputs.checkOutputFolder("--save", save, ".*\\.edn|[^.]*\\.jsonl|history\\.\\w+", 1);
         Inputs.checkOutput("--html", html, ".html", '<');
         List<Path> files = paths.stream().flatMap(path -> files(path).stream()).toList();
         if (model != null && services().containsKey(model)) {
@@ -208,7 +213,12 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
 
     private String save(Path history, HistoryReport report, ObjectReport object) {
         String key = object.key().map(name -> "-" + name).orElse("").replaceAll("[^\\w.-]", "");
-        Path file = save.resolve(history.getFileName() + key + ".jsonl");
+        String stem = history.getFileName().toString().replaceFirst("^[^.]*$", "$0.part");
+        Path file = save.resolve(stem + key + ".jsonl");
+        // Jepsen gives all its histories the same name.
+        for (int number = 2; !saved.add(file); number++) {
+            file = save.resolve(stem + key + "." + number + ".jsonl");
+        }
         History small = Checker.smallest(report, object);
         HistoryWriter.write(small, file);
         return "saved a part with %,d operations, which is not linearizable either: %s"

@@ -12,11 +12,13 @@ import dev.quorate.checker.trace.Traces;
 import dev.quorate.harness.transition.StepChecker;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -25,6 +27,9 @@ import picocli.CommandLine.Spec;
 
 /** The options of every command that checks models: which models to check, and how to run TLC. */
 public final class Inputs {
+    /** The names by which a folder of specs is recognized. */
+    static final String SPECS = ".*\\.(tla|cfg)";
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
@@ -113,6 +118,33 @@ public final class Inputs {
         }
     }
 
+    /**
+     * Reports an output folder that is a file, or has inputs. That happens if somebody forgets its name, and the first input
+     * would not be checked.
+     *
+     * @param inputs matches their names
+     * @param depth 1 to look only into the folder itself
+     */
+    static void checkOutputFolder(String option, Path folder, String inputs, int depth) {
+        if (folder == null || !Files.exists(folder)) {
+            return;
+        } else if (!Files.isDirectory(folder)) {
+            throw new BadInputException(option + " " + folder + ": this is a file; name the folder to write to first");
+        }
+        try (Stream<Path> below = Files.find(
+                folder.toRealPath(),
+                depth,
+                (file, kind) ->
+                        !kind.isDirectory() && file.getFileName().toString().matches(inputs))) {
+            below.findFirst().ifPresent(file -> {
+                throw new BadInputException(
+                        option + " would write beside " + file + "; name the folder to write to first, such as out");
+            });
+        } catch (IOException | UncheckedIOException e) {
+            throw new BadInputException(option + " " + folder + ": cannot read this folder; name another one", e);
+        }
+    }
+
     Catalog catalog() {
         return run.home().catalog();
     }
@@ -180,7 +212,14 @@ public final class Inputs {
     }
 
     Path output() {
+        checkOwnFolder(1);
         return output;
+    }
+
+    void checkOwnFolder(int depth) {
+        if (!output.equals(ownOutput())) {
+            checkOutputFolder("--output", output, SPECS, depth);
+        }
     }
 
     Traces traces() {

@@ -60,7 +60,13 @@ public final class Quorate {
             System.err.println("`quorate %s` is now `quorate %s`".formatted(arguments[0], RENAMED.get(arguments[0])));
             return Status.BAD_INPUT.exitStatus();
         }
-        return commandLine(List.of(arguments)).execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
+        try {
+            return commandLine(List.of(arguments)).execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
+        } catch (OutOfMemoryError e) {
+            // The JVM would exit with the status of a failed check.
+            System.err.println("quorate: out of memory; try again with JAVA_TOOL_OPTIONS=-Xmx8g, or more");
+            return Status.UNDECIDED.exitStatus();
+        }
     }
 
     /**

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The option {@code --report}, and the folder that a command writes because of it. */
@@ -24,6 +25,16 @@ final class ReportOption {
 
     /** Reports a folder that cannot be used. Commands call this before their long work starts. */
     void check() {
+        check(1);
+    }
+
+    /** @param depth how deep the command would look for specs, if this folder were an input */
+    void check(int depth) {
+        Inputs.checkOutputFolder("--report", folder, Inputs.SPECS, depth);
+        Optional.ofNullable(folder).flatMap(ReportFolder::foreignFile).ifPresent(file -> {
+            throw new BadInputException(
+                    "--report would replace " + file + ", which is not part of a report; name another folder");
+        });
         try {
             if (folder != null) {
                 Files.createDirectories(folder);

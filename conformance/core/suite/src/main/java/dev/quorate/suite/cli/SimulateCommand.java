@@ -145,6 +145,8 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
             return 0;
         }
         json.check();
+        Inputs.checkOutput("--log", log, ".ndjson", '{');
+        Inputs.checkOutput("--history", history, ".jsonl", '{');
         if (walk) {
             return walk();
         }

@@ -1,9 +1,8 @@
 package dev.quorate.suite.report;
 
 import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.verdict.Result;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -101,10 +100,6 @@ record Place(Path file, int line) {
     }
 
     private static List<String> lines(Path file) {
-        try {
-            return Files.readAllLines(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(file + ": cannot read the file: " + e.getMessage(), e);
-        }
+        return ModelFile.readModule(file).lines().toList();
     }
 }

@@ -16,11 +16,17 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Writes a report into a folder: {@code index.html}, a page for each trace, {@code junit.xml} and {@code quorate.sarif}.
  */
 public final class ReportFolder {
+
+    private static final String INDEX = "index.html";
+    private static final String JUNIT = "junit.xml";
+    private static final String SARIF = "quorate.sarif";
 
     private final Path folder;
     private final TracePage pages;
@@ -50,10 +56,18 @@ public final class ReportFolder {
         for (Result simulation : failed.of(Kind.SIMULATION).list()) {
             report.failed(simulation, UnexplainedLog.file(failures, simulation.name()));
         }
+        report.write(SARIF, SarifReport.of(run));
         TracePage.sharedFiles().forEach(report::write);
-        report.write("index.html", new ReportIndex(run, report.links).page());
-        report.write("junit.xml", JUnitReport.of(run));
-        report.write("quorate.sarif", SarifReport.of(run));
+        report.write(INDEX, new ReportIndex(run, report.links).page());
+        report.write(JUNIT, JUnitReport.of(run));
+    }
+
+    /** A file that a report would replace, if no report has been written to this folder before. */
+    public static Optional<Path> foreignFile(Path folder) {
+        return Stream.concat(Stream.of(INDEX, JUNIT), TracePage.sharedFiles().keySet().stream())
+                .map(folder::resolve)
+                .filter(file -> Files.exists(file) && !Files.exists(folder.resolve(SARIF)))
+                .findFirst();
     }
 
     /** A page for each committed trace. The many short traces that only cover the code share one for each spec. */

@@ -66,6 +66,37 @@ class CheckFolderTest {
     }
 
     @Test
+    void noConfigurationIsDroppedInSilence() throws IOException {
+        Files.createDirectories(specs.resolve("other/models"));
+        write("other/models/Deep.cfg", "SPECIFICATION Spec\n");
+        check().assertEnds(0, "its models need --recursive");
+
+        write("safety.cfg", "CONSTANT Hours = 12\nSPECIFICATION Spec\nINVARIANT Early\n");
+        check(specs.resolve("Clock.tla")).assertEnds(2, "safety");
+    }
+
+    @Test
+    void noLibraryHidesTheSpecAboveAFolderOfModels() throws IOException {
+        Path library = Files.createDirectory(folder.resolve("library"));
+        Files.writeString(library.resolve("Clock.tla"), CLOCK.replace("hour < 6", "hour < 99"));
+        Files.createDirectory(specs.resolve("models"));
+        write("models/Short.tla", "---- MODULE Short ----\nEXTENDS Clock\n====\n");
+        write("models/Short.cfg", "CONSTANT Hours = 12\nSPECIFICATION Spec\nINVARIANT Early\n");
+        check(specs.resolve("models"), "--library", library.toString()).assertEnds(1, "violates Early");
+    }
+
+    @Test
+    void anOutputReplacesNothingThatIsNotItsOwn() throws IOException {
+        check("--report", specs.toString()).assertEnds(2, "name the folder to write to first");
+        Files.writeString(folder.resolve("index.html"), "mine");
+        check("--report", folder.toString()).assertEnds(2, "which is not part of a report");
+
+        Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("out.json"));
+        check("--json", link.toString()).assertEnds(0, "1 of 1");
+        assertTrue(Files.isSymbolicLink(link) && Files.size(link) > 0);
+    }
+
+    @Test
     void eachConfigurationIsCheckedAsPlainTlcWould() throws IOException {
         write("Clock_early.cfg", "CONSTANTS Hours = 12 \\* hours\nSPECIFICATION Spec\nINVARIANTS Early\n");
         write("Clock-noon.cfg", "CONSTANT Hours = 3\nSPECIFICATION Spec\nPROPERTIES Noon Cycles\n");

@@ -112,7 +112,7 @@ class ReportTest {
     @Test
     void aFileInPlaceOfTheFolderIsReportedAtOnce() throws IOException {
         write("file", "");
-        Run.of("verify", "--report", folder.resolve("file").toString()).assertEnds(2, "cannot create this folder");
+        Run.of("verify", "--report", folder.resolve("file").toString()).assertEnds(2, "this is a file");
     }
 
     private void write(String file, String text) throws IOException {

@@ -162,7 +162,7 @@ class SimulateCommandTest {
         assertEnds(2, run("simulate", "raft", "--nodes", "0"), "expected 1 to 30");
         assertEnds(2, run("simulate", "raft", "--steps", "-1"), "expected a whole number above 0");
         assertEnds(
-                2, run("simulate", "raft", "--log", folder.resolve("none/log").toString()), "cannot write the log");
+                2, run("simulate", "raft", "--log", folder.resolve("none/log").toString()), "there is no such folder");
     }
 
     private static Run validate(Path log) {
