@@ -154,6 +154,9 @@ public final class BugStory {
                 .orElseThrow();
         StepChecker checker = bug.checker(model);
         Search search = new ProtocolLayers(catalog, new Traces(home.resolve("traces"))).search(model, checker);
+        if (search.steps().filter(StepChecker.of(model)::conforms).isEmpty()) {
+            throw new BadInputException(model + " fails without a planted bug; run  quorate conform " + model);
+        }
         Divergence found = checker.check(search.steps().orElseThrow()).divergences().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("conform no longer finds " + bug.name()));

@@ -116,7 +116,12 @@ public final class ProtocolLayers {
                 BugSimulation.parse(known.where(), bug.family().runSteps());
         return switch ((CoreLayer) known.layer()) {
             case MODEL_CHECK -> modelCheck(bug);
-            case REPLAY -> replay(bug, bug.binding(), traces.root().resolve(known.where() + Traces.SUFFIX));
+            case REPLAY ->
+                // Coverage traces get other numbers when they are written again.
+                Optional.of(traces.root().resolve(known.where() + Traces.SUFFIX))
+                        .filter(Files::exists)
+                        .flatMap(file -> replay(bug, bug.binding(), file))
+                        .or(() -> replay(bug));
             case CONFORM -> conform(bug, model(known.where()));
             case WALK ->
                 walk(bug, Long.parseLong(known.where().replace(WALK, ""))).or(() -> walk(bug));
