@@ -2,6 +2,7 @@ package dev.quorate.checker.folder;
 
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.Tags;
 import java.io.IOException;
@@ -78,7 +79,7 @@ final class SpecFolder {
     /** The configurations that are a few folders below these folders, or that may belong to these modules from there. */
     static Stream<Path> below(List<Path> given) {
         return given.stream()
-                .map(SpecFolder::absolute)
+                .map(Library::absolute)
                 .flatMap(path -> Files.isDirectory(path)
                         ? below(path, LEVELS_BELOW)
                         : isModule(path)
@@ -96,23 +97,8 @@ final class SpecFolder {
                 .flatMap(folder -> Stream.concat(inFolder(folder, false).stream(), below(folder, levels - 1)));
     }
 
-    /** After a link, {@code ..} leads to the folder above its target. Other links keep their names. */
-    private static Path absolute(Path given) {
-        Path path = given.toAbsolutePath().getRoot();
-        try {
-            for (Path name : given.toAbsolutePath()) {
-                path = (name.endsWith("..") ? path.toRealPath() : path)
-                        .resolve(name)
-                        .normalize();
-            }
-            return path;
-        } catch (IOException e) {
-            throw new BadInputException(given + ": there is no such file", e);
-        }
-    }
-
     private static List<Configuration> meantBy(Path given, boolean recursive) {
-        Path path = absolute(given);
+        Path path = Library.absolute(given);
         if (!Files.exists(path)) {
             throw new BadInputException(given + ": there is no such file");
         } else if (Files.isDirectory(path)) {

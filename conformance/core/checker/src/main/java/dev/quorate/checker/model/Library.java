@@ -59,9 +59,24 @@ public final class Library {
         if (!Files.exists(entry)) {
             throw new BadInputException(source + " " + entry + ": there is no such folder or jar");
         }
-        Path absolute = entry.toAbsolutePath().normalize();
+        Path absolute = absolute(entry);
         folderOf(absolute);
         return absolute;
+    }
+
+    /** An absolute path. After a link, {@code ..} leads to the folder above its target. Other links keep their names. */
+    public static Path absolute(Path given) {
+        Path path = given.toAbsolutePath().getRoot();
+        try {
+            for (Path name : given.toAbsolutePath()) {
+                path = (name.endsWith("..") ? path.toRealPath() : path)
+                        .resolve(name)
+                        .normalize();
+            }
+            return path;
+        } catch (IOException e) {
+            throw new BadInputException(given + ": there is no such file", e);
+        }
     }
 
     /** The first file of this name in a library. */

@@ -128,7 +128,7 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
     public Integer call() {
         json.check();
         // The name of a saved part has two suffixes.
-        Inputs.checkOutputFolder("--save", save, ".*\\.edn|[^.]*\\.jsonl|history\\.\\w+", 1);
+        Inputs.checkOutputFolder("--save", save, ".*\\.(edn|log)|[^.]*\\.jsonl|history\\.\\w+", 1);
         Inputs.checkOutput("--html", html, ".html", '<');
         List<Path> files = paths.stream().flatMap(path -> files(path).stream()).toList();
         if (model != null && services().containsKey(model)) {

@@ -1,5 +1,7 @@
 package dev.quorate.suite.cli;
 
+import dev.quorate.checker.check.Checks;
+import dev.quorate.checker.check.Engine;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.BadInputException;
@@ -94,7 +96,9 @@ final class TraceWriter {
     }
 
     private Status counterexample(Catalog catalog, Model model) {
-        TlcResult result = inputs.checks(catalog)
+        // The committed traces are TLC's. The engine may find another loop.
+        Checks given = inputs.checks(catalog);
+        TlcResult result = new Checks(given.library(), given.tlc(), given.output(), Engine.TLC)
                 .withOneWorker()
                 .check(model, console::progress)
                 .result();
