@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Drives the core of a protocol: gives it events, records what they change, and runs its timers.
  *
  * <p>The core runs ahead of the disk. So its steps are held back, and <i>released</i> in order: only then do their messages
- * leave, and clients see their states. A crash may undo the others, of which nobody has heard. A step is released when its
+ * leave, and clients see their states. A crash may undo the rest, which nobody has seen yet. A step is released when its
  * changes are on disk, with one exception: a leader sends new commands at once (Ongaro's thesis, section 10.2.1). A crash may
  * lose them, which is the specs' action {@code LoseTail}. The step that commits one waits for it.
  *
