@@ -129,7 +129,7 @@ public final class Spec {
 
     /**
      * Uses another configuration file of TLC. The default is {@code TwoPhase.cfg} or {@code MCTwoPhase.cfg}, beside the
-     * spec.
+     * spec. A module with the name of that file is used only if it extends the spec, or has an INSTANCE of it without a name.
      *
      * @param configuration the file, relative to the folder of the spec
      */

@@ -82,7 +82,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
             }
         }
         Catalog catalog = new Catalog(root, List.copyOf(models), added);
-        catalog.refuseEqualNames(any -> true);
+        catalog.refuseEqualNames(file -> file.startsWith(root) || catalog.isBorrowed(file));
         return catalog;
     }
 
@@ -123,27 +123,49 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
     /**
      * TLC takes the first module of a name that it finds. So a model could check another spec than its own.
      *
-     * @param matters tests the name of a file
+     * @param matters tests a file that an earlier one hides
      * @throws BadInputException if two different modules have such a name
      */
     public void refuseEqualNames(Predicate<Path> matters) {
         Map<Path, Path> modules = new HashMap<>();
         List<Path> own = ownFolders().toList();
         library().stream()
+                .map(entry -> Files.isRegularFile(entry) ? Library.folderOf(entry) : entry)
                 .filter(Files::isDirectory)
                 .flatMap(folder -> list(folder).stream())
-                .filter(file -> file.toString().endsWith(".tla") && matters.test(file.getFileName()))
+                .filter(file -> file.toString().endsWith(".tla"))
                 .forEach(file -> {
                     // Among the added folders, the user has chosen the order.
                     Path other = own.contains(file.getParent())
                             ? modules.put(file.getFileName(), file)
                             : modules.get(file.getFileName());
-                    if (other != null && !ModelFile.readModule(file).equals(ModelFile.readModule(other))) {
+                    if (other != null
+                            && !ModelFile.readModule(file).equals(ModelFile.readModule(other))
+                            && matters.test(file)) {
                         throw new BadInputException(
                                 "two modules have the same name, and TLC would take one for the other: " + other
-                                        + " and " + file + "; rename one of them");
+                                        + " and " + shown(file) + "; rename one of them");
                     }
                 });
+    }
+
+    private String shown(Path module) {
+        return added.stream()
+                .filter(entry -> Files.isRegularFile(entry) && module.startsWith(Library.folderOf(entry)))
+                .map(jar -> module.getFileName() + " in " + jar)
+                .findFirst()
+                .orElse(module.toString());
+    }
+
+    /** Whether a model may use a module of this name that is not in the folder of its own spec. */
+    private boolean isBorrowed(Path module) {
+        String name = module.getFileName().toString().replace(".tla", "");
+        ModuleWords words = new ModuleWords(library());
+        return models.stream()
+                .map(Model::module)
+                .distinct()
+                .anyMatch(user -> !modulesAround(user).containsKey(name)
+                        && words.firstMissing(Set.of(name), user).isEmpty());
     }
 
     /** The folders and jars in which TLC looks for modules. */

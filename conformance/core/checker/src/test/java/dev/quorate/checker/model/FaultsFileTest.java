@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +90,23 @@ class FaultsFileTest {
     void twoModulesOfOneNameAreRefused() throws IOException {
         Files.writeString(Files.createDirectory(specs.resolve("another")).resolve("Clock.tla"), "");
         aMistakeIsNamed("clock/late: {about: A, like: small, violates: Early}", "two modules have the same name");
+    }
+
+    @Test
+    void onlyAModuleOfTheSpecItselfMayHideOneInAJar(@TempDir Path elsewhere) throws IOException {
+        read("clock/late: {about: A, like: small, violates: Early}");
+        Path jar = elsewhere.resolve("shared.jar");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new ZipEntry("Time.tla"));
+        }
+        Files.writeString(specs.resolve("clock/Clock.tla"), "\nINSTANCE Time", StandardOpenOption.APPEND);
+        Path own = Files.writeString(specs.resolve("clock/Time.tla"), "Noon == 12");
+        Catalog.read(specs, List.of(jar));
+
+        Files.move(own, Files.createDirectory(specs.resolve("archive")).resolve("Time.tla"));
+        String refusal = assertThrows(BadInputException.class, () -> Catalog.read(specs, List.of(jar)))
+                .getMessage();
+        assertTrue(refusal.contains("Time.tla in " + jar), refusal);
     }
 
     @ParameterizedTest

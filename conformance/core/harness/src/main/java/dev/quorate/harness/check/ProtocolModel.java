@@ -54,7 +54,7 @@ public final class ProtocolModel {
                         .filter(file -> !Catalog.folderOf(file).equals(own))
                         .map(Path::getFileName)
                         .toList();
-        around.refuseEqualNames(borrowed::contains);
+        around.refuseEqualNames(file -> borrowed.contains(file.getFileName()));
         CodeChecks checks = new CodeChecks(new Checks(library, TlcOptions.DEFAULT, OUTPUT), new Traces(OUTPUT));
         ModelOutcome outcome = checks.conform(model, new StepChecker(protocol, model), progress -> {});
         if (outcome.status() != Status.OK) {
