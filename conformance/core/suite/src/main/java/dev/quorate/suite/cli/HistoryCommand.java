@@ -36,6 +36,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,6 +54,8 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
 
     /** A store may have thousands of keys, and a single bug may affect all of them. */
     private static final int OBJECTS_SHOWN = 2;
+
+    private static final String PART = ".part.jsonl";
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "A history, or a folder with only histories.")
     private List<Path> paths;
@@ -105,7 +108,8 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
     @Option(
             names = "--save",
             paramLabel = "DIR",
-            description = "Save a small part of each history that is not linearizable to this folder.")
+            description =
+                    "Save a small part of each history that is not linearizable to this folder, which has no other files.")
     private Path save;
 
     @Option(
@@ -127,8 +131,8 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
     @Override
     public Integer call() {
         json.check();
-        // The name of a saved part has two suffixes.
-        Inputs.checkOutputFolder("--save", save, ".*\\.(edn|log)|[^.]*\\.jsonl|history\\.\\w+", 1);
+        // A history may have any name.
+        Inputs.checkOutputFolder("--save", save, ".*(?<!" + Pattern.quote(PART) + ")", 1);
         Inputs.checkOutput("--html", html, ".html", '<');
         List<Path> files = paths.stream().flatMap(path -> files(path).stream()).toList();
         if (model != null && services().containsKey(model)) {
@@ -213,15 +217,15 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
 
     private String save(Path history, HistoryReport report, ObjectReport object) {
         String key = object.key().map(name -> "-" + name).orElse("").replaceAll("[^\\w.-]", "");
-        String stem = history.getFileName().toString().replaceFirst("^[^.]*$", "$0.part");
-        Path file = save.resolve(stem + key + ".jsonl");
+        String stem = history.getFileName().toString();
+        Path file = save.resolve(stem + key + PART);
         // Jepsen gives all its histories the same name.
         for (int number = 2; !saved.add(file); number++) {
-            file = save.resolve(stem + key + "." + number + ".jsonl");
+            file = save.resolve(stem + key + "." + number + PART);
         }
         History small = Checker.smallest(report, object);
         HistoryWriter.write(small, file);
-        return "saved a part with %,d operations, which is not linearizable either: %s"
+        return "saved %,d operations that show the same fault: %s"
                 .formatted(small.operations().size(), file);
     }
 

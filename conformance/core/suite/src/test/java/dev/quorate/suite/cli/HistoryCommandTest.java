@@ -55,7 +55,7 @@ class HistoryCommandTest {
         Path json = folder.resolve("report.json");
         Run run = run(
                 "--save",
-                folder.toString(),
+                folder.resolve("saved").toString(),
                 "--json",
                 json.toString(),
                 right.getParent().toString());
@@ -63,9 +63,15 @@ class HistoryCommandTest {
         assertEnds(1, run, "event     process 1: read -> 1 (lines 7-8) fits nowhere");
         assertEnds(1, run, "then the object holds 2");
         assertTrue(Files.readString(json).contains("\"line\" : 8"));
-        Path small = folder.resolve("stale.jsonl.jsonl");
+        Path small = folder.resolve("saved/stale.jsonl.part.jsonl");
         assertTrue(Files.exists(small), run.text());
         assertEnds(1, run(small.toString()), "1 not");
+    }
+
+    @Test
+    void aFolderOfHistoriesIsNotTakenForTheOneToSaveTo() throws IOException {
+        Files.copy(stale, folder.resolve("run.1.txt"));
+        assertEnds(2, run("--save", folder.toString(), right.toString()), "--save would write beside");
     }
 
     @Test
