@@ -2,6 +2,7 @@ package dev.quorate.suite.cli;
 
 import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.Engine;
+import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.BadInputException;
@@ -25,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -55,7 +57,9 @@ final class TraceWriter {
                 covered.add(model.spec());
             }
         }
-        covered.forEach(spec -> coverage(catalog, spec));
+        for (String spec : covered) {
+            status = status.and(coverage(catalog, spec));
+        }
         return status;
     }
 
@@ -67,7 +71,7 @@ final class TraceWriter {
      * Writes all coverage traces of a spec, even if the user has selected only one of its models. Each model adds
      * traces only for the code that the models before it could not reach.
      */
-    private void coverage(Catalog catalog, String spec) {
+    private Status coverage(Catalog catalog, String spec) {
         List<Model> models = catalog.models().stream()
                 .filter(model -> model.spec().equals(spec))
                 .filter(TraceWriter::isForCoverage)
@@ -77,10 +81,18 @@ final class TraceWriter {
                 .toList();
         BitSet covered = new BitSet();
         Map<Path, Trace> traces = new LinkedHashMap<>();
-        models.forEach(model -> coverage(catalog, model, covered, traces));
+        for (Model model : models) {
+            Search search =
+                    inputs.checks(catalog).withOneWorker().steps(model, SpecSteps.Kind.PROTOCOL, console::progress);
+            if (search.steps().isEmpty()) {
+                return unexpected(model, search.result());
+            }
+            addNumbered(model, CoverageTraces.of(model, search, covered), traces);
+        }
         // Only now, because a search may fail or be interrupted.
         traces.forEach((file, trace) -> write(trace, file));
         deleteOthers(inputs.traces().coverageOf(models.get(0)), traces.keySet());
+        return Status.OK;
     }
 
     private static void deleteOthers(Path folder, Set<Path> kept) {
@@ -103,17 +115,37 @@ final class TraceWriter {
                 .check(model, console::progress)
                 .result();
         if (!result.property().equals(model.expectation().violates())) {
+            return unexpected(model, result);
+        }
+        Trace trace = CodeChecks.traceOf(model, result);
+        Path file = inputs.traces().fileOf(model);
+        if (Files.exists(file) && mayHideBug(Itf.read(file), trace)) {
             console.line(
-                    "%s: expected %s; found %s %s", model, model.expectation(), result.verdict(), result.message());
+                    "%s is kept: the code no longer follows and refuses the same steps. Run `quorate conform %s`."
+                            + " If the code is right, delete the trace, and write it again",
+                    file, model.spec());
             return Status.FAILED;
         }
-        write(CodeChecks.traceOf(model, result), inputs.traces().fileOf(model));
+        write(trace, file);
         return Status.OK;
     }
 
-    private void coverage(Catalog catalog, Model model, BitSet covered, Map<Path, Trace> files) {
-        Search search = inputs.checks(catalog).withOneWorker().steps(model, SpecSteps.Kind.PROTOCOL, console::progress);
-        List<Trace> traces = CoverageTraces.of(model, search, covered);
+    /** The refused step is taken from the code. So a new bug of the code would become the expected result. */
+    private static boolean mayHideBug(Trace old, Trace now) {
+        OptionalInt before = old.header().refusedAt();
+        OptionalInt after = now.header().refusedAt();
+        return old.states().size() == now.states().size()
+                ? !before.equals(after)
+                : before.isPresent() != after.isPresent();
+    }
+
+    private Status unexpected(Model model, TlcResult result) {
+        console.line("%s: expected %s; found %s %s", model, model.expectation(), result.verdict(), result.message());
+        Status status = ModelOutcome.of(model, result).status();
+        return status == Status.OK ? Status.FAILED : status;
+    }
+
+    private void addNumbered(Model model, List<Trace> traces, Map<Path, Trace> files) {
         Path folder = inputs.traces().coverageOf(model);
         for (int i = 0; i < traces.size(); i++) {
             files.put(folder.resolve("%s-%02d%s".formatted(model.name(), i + 1, Traces.SUFFIX)), traces.get(i));

@@ -3,6 +3,7 @@ package dev.quorate.suite.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.quorate.checker.Repository;
+import dev.quorate.checker.model.AtomicFile;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.validation.Validation;
@@ -190,6 +191,20 @@ class WrongVerdictsTest {
             Files.copy(CASES.resolve(file), specs.resolve(file));
         }
         return specs;
+    }
+
+    /** The code refuses a step of a trace that it used to follow. */
+    @Tag("long")
+    @Test
+    void aNewRefusalIsNotRecordedAsExpected() throws Exception {
+        String name = "traces/dns-cache/forget-time.itf.json";
+        String followed = Files.readString(Repository.ROOT.resolve(name)).replaceFirst(",\\s*\"refusedAt\": 2", "");
+        Files.createSymbolicLink(
+                folder.resolve("specs"), Repository.ROOT.resolve("specs").toAbsolutePath());
+        AtomicFile.write(folder.resolve(name), followed);
+        Run.of("check", "dns-cache/forget-time", "--write-traces", "--home", folder.toString())
+                .assertEnds(1, "is kept");
+        assertEquals(followed, Files.readString(folder.resolve(name)));
     }
 
     private Run check(Path specs, String name, String... options) {
