@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Checks a folder of specs as plain TLC would, and compares the results with those in the {@link Tags} of each configuration.
@@ -89,8 +90,14 @@ public final class FolderChecks {
                 add(found, tags, known.computeIfAbsent(own, each -> new Setting(each, caches.apply(each))));
             }
         }
+        Set<Path> selected = all.stream().map(SpecFolder.Configuration::file).collect(Collectors.toSet());
+        SpecFolder.related(given, recursive)
+                .filter(other -> !selected.contains(other.file()))
+                .forEach(other -> skipped.put(
+                        relative(other.file()).toString(),
+                        "it is a model of " + relative(other.module().orElseThrow())));
         SpecFolder.below(given)
-                .filter(file -> all.stream().noneMatch(found -> found.file().equals(file)))
+                .filter(file -> !selected.contains(file))
                 .forEach(file -> skipped.put(relative(file.getParent()) + "/", "its models need --recursive"));
         if (models.isEmpty()) {
             throw new BadInputException(given.get(0) + ": every model has the tag @skip, so nothing would be checked");
@@ -148,7 +155,7 @@ public final class FolderChecks {
         return List.copyOf(models);
     }
 
-    /** The configurations with the tag {@code @skip}, and its reason. */
+    /** The configurations and folders that are not checked although the user may expect it, and why. */
     public Map<String, String> skipped() {
         return Collections.unmodifiableMap(skipped);
     }

@@ -51,6 +51,13 @@ final class SpecFolder {
                     .isPresent();
         }
 
+        private boolean mentions(String word) {
+            return module().filter(Files::isReadable)
+                    .map(own -> ModelFile.code(ModelFile.readModule(own)))
+                    .filter(Pattern.compile("\\b" + Pattern.quote(word) + "\\b").asPredicate())
+                    .isPresent();
+        }
+
         /** If its module is unclear, it counts for every module. Then it is refused, and not dropped in silence. */
         boolean mayBelongTo(Path module) {
             try {
@@ -86,6 +93,16 @@ final class SpecFolder {
                                 ? below(path.getParent(), 2).filter(each -> each.mayBelongTo(path))
                                 : Stream.empty())
                 .map(Configuration::file);
+    }
+
+    /** The configurations near these modules whose own module names one of them: it may be a copy, or extend it. */
+    static Stream<Configuration> related(List<Path> given, boolean recursive) {
+        return given.stream()
+                .map(Library::absolute)
+                .filter(path -> isModule(path) && !Files.isDirectory(path))
+                .flatMap(path -> Stream.concat(
+                                inFolder(path.getParent(), recursive).stream(), below(path.getParent(), 1))
+                        .filter(each -> !each.mayBelongTo(path) && each.mentions(stem(path))));
     }
 
     private static Stream<Configuration> below(Path root, int levels) {

@@ -66,6 +66,7 @@ final class FolderOptions {
                         inputs.shard().of(specs.models(), console), distributor.noted(specs::check), console)
                 .run(isShared || distributor.isGiven() ? 1 : ParallelTasks.CORES);
         specs.skipped().forEach((name, why) -> console.line("%s is skipped: %s", name, why));
+        specs.skipped().forEach(results::skip);
         if (record) {
             console.line("recorded in the configuration of each model that has a verdict");
         }

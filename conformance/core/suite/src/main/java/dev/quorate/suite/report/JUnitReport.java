@@ -15,6 +15,10 @@ final class JUnitReport {
 
     static String of(Verification run) {
         Map<String, Results> suites = run.results().by(JUnitReport::suite);
+        run.results()
+                .skipped()
+                .forEach((name, reason) ->
+                        suites.computeIfAbsent("skipped", any -> new Results()).skip(name, reason));
         StringWriter text = new StringWriter();
         try {
             XMLStreamWriter xml = XMLOutputFactory.newFactory().createXMLStreamWriter(text);
@@ -37,6 +41,7 @@ final class JUnitReport {
                 for (Result check : suite.getValue().list()) {
                     write(xml, check);
                 }
+                writeSkipped(xml, suite.getValue());
                 xml.writeCharacters("\n  ");
                 xml.writeEndElement();
             }
@@ -52,10 +57,11 @@ final class JUnitReport {
 
     private static void counts(XMLStreamWriter xml, Results checks, double seconds) throws XMLStreamException {
         int failures = checks.count(Status.FAILED);
-        xml.writeAttribute("tests", String.valueOf(checks.size()));
+        xml.writeAttribute(
+                "tests", String.valueOf(checks.size() + checks.skipped().size()));
         xml.writeAttribute("failures", String.valueOf(failures));
         xml.writeAttribute("errors", String.valueOf(checks.size() - failures - checks.count(Status.OK)));
-        xml.writeAttribute("skipped", "0");
+        xml.writeAttribute("skipped", String.valueOf(checks.skipped().size()));
         xml.writeAttribute("time", time(seconds));
     }
 
@@ -70,8 +76,7 @@ final class JUnitReport {
             xml.writeAttribute("line", check.fact("errorLine"));
         }
         if (!check.passed()) {
-            String problem = String.join("\n", check.problems())
-                    .replaceAll("[^\\t\\n\\r\\x{20}-\\x{D7FF}\\x{E000}-\\x{FFFD}]", "?");
+            String problem = allowedInXml(String.join("\n", check.problems()));
             xml.writeStartElement(check.status() == Status.FAILED ? "failure" : "error");
             xml.writeAttribute("type", check.status().name());
             xml.writeAttribute("message", problem.lines().findFirst().orElse(""));
@@ -79,6 +84,22 @@ final class JUnitReport {
             xml.writeEndElement();
         }
         xml.writeEndElement();
+    }
+
+    private static void writeSkipped(XMLStreamWriter xml, Results checks) throws XMLStreamException {
+        for (Map.Entry<String, String> each : checks.skipped().entrySet()) {
+            xml.writeCharacters("\n    ");
+            xml.writeStartElement("testcase");
+            xml.writeAttribute("classname", "quorate.skipped");
+            xml.writeAttribute("name", each.getKey());
+            xml.writeEmptyElement("skipped");
+            xml.writeAttribute("message", allowedInXml(each.getValue()));
+            xml.writeEndElement();
+        }
+    }
+
+    private static String allowedInXml(String text) {
+        return text.replaceAll("[^\\t\\n\\r\\x{20}-\\x{D7FF}\\x{E000}-\\x{FFFD}]", "?");
     }
 
     private static String suite(Result check) {

@@ -61,6 +61,10 @@ final class ReportIndex {
                         extent(models),
                         tracePages.isEmpty() ? "" : ", " + number(tracePages.size()) + " traces",
                         seconds(run.seconds())));
+        run.results()
+                .skipped()
+                .forEach((name, reason) ->
+                        html.append("<p>%s is skipped: %s</p>\n".formatted(escaped(name), escaped(reason))));
         String versions = run.versions().entrySet().stream()
                 .map(version -> escaped(version.getKey() + " " + version.getValue()))
                 .collect(Collectors.joining(" · "));

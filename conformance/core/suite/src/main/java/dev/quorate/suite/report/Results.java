@@ -14,11 +14,21 @@ import java.util.function.Predicate;
 /** Collects the results of a command, and sums them up. Its clock starts when it is created. */
 public final class Results {
     private final List<Result> all = new ArrayList<>();
+    private final Map<String, String> skipped = new TreeMap<>();
     private final Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private final long startNanos = System.nanoTime();
 
     public void add(Result result) {
         all.add(result);
+    }
+
+    /** Notes something that was not checked, and why. */
+    public void skip(String name, String reason) {
+        skipped.put(name, reason);
+    }
+
+    Map<String, String> skipped() {
+        return skipped;
     }
 
     public List<Result> list() {

@@ -76,6 +76,18 @@ class CheckFolderTest {
     }
 
     @Test
+    void eachReportNamesTheModelsOfACopyAsSkipped() throws IOException {
+        Files.createDirectory(specs.resolve("models"));
+        write("models/Clock.tla", CLOCK);
+        write("models/Clock_early.cfg", "CONSTANT Hours = 12\nSPECIFICATION Spec\nINVARIANT Early\n");
+        Path report = folder.resolve("report");
+        check(specs.resolve("Clock.tla"), "--recursive", "--report", report.toString())
+                .assertEnds(0, "Clock_early.cfg is skipped: it is a model of");
+        assertTrue(Files.readString(report.resolve("junit.xml")).contains("Clock_early.cfg\"><skipped"));
+        assertTrue(Files.readString(report.resolve("index.html")).contains("Clock_early.cfg is skipped"));
+    }
+
+    @Test
     void noLibraryHidesTheSpecAboveAFolderOfModels() throws IOException {
         Path library = Files.createDirectory(folder.resolve("library"));
         Files.writeString(library.resolve("Clock.tla"), CLOCK.replace("hour < 6", "hour < 99"));
