@@ -23,7 +23,7 @@ public record Acl(int permissions, Identity identity) {
     public static final List<Acl> OPEN = List.of(new Acl(READ | WRITE | CREATE | DELETE | ADMIN, Identity.ANYONE));
 
     /** No request has a longer list. But each {@code auth} in it stands for many identities. */
-    private static final int MAX_CHARACTERS = 1 << 20;
+    static final int MAX_CHARACTERS = 1 << 20;
 
     /** Everybody may read. */
     public static final List<Acl> READ_ONLY = List.of(new Acl(READ, Identity.ANYONE));
@@ -45,7 +45,7 @@ public record Acl(int permissions, Identity identity) {
      * in place of the scheme {@code auth}. Empty if the list is invalid.
      */
     static Optional<List<Acl>> resolve(List<Acl> list, List<Identity> client) {
-        if (isTooLong(list.stream(), client)) {
+        if (characters(list, client) > MAX_CHARACTERS) {
             return Optional.empty();
         }
         List<Acl> resolved = list.stream()
@@ -62,12 +62,12 @@ public record Acl(int permissions, Identity identity) {
         return valid ? Optional.of(resolved) : Optional.empty();
     }
 
-    /** Whether these entries take too much memory once each {@code auth} is resolved. */
-    static boolean isTooLong(Stream<Acl> entries, List<Identity> client) {
+    /** The most characters that a list can have once each {@code auth} is resolved. */
+    static long characters(List<Acl> list, List<Identity> client) {
         long own = client.stream().mapToLong(Identity::length).sum();
-        return entries.mapToLong(entry -> entry.identity.scheme().equals("auth") ? own : entry.identity.length())
-                        .sum()
-                > MAX_CHARACTERS;
+        return list.stream()
+                .mapToLong(entry -> entry.identity.scheme().equals("auth") ? own : entry.identity.length())
+                .sum();
     }
 
     /** This entry as it is shown to clients that must not see the hash of a password. */

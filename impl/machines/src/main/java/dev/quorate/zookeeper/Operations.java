@@ -18,17 +18,35 @@ import dev.quorate.zookeeper.StateMachine.Applied;
 import dev.quorate.zookeeper.Transaction.Write;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * The operations of a client's write. If several errors apply, the client gets the same one as from ZooKeeper, because
  * the conditions are checked in the same order.
  *
  * @param write the write, which says who asks, and when
+ * @param grants whether a list grants a permission to that client
  */
-public record Operations(Write write) {
+public record Operations(Write write, BiPredicate<List<Acl>, Integer> grants) {
+    Operations(Write write) {
+        this(write, (list, permission) -> Acl.allows(list, permission, write.identities()));
+    }
+
+    /** Reads each list only once for each permission. A multi may have 50,000 parts about one znode with a long list. */
+    private Operations remembering() {
+        IdentityHashMap<List<Acl>, Map<Integer, Boolean>> known = new IdentityHashMap<>();
+        return new Operations(
+                write,
+                (list, permission) -> known.computeIfAbsent(list, first -> new HashMap<>())
+                        .computeIfAbsent(permission, first -> grants.test(list, permission)));
+    }
+
     private Applied create(State s, Create create) {
         Optional<Node> parent = s.tree().get(Path.parent(create.path()));
         if (parent.isEmpty()) {
@@ -135,7 +153,7 @@ public record Operations(Write write) {
         } else if (operation instanceof Check check) {
             return check(s, check);
         }
-        return multi(s, (Multi) operation);
+        return remembering().multi(s, (Multi) operation);
     }
 
     private Applied multi(State s, Multi multi) {
@@ -177,7 +195,7 @@ public record Operations(Write write) {
     }
 
     private boolean allows(Node node, int permission) {
-        return Acl.allows(node.content().acl(), permission, write.identities());
+        return grants.test(node.content().acl(), permission);
     }
 
     /** Why the client may not do something with a znode. */

@@ -14,6 +14,9 @@ public final class RequestValidation {
     /** The longest time to live that ZooKeeper can store: 40 bits. */
     private static final long MAX_TIME_TO_LIVE = (1L << 40) - 1;
 
+    /** Each later request to a znode reads its list, and each write hashes it. This is enough for 200 passwords. */
+    private static final int MAX_LIST_CHARACTERS = 8 << 10;
+
     private RequestValidation() {}
 
     /**
@@ -36,15 +39,24 @@ public final class RequestValidation {
         return arguments(!(operation instanceof Check check) || Path.isValid(check.path()));
     }
 
-    /** Whether the lists of all parts of an operation together are too long. Only a server asks this, before the log. */
+    /** Whether a list of an operation is too long, or all together are. Only a server asks this, before the log. */
     public static boolean hasTooManyAcls(Operation operation, List<Identity> client) {
-        return operation instanceof Operation.Multi multi
-                && Acl.isTooLong(
-                        multi.operations().stream()
-                                .flatMap(part -> part instanceof Create create
-                                        ? create.acl().stream()
-                                        : part instanceof SetAcl set ? set.acl().stream() : Stream.empty()),
-                        client);
+        return aclCharacters(operation, client) > Acl.MAX_CHARACTERS
+                || acls(operation).anyMatch(list -> Acl.characters(list, client) > MAX_LIST_CHARACTERS);
+    }
+
+    /** The length of all lists that an operation can add to the tree. It may be far more than that of its request. */
+    public static long aclCharacters(Operation operation, List<Identity> client) {
+        return acls(operation).mapToLong(list -> Acl.characters(list, client)).sum();
+    }
+
+    private static Stream<List<Acl>> acls(Operation operation) {
+        if (operation instanceof Operation.Multi multi) {
+            return multi.operations().stream().flatMap(RequestValidation::acls);
+        } else if (operation instanceof Create create) {
+            return Stream.of(create.acl());
+        }
+        return operation instanceof SetAcl set ? Stream.of(set.acl()) : Stream.empty();
     }
 
     /** Whether an operation may make the tree larger. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
@@ -84,7 +85,7 @@ public record Watches<C>(PMap<String, PSet<Watches.Watch<C>>> byPath, PMap<C, PS
 
     public Watches<C> remove(C connection, String path, Type type) {
         PSet<Watch<C>> rest = watches(path).minus(new Watch<>(connection, type));
-        boolean watches = rest.stream().anyMatch(watch -> watch.connection().equals(connection));
+        boolean watches = Stream.of(Type.values()).anyMatch(other -> rest.contains(new Watch<>(connection, other)));
         PSet<String> paths = watches ? paths(connection) : paths(connection).minus(path);
         return new Watches<>(
                 rest.isEmpty() ? byPath.minus(path) : byPath.plus(path, rest),
@@ -177,7 +178,8 @@ public record Watches<C>(PMap<String, PSet<Watches.Watch<C>>> byPath, PMap<C, PS
         return byPath.getOrDefault(path, HashTreePSet.empty());
     }
 
-    private PSet<String> paths(C connection) {
+    /** The paths that a connection watches. */
+    public PSet<String> paths(C connection) {
         return byConnection.getOrDefault(connection, HashTreePSet.empty());
     }
 }

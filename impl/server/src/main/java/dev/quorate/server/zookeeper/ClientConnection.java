@@ -1,6 +1,7 @@
 package dev.quorate.server.zookeeper;
 
 import dev.quorate.server.peers.NettyChannels;
+import dev.quorate.server.peers.SharedMemory;
 import dev.quorate.server.peers.TlsContext;
 import dev.quorate.zookeeper.Identity;
 import io.netty.buffer.ByteBuf;
@@ -38,6 +39,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final Deque<ByteBuf> packets = new ArrayDeque<>();
     private final Deque<Unread> unread = new ArrayDeque<>();
     private Channel channel;
+    private SharedMemory.Account watchMemory;
     private boolean paused;
     private boolean continuing;
     private boolean ending;
@@ -63,6 +65,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         channel = context.channel();
+        watchMemory = port.watchMemory.open(channel);
     }
 
     /** Closes the connection if nothing is received or sent for this long. A client that reads many replies is not silent. */
@@ -134,6 +137,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         count(bytes);
         port.limitReplies();
         return true;
+    }
+
+    /** Counts more memory of the client's watches, or less. ZooKeeper has no way to refuse the watches of a client that returns. */
+    void holdForWatches(long bytes) {
+        if (isOpen() && !watchMemory.add(bytes)) {
+            fail(new IOException("its watches take too much memory"));
+        }
     }
 
     /** The memory that it has reserved. */
@@ -238,6 +248,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                     .thread()
                     .schedule(replies::abandon, port.config.tickMillis(), TimeUnit.MILLISECONDS);
         }
+        watchMemory.clear();
         client.closed();
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.server.peers.ConnectionErrors;
 import dev.quorate.server.peers.NettyChannels;
 import dev.quorate.server.peers.Port;
 import dev.quorate.server.peers.RateLimitedLog;
+import dev.quorate.server.peers.SharedMemory;
 import dev.quorate.server.peers.Tls;
 import dev.quorate.server.peers.TlsContext;
 import dev.quorate.server.service.FrontEndHost;
@@ -46,7 +47,7 @@ public final class ClientPort implements AutoCloseable {
      */
     private static final long MAX_REQUEST_BYTES = 4L << 20;
 
-    /** The memory for all lists of names, and replies to multi-reads, that have not left yet. */
+    /** The memory for all lists, paths of events, and replies to multis that have not left yet. */
     static final long MAX_REPLY_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     /**
@@ -93,6 +94,7 @@ public final class ClientPort implements AutoCloseable {
     final Set<ClientConnection> connections = new LinkedHashSet<>();
     private Optional<Port> socket = Optional.empty();
     private int unread;
+    final SharedMemory watchMemory = new SharedMemory(Runtime.getRuntime().maxMemory() / 4);
     long replyBytes;
     private long requestBytes;
 

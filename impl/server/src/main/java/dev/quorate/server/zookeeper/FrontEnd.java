@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.pcollections.PSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,8 +109,10 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         state = Optional.of(applied);
         for (Change change : outcome.changes()) {
             Fired<SessionClient> fired = watches.fire(change);
+            Watches<SessionClient> before = watches;
             watches = fired.watches();
             for (Event<SessionClient> event : fired.events()) {
+                count(event.connection(), change.path(), before);
                 event.connection().notify(event.change(), applied.zxid());
             }
         }
@@ -177,7 +180,16 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     }
 
     void watch(SessionClient client, String path, Watches.Type type) {
+        Watches<SessionClient> before = watches;
         watches = watches.add(client, path, type);
+        count(client, path, before);
+    }
+
+    private void count(SessionClient client, String path, Watches<SessionClient> before) {
+        boolean isWatched = watches.paths(client).contains(path);
+        if (isWatched != before.paths(client).contains(path)) {
+            client.countWatch(path, isWatched);
+        }
     }
 
     /** Whether a client has a watch of one of these types. Removes them if it asks for that. */
@@ -186,7 +198,9 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
                 .filter(type -> watches.contains(client, path, type))
                 .toList();
         if (remove) {
+            Watches<SessionClient> before = watches;
             existing.forEach(type -> watches = watches.remove(client, path, type));
+            count(client, path, before);
         }
         return !existing.isEmpty();
     }
@@ -195,7 +209,9 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     List<Change> resume(
             SessionClient client, long seen, List<String> data, List<String> absent, List<String> children) {
         Resumed<SessionClient> resumed = watches.resume(client, state.orElseThrow(), seen, data, absent, children);
+        Watches<SessionClient> before = watches;
         watches = resumed.watches();
+        Stream.of(data, absent, children).flatMap(List::stream).distinct().forEach(path -> count(client, path, before));
         return resumed.missed();
     }
 

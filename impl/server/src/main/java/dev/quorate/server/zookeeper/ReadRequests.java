@@ -9,7 +9,9 @@ import dev.quorate.zookeeper.Watches;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.jute.Record;
@@ -35,10 +37,10 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
     /** ZooKeeper has no error of its own for this. Its clients do not repeat the request. */
     private static final ReplyBody TOO_LARGE = ReplyBody.failed(ErrorCode.MARSHALLING_ERROR);
 
-    /** The memory of a name in a list, and of a part of a multi-read, besides their characters. */
+    /** The memory of a name in a list, and of a part of a multi or of an access control list, besides their characters. */
     private static final int NAME_BYTES = 8;
 
-    private static final int PART_BYTES = 256;
+    static final int PART_BYTES = 256;
 
     /**
      * Reads a request from a packet. The result answers it.
@@ -110,6 +112,10 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
     private static long copiedBytes(Answer answer) {
         if (answer instanceof Answer.Children children) {
             return bytes(children.names());
+        } else if (answer instanceof Answer.Acls acls) {
+            return acls.acl().stream()
+                    .mapToLong(entry -> PART_BYTES + entry.identity().length())
+                    .sum();
         }
         return answer instanceof Answer.Paths found ? bytes(found.paths()) : 0;
     }
@@ -165,9 +171,10 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
 
     private ReplyBody replyToAll(List<Part> parts) {
         List<Record> records = new ArrayList<>();
+        Map<Part, Answer> known = new HashMap<>();
         long bytes = 0;
         for (Part part : parts) {
-            Answer answer = znode(part.code(), part.path(), false);
+            Answer answer = known.computeIfAbsent(part, first -> znode(part.code(), part.path(), false));
             bytes += PART_BYTES
                     + (answer instanceof Answer.Data found
                             ? found.data().orElse("").length()

@@ -23,12 +23,18 @@ final class ReplyQueue {
 
     /** The place of one request. */
     final class Place {
-        private final int requestBytes;
+        private long requestBytes;
         private final long start = System.nanoTime();
         private Optional<Runnable> reply = Optional.empty();
 
         private Place(int requestBytes) {
             this.requestBytes = requestBytes;
+        }
+
+        /** Counts the request as if it were longer. */
+        void grow(long more) {
+            requestBytes += more;
+            count(more);
         }
 
         /** Runs this when all earlier requests have been answered. */

@@ -1,6 +1,7 @@
 package dev.quorate.server.zookeeper;
 
 import dev.quorate.server.zookeeper.ReplyQueue.Place;
+import dev.quorate.zookeeper.Acl;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Change;
 import dev.quorate.zookeeper.ErrorCode;
@@ -40,6 +41,9 @@ final class SessionClient {
     /** The state of the connection, which each event repeats. */
     private static final int CONNECTED = 3;
 
+    /** The memory of the watches of one path, besides its characters. */
+    private static final int WATCH_BYTES = 640;
+
     private final FrontEnd frontEnd;
     private final ClientConnection connection;
     private final ClientPort port;
@@ -50,6 +54,11 @@ final class SessionClient {
     private Optional<Answer.Connected> session = Optional.empty();
     private long writes;
     private boolean closing;
+
+    /** The access control list of the last event, and what it means for this client. An empty one allows everything. */
+    private List<Acl> lastList = List.of();
+
+    private boolean mayRead = true;
 
     SessionClient(ClientPort port, ClientConnection connection) {
         frontEnd = port.frontEnd;
@@ -167,7 +176,10 @@ final class SessionClient {
     private void reply(Place place, RequestHeader header, Supplier<ReplyBody> request) {
         place.answer(() -> {
             try {
-                send(header, request.get());
+                // A watch of a closed connection would never be removed.
+                if (connection.isOpen()) {
+                    send(header, request.get());
+                }
             } catch (RuntimeException e) {
                 connection.fail(e);
             }
@@ -196,6 +208,7 @@ final class SessionClient {
             return;
         }
         identities = all;
+        mayRead = Acl.allows(lastList, Acl.READ, identities);
         reply(place, header, ReplyBody::of);
     }
 
@@ -237,22 +250,42 @@ final class SessionClient {
             throw new RequestException(ErrorCode.QUOTA_EXCEEDED);
         }
         writes++;
+        place.grow(RequestValidation.aclCharacters(write.operation(), identities));
         frontEnd.submit(transaction, answer -> {
             if (answer instanceof Answer.Ignored || answer.equals(new Answer.Failed(ErrorCode.SESSION_MOVED))) {
                 connection.close();
             } else {
-                reply(place, header, () -> write.reply(answer));
+                reply(place, header, () -> {
+                    // The write is done, so its reply must not be refused.
+                    connection.reserve(Math.min(ClientPort.MAX_REPLY_BYTES, write.replyBytes()));
+                    return write.reply(answer);
+                });
             }
         });
     }
 
     /** Sends an event, if the client may read the znode. */
     void notify(Change change, long zxid) {
-        if (change.isVisibleTo(identities)) {
+        if (connection.isOpen() && isVisible(change)) {
+            connection.reserve(change.path().length());
             connection.send(List.of(
                     new ReplyHeader(EVENT, zxid, 0),
                     new WatcherEvent(change.kind().number(), CONNECTED, change.path())));
         }
+    }
+
+    /** A multi may change a znode with a long list thousands of times. */
+    private boolean isVisible(Change change) {
+        if (!change.acl().equals(lastList)) {
+            lastList = change.acl();
+            mayRead = change.isVisibleTo(identities);
+        }
+        return mayRead;
+    }
+
+    /** The client has begun or ceased to watch a path. It is disconnected if its watches take too much memory. */
+    void countWatch(String path, boolean begins) {
+        connection.holdForWatches((begins ? 1 : -1) * (WATCH_BYTES + 2L * path.length()));
     }
 
     long session() {

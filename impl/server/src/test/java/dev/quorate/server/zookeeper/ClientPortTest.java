@@ -131,12 +131,30 @@ class ClientPortTest {
     }
 
     @Test
+    void aReadBehindAWriteSetsNoWatchAfterItsClientHasLeft() throws IOException {
+        try (RawClient other = client()) {
+            service.loseForwards(any -> true);
+            try (RawClient client = client()) {
+                client.send(1, OpCode.CREATE, create("/a", 0));
+                client.send(2, OpCode.GET_DATA, new GetDataRequest("/a", true));
+            }
+            do {
+                other.send(1, OpCode.GET_DATA, new GetDataRequest("/a", false));
+            } while (other.skip().getErr() != 0);
+            // The second reply comes after all that the write has caused.
+            other.send(2, OpCode.CREATE, create("/b", 0));
+            other.skip();
+            assertTrue(ask("wchs").contains("Total watches:0"));
+        }
+    }
+
+    @Test
     void theListsOfAMultiAreLimitedTogether() {
         List<Identity> client = List.of(new Identity("digest", "a:" + "b".repeat(4000)));
         Operation part =
-                new Operation.SetAcl("/a", Collections.nCopies(200, new Acl(Acl.READ, new Identity("auth", ""))), -1);
+                new Operation.SetAcl("/a", Collections.nCopies(2, new Acl(Acl.READ, new Identity("auth", ""))), -1);
         assertFalse(RequestValidation.hasTooManyAcls(new Operation.Multi(List.of(part)), client));
-        assertTrue(RequestValidation.hasTooManyAcls(new Operation.Multi(List.of(part, part)), client));
+        assertTrue(RequestValidation.hasTooManyAcls(new Operation.Multi(Collections.nCopies(200, part)), client));
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.quorate.conformance.server.processes.Processes;
 import dev.quorate.conformance.server.processes.QuorateProgram;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -28,7 +30,10 @@ import net.jqwik.api.Tag;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 
 /**
  * Sends expensive requests to a server with a small heap. It may refuse them, but must go on serving, and start again from its
@@ -44,7 +49,11 @@ class ZooKeeperCostProperties {
         LIST_WIDE,
         WRITE,
         CREATE,
-        CREATE_EPHEMERAL
+        CREATE_EPHEMERAL,
+        /** The znode has the longest access control list that the server accepts. */
+        CHECK_GUARDED,
+        /** Each entry of the list stands for a hundred passwords. */
+        CREATE_FOR_AUTH
     }
 
     /** Each client sends all its requests at once, behind a write. */
@@ -56,7 +65,15 @@ class ZooKeeperCostProperties {
         aServerSurvives(List.of(
                 new Attack(Part.READ_LARGE, 15_000, 1, 1),
                 new Attack(Part.LIST_WIDE, 15_000, 1, 1),
+                new Attack(Part.CHECK_GUARDED, 15_000, 4, 1),
                 new Attack(Part.CREATE, 15_000, 4, 25)));
+    }
+
+    @Tag("full")
+    @Example
+    void listsThatGrowAreBounded() throws Exception {
+        aServerSurvives(
+                List.of(new Attack(Part.CREATE_FOR_AUTH, 1, 900, 1), new Attack(Part.CREATE_FOR_AUTH, 128, 900, 1)));
     }
 
     @Tag("soak")
@@ -71,6 +88,7 @@ class ZooKeeperCostProperties {
             first.create("/large", new byte[REQUEST_BYTES], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             first.create("/wide", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             first.multi(request(Part.CREATE, 15_000));
+            createGuarded(first);
             first.close();
             for (Attack attack : attacks) {
                 send(attack, servers);
@@ -83,6 +101,24 @@ class ZooKeeperCostProperties {
         } finally {
             MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
         }
+    }
+
+    private static void createGuarded(ZooKeeper client) throws Exception {
+        for (int entries = 1 << 15; client.exists("/guarded", false) == null; entries /= 2) {
+            List<ACL> list = new ArrayList<>();
+            IntStream.range(0, entries)
+                    .forEach(i -> list.add(new ACL(Perms.ALL, new Id("ip", "10.0." + i / 256 + "." + i % 256))));
+            list.addAll(Ids.OPEN_ACL_UNSAFE);
+            client.create(
+                    "/guarded", new byte[0], list, CreateMode.PERSISTENT, (status, path, context, name) -> {}, null);
+        }
+    }
+
+    /** A list that grows when it is resolved. The more parts a multi has, the shorter it must be. */
+    private static List<ACL> forAuth(int parts) {
+        return IntStream.rangeClosed(1, Math.max(1, 256 / parts))
+                .mapToObj(i -> new ACL(i, Ids.AUTH_IDS))
+                .toList();
     }
 
     private static void assertServes(Processes servers, String when) throws Exception {
@@ -109,6 +145,9 @@ class ZooKeeperCostProperties {
         List<Op> request = request(attack.part(), attack.parts());
         List<CompletableFuture<Integer>> answers = new ArrayList<>();
         for (ZooKeeper client : clients) {
+            for (int i = 0; attack.part() == Part.CREATE_FOR_AUTH && i < 100; i++) {
+                client.addAuthInfo("digest", (i + ":secret").getBytes(StandardCharsets.UTF_8));
+            }
             client.delete("/none", -1, (status, path, context) -> {}, null);
             for (int i = 0; i < attack.requests(); i++) {
                 CompletableFuture<Integer> answer = new CompletableFuture<>();
@@ -131,6 +170,9 @@ class ZooKeeperCostProperties {
                 switch (part) {
                     case READ_LARGE -> Op.getData("/large");
                     case LIST_WIDE -> Op.getChildren("/wide");
+                    case CHECK_GUARDED -> Op.check("/guarded", -1);
+                    case CREATE_FOR_AUTH ->
+                        Op.create("/wide/a", null, forAuth(parts), CreateMode.PERSISTENT_SEQUENTIAL);
                     case WRITE -> Op.setData("/wide", data, -1);
                     case CREATE -> Op.create("/wide/n", data, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
                     case CREATE_EPHEMERAL ->
