@@ -4,6 +4,7 @@ import dev.quorate.etcd.Event;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchCreateRequest.FilterType;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A watch, and what its client wants to hear. Two watches are never the same, so this is not a record.
@@ -12,12 +13,16 @@ final class ClientWatch {
     /** A field that the messages do not know: whether large answers may be sent in parts. */
     private static final int FRAGMENT = 8;
 
+    /** The memory of a watch, besides its keys. */
+    private static final int WATCH_BYTES = 768;
+
+    final long memory;
     final WatchStream stream;
     final long id;
     final boolean wantsPrevious;
     final boolean wantsProgress;
     final boolean takesFragments;
-    private final List<FilterType> filters;
+    private final Set<FilterType> filters;
 
     /** Whether the client has been sent something since the last notification of its progress. */
     boolean isBusy;
@@ -28,7 +33,10 @@ final class ClientWatch {
         wantsPrevious = request.getPrevKv();
         wantsProgress = request.getProgressNotify();
         takesFragments = Messages.number(request.getUnknownFields(), FRAGMENT) != 0;
-        filters = List.copyOf(request.getFiltersList());
+        filters = Set.copyOf(request.getFiltersList());
+        memory = (long) WATCH_BYTES
+                + request.getKey().size()
+                + request.getRangeEnd().size();
     }
 
     /** The events that the client wants. */

@@ -75,6 +75,7 @@ final class ElectionService implements FrontEnd.Listener {
 
         @Override
         public void received(LeaderRequest received) {
+            call.hold(received.getSerializedSize());
             request = Optional.of(received);
             observers.add(this);
             look(frontEnd.state());
@@ -107,7 +108,8 @@ final class ElectionService implements FrontEnd.Listener {
 
     @Override
     public void reached(State state) {
-        observers.forEach(observer -> observer.look(state));
+        // An observer may have seen a later state than this one. To send, a call may close another.
+        List.copyOf(observers).forEach(observer -> observer.look(frontEnd.state()));
     }
 
     private LeaderResponse response(KeyValue leader) {
@@ -120,6 +122,7 @@ final class ElectionService implements FrontEnd.Listener {
     private void leader(LeaderRequest request, Call call) {
         frontEnd.read(
                 call,
+                new RequestCost(request.getSerializedSize(), 0),
                 state -> call.reply(response(LockRecipe.owner(state, Messages.text(request.getName()))
                         .orElseThrow(() -> new StatusException(Code.UNKNOWN, "election: no leader")))));
     }

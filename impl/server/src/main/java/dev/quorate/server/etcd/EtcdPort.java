@@ -146,7 +146,8 @@ public final class EtcdPort implements AutoCloseable {
         methods.guard(required);
         Future<?> unused = host.thread()
                 .scheduleWithFixedDelay(hub::notifyIdle, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
-        frontEnd.start(List.of(renewals, hub, claims, elections, required, pages));
+        frontEnd.addListeners(List.of(renewals, hub, claims, elections, required, pages));
+        frontEnd.start();
         return () -> frontEnd.hasState() && frontEnd.hasLeader();
     }
 

@@ -146,6 +146,15 @@ final class EtcdSnapshot {
                 if (!deletes && !before.exists()) {
                     // The quota does not count this copy of the key.
                     before = KeyValue.absent(after.key());
+                } else if (!deletes && before.value().equals(after.value())) {
+                    // Puts that keep a value have shared it. With copies, the state may not fit into the heap.
+                    before = new KeyValue(
+                            after.key(),
+                            after.value(),
+                            before.createRevision(),
+                            before.modRevision(),
+                            before.version(),
+                            before.lease());
                 }
                 events.add(new Event(deletes ? KeyValue.deleted(before.key(), revision) : after, before));
                 past.put(before.key(), before);

@@ -5,7 +5,6 @@ import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.ErrorCode;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.State;
-import dev.quorate.etcd.Store;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.StatusException;
@@ -17,6 +16,7 @@ import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.Status.Code;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -77,7 +77,8 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** The state that this server has reached. Other threads write it. */
     private volatile State latest;
 
-    private final AtomicBoolean isShowing = new AtomicBoolean();
+    /** The state that the last queued task will show; null if it has done so. Only the replica's thread replaces this holder. */
+    private AtomicReference<State> unshown = new AtomicReference<>();
 
     /** Distinguishes the requests of this server from others. Empty if the cluster cannot serve clients now. */
     private Optional<Long> connection = Optional.empty();
@@ -89,8 +90,13 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     private final Set<Waiting> waiting = new LinkedHashSet<>();
 
-    /** How many bytes the waiting requests can add to the state. */
-    private long pendingGrowth;
+    /** The cost of the waiting and the postponed requests. A client that gives up its call does not lower it. */
+    private RequestCost pending = RequestCost.NONE;
+
+    /** The calls whose answers the helper has yet to compute. */
+    private final Map<Call, Supplier<MessageLite>> asides = new LinkedHashMap<>();
+
+    private boolean isComputing;
 
     /** Reads that do not wait for the leader yet, because others may come at the same time. */
     private List<Consumer<State>> reads = new ArrayList<>();
@@ -101,25 +107,25 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** A request that waits for the cluster. A call may have several, so they are compared by identity. */
     private final class Waiting {
         private final Call call;
-        private final long growth;
+        private final RequestCost cost;
 
-        Waiting(Call call, long growth) {
+        Waiting(Call call, RequestCost cost) {
             this.call = call;
-            this.growth = growth;
-            pendingGrowth += growth;
+            this.cost = cost;
+            pending = pending.plus(cost);
             waiting.add(this);
         }
 
         /** Continues the call, unless an interruption has failed it. */
         void end(Runnable answer) {
             if (waiting.remove(this)) {
-                pendingGrowth -= growth;
+                pending = pending.minus(cost);
                 call.attempt(answer);
             }
         }
     }
 
-    private record Postponed(Runnable request, Call call, long until) {}
+    private record Postponed(Runnable request, Call call, RequestCost cost, long until) {}
 
     /** @param helper computes long answers */
     FrontEnd(
@@ -134,9 +140,12 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         this.helper = helper;
     }
 
-    /** Begins to serve clients. */
-    void start(List<? extends Listener> all) {
+    void addListeners(List<? extends Listener> all) {
         listeners.addAll(all);
+    }
+
+    /** Begins to serve clients. */
+    void start() {
         Future<?> unused = thread.scheduleWithFixedDelay(this::timeOut, 1, 1, TimeUnit.SECONDS);
         service.listen(this);
     }
@@ -146,6 +155,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     @Override
     public void serving(State state) {
         latest = state;
+        unshown = new AtomicReference<>();
         replica.afterTurn(() -> {
             isCutOff = false;
             listeners.forEach(
@@ -163,6 +173,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
                     submitted = 0;
                     List<Postponed> all = postponed;
                     postponed = new ArrayList<>();
+                    all.forEach(one -> pending = pending.minus(one.cost()));
                     // A client that has left may have repeated its request elsewhere, seconds ago.
                     all.removeIf(one -> one.call().hasEnded());
                     all.forEach(one -> one.call().attempt(one.request()));
@@ -172,20 +183,18 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     @Override
     public void applied(Submission submission, Answer answer, State state) {
         if (submission.request() instanceof Request.Compact compact) {
-            // Watches whose streams have room must see the events that are gone now.
-            State before = latest;
-            replica.afterTurn(() -> show(before));
+            // Watches whose streams have room must see the events that are gone now. So the state before is not
+            // skipped.
+            unshown = new AtomicReference<>();
             if (submission.connection() != 0
                     && compact.revision() <= state.store().compacted()) {
                 replica.afterTurn(() -> listeners.forEach(listener -> listener.compactedByClient(compact.revision())));
             }
         }
         latest = state;
-        if (isShowing.compareAndSet(false, true)) {
-            replica.afterTurn(() -> {
-                isShowing.set(false);
-                show(latest);
-            });
+        AtomicReference<State> holder = unshown;
+        if (holder.getAndSet(state) == null) {
+            replica.afterTurn(() -> show(holder.getAndSet(null)));
         }
     }
 
@@ -211,7 +220,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             connection = Optional.empty();
             List<Waiting> all = List.copyOf(waiting);
             waiting.clear();
-            pendingGrowth = 0;
+            all.forEach(one -> pending = pending.minus(one.cost));
             reads.clear();
             all.forEach(one -> one.call.fail(Errors.unknownOutcome()));
             listeners.forEach(Listener::interrupted);
@@ -267,27 +276,13 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
      */
     void submit(Request request, Call call, Consumer<Answer> answered) {
         RequestChecks.checkWrite(request, isFull());
-        whenServing(call, () -> {
-            Waiting one = admit(request, call);
+        whenServing(call, RequestCost.inMemory(request), () -> {
+            Waiting one = new Waiting(call, RequestCost.inLog(request, state().store()));
             submitted++;
             Submission submission = new Submission(connection.orElseThrow(), submitted, request);
             replica.request(() -> service.submit(
                     submission, answer -> replica.afterTurn(() -> one.end(() -> answered.accept(checked(answer))))));
         });
-    }
-
-    private Waiting admit(Request request, Call call) {
-        Store store = state().store();
-        if (request instanceof Request.Txn txn) {
-            RequestCost.checkConditions(txn, store);
-        }
-        long growth = RequestCost.growth(request, store);
-        if (growth > RequestCost.MAX_GROWTH) {
-            throw RequestChecks.tooLarge();
-        } else if (pendingGrowth + growth > RequestCost.MAX_GROWTH) {
-            throw Errors.tooManyRequests();
-        }
-        return new Waiting(call, growth);
     }
 
     private Answer checked(Answer answer) {
@@ -302,8 +297,13 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** Reads a state that includes everything that any client knew to be done when this method was called. */
     void read(Call call, Consumer<State> read) {
-        whenServing(call, () -> {
-            Waiting one = new Waiting(call, 0);
+        read(call, RequestCost.NONE, read);
+    }
+
+    /** The same for a request that may be large. */
+    void read(Call call, RequestCost cost, Consumer<State> read) {
+        whenServing(call, cost, () -> {
+            Waiting one = new Waiting(call, cost);
             reads.add(state -> one.end(() -> read.accept(state)));
             if (reads.size() == 1) {
                 thread.execute(this::sync);
@@ -321,27 +321,30 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         });
     }
 
-    private void whenServing(Call call, Runnable request) {
+    private void whenServing(Call call, RequestCost cost, Runnable request) {
         if (waiting.size() + postponed.size() >= MAX_WAITING) {
             throw Errors.tooManyRequests();
         } else if (connection.isPresent()) {
             request.run();
         } else {
             long until = host.nanos() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-            postponed.add(new Postponed(request, call, until));
+            pending = pending.plus(cost);
+            postponed.add(new Postponed(request, call, cost, until));
         }
     }
 
     private void timeOut() {
         listeners.forEach(Listener::secondPassed);
         while (!postponed.isEmpty() && postponed.get(0).until() - host.nanos() < 0) {
-            postponed.remove(0).call().fail(Errors.noLeader());
+            Postponed oldest = postponed.remove(0);
+            pending = pending.minus(oldest.cost());
+            oldest.call().fail(Errors.noLeader());
         }
     }
 
     /** Tells the cluster something about a lease, and reads. An interruption between the two fails the call. */
     void readAfter(Consumer<ReplicatedService<?, ?, ?>> tell, Call call, Consumer<State> read) {
-        whenServing(call, () -> {
+        whenServing(call, RequestCost.NONE, () -> {
             tell.accept(service);
             read(call, read);
         });
@@ -362,8 +365,26 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** Answers a call with what takes long to compute. The other clients do not wait for it. */
     void aside(Call call, Supplier<MessageLite> answer) {
-        CompletableFuture<MessageLite> computing = CompletableFuture.supplyAsync(answer, helper);
+        asides.put(call, answer);
+        computeNext();
+    }
+
+    /** Suppose that ended calls were computed, too. Clients that time out and try again would let the queue grow for ever. */
+    private void computeNext() {
+        asides.keySet().removeIf(Call::hasEnded);
+        if (isComputing || asides.isEmpty()) {
+            return;
+        }
+        isComputing = true;
+        Call call = asides.keySet().iterator().next();
+        CompletableFuture<MessageLite> computing = CompletableFuture.supplyAsync(asides.remove(call), helper);
         await(computing, call, () -> call.reply(computing.join()));
+        var unused = computing.whenCompleteAsync(
+                (answer, failure) -> {
+                    isComputing = false;
+                    computeNext();
+                },
+                thread);
     }
 
     /** Does something after a delay. Even without one, the thread first reads its sockets. */

@@ -48,6 +48,7 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
     }
 
     private void txn(TxnRequest request, Call call) {
+        call.hold(parts(request) * RequestCost.PART_BYTES);
         Request.Txn txn = Messages.request(request);
 
         if (txn.allOperations().allMatch(one -> one instanceof Request.Range || one instanceof Request.Txn)) {
@@ -55,6 +56,13 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
         } else {
             write(request, txn, call);
         }
+    }
+
+    private static long parts(TxnRequest txn) {
+        return txn.getCompareCount()
+                + Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                        .mapToLong(one -> 1 + (one.hasRequestTxn() ? parts(one.getRequestTxn()) : 0))
+                        .sum();
     }
 
     private void compact(CompactionRequest request, Call call) {
@@ -75,7 +83,7 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
         if (isSerializable) {
             read.accept(frontEnd.state());
         } else {
-            frontEnd.read(call, read);
+            frontEnd.read(call, RequestCost.inMemory(operation), read);
         }
     }
 
@@ -103,28 +111,33 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
                         : new Transaction(state, budget::read)
                                 .execute(operation)
                                 .answer()));
-        if (takesLong(operation, state.store())) {
+        if (work(operation, state.store()) > MANY_KEYS) {
             frontEnd.aside(call, response);
         } else {
             call.reply(response.get());
         }
     }
 
-    private static boolean takesLong(Operation operation, Store store) {
+    /** About how many keys and events an operation looks at. */
+    private static long work(Operation operation, Store store) {
         if (operation instanceof Request.Txn txn) {
-            return txn.allOperations().count() > MANY_KEYS
-                    || txn.allConditions().anyMatch(condition -> isLarge(condition.keys(), store))
-                    || txn.allOperations().anyMatch(one -> !(one instanceof Request.Txn) && takesLong(one, store));
+            return txn.allConditions()
+                            .mapToLong(one -> count(one.keys(), store))
+                            .sum()
+                    + txn.allOperations()
+                            .mapToLong(one -> one instanceof Request.Txn ? 1 : work(one, store))
+                            .sum();
         } else if (operation instanceof Request.Range range) {
-            return isLarge(range.keys(), store)
-                    || (range.revision() > 0
-                            && store.eventsSince(range.revision()).size() > MANY_KEYS);
+            return count(range.keys(), store)
+                    + (range.revision() > 0
+                            ? store.eventsSince(range.revision()).size()
+                            : 0);
         }
-        return operation instanceof Request.DeleteRange delete && isLarge(delete.keys(), store);
+        return operation instanceof Request.DeleteRange delete ? count(delete.keys(), store) : 1;
     }
 
-    private static boolean isLarge(KeyRange keys, Store store) {
-        return !keys.isSingleKey() && store.keys(keys).size() > MANY_KEYS;
+    private static long count(KeyRange keys, Store store) {
+        return keys.isSingleKey() ? 1 : Math.max(1, store.keys(keys).size());
     }
 
     private MessageLite response(Answer answer) {

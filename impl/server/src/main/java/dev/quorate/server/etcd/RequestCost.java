@@ -1,6 +1,7 @@
 package dev.quorate.server.etcd;
 
 import dev.quorate.etcd.Compare;
+import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Store;
 import io.grpc.Status.Code;
@@ -9,10 +10,18 @@ import java.util.List;
 /**
  * Bounds what a request costs each replica, now and at every restart. Its length does not: etcd allows 128 operations in a
  * list, but nested lists can have 100,000 in all.
+ *
+ * @param bytes the memory that it takes while it waits, or adds to the state
+ * @param comparisons how many keys its conditions look at
  */
-final class RequestCost {
+record RequestCost(long bytes, long comparisons) {
+    static final RequestCost NONE = new RequestCost(0, 0);
+
+    /** The memory of an operation or a condition, besides its characters. */
+    static final int PART_BYTES = 256;
+
     /** The quota sees a write only when it is applied. The open writes of one server may add this many bytes meanwhile. */
-    static final long MAX_GROWTH = Runtime.getRuntime().maxMemory() / 16;
+    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
     /** This limit also holds if the ranges fill up while the request is on its way. */
     private static final int MAX_RANGE_CONDITIONS = 128;
@@ -20,13 +29,66 @@ final class RequestCost {
     /** Conditions may look at each key twice, and at this many keys more. */
     private static final long FREE_COMPARISONS = 1_000_000;
 
+    /** While the open requests of a server have this many, further ones with conditions on ranges are refused. */
+    private static final long OPEN_COMPARISONS = 10 * FREE_COMPARISONS;
+
     /** Comparing this many bytes takes about as long as the step to the next key. */
     private static final int BYTES_PER_COMPARISON = 256;
 
-    private RequestCost() {}
+    /** The cost of a request that is not in the log. */
+    static RequestCost inMemory(Request request) {
+        return new RequestCost(memory(request), 0);
+    }
 
-    /** Fails the call if the conditions of a transaction would take too long. */
-    static void checkConditions(Request.Txn txn, Store store) {
+    /** The cost of a write. Fails the call if its conditions would take too long. */
+    static RequestCost inLog(Request request, Store store) {
+        return new RequestCost(
+                Math.max(memory(request), growth(request, store)),
+                request instanceof Request.Txn txn ? checkConditions(txn, store) : 0);
+    }
+
+    /** Adds a request to the open ones. Fails the call if there is no room for it. */
+    RequestCost plus(RequestCost more) {
+        if (more.bytes > MAX_BYTES) {
+            throw RequestChecks.tooLarge();
+        } else if (bytes + more.bytes > MAX_BYTES || (more.comparisons > 0 && comparisons >= OPEN_COMPARISONS)) {
+            throw Errors.tooManyRequests();
+        }
+        return new RequestCost(bytes + more.bytes, comparisons + more.comparisons);
+    }
+
+    RequestCost minus(RequestCost ended) {
+        return new RequestCost(bytes - ended.bytes, comparisons - ended.comparisons);
+    }
+
+    private static long memory(Request request) {
+        if (request instanceof Request.Put put) {
+            return (long) PART_BYTES + put.key().length() + put.value().length();
+        } else if (request instanceof Request.Range range) {
+            return memory(range.keys());
+        } else if (request instanceof Request.DeleteRange delete) {
+            return memory(delete.keys());
+        } else if (request instanceof Request.Txn txn) {
+            return txn.allOperations()
+                            .mapToLong(one -> one instanceof Request.Txn ? PART_BYTES : memory(one))
+                            .sum()
+                    + txn.allConditions()
+                            .mapToLong(one -> memory(one.keys()) + valueLength(one))
+                            .sum();
+        }
+        return 0;
+    }
+
+    private static long memory(KeyRange keys) {
+        return (long) PART_BYTES + keys.key().length() + keys.end().length();
+    }
+
+    private static long valueLength(Compare condition) {
+        return condition instanceof Compare.Value value ? value.value().length() : 0;
+    }
+
+    /** Fails the call if the conditions of a transaction would take too long. Returns their comparisons. */
+    static long checkConditions(Request.Txn txn, Store store) {
         List<Compare> ranges =
                 txn.allConditions().filter(one -> !one.keys().isSingleKey()).toList();
         if (ranges.size() > MAX_RANGE_CONDITIONS) {
@@ -34,17 +96,16 @@ final class RequestCost {
         }
         long comparisons = 0;
         for (Compare condition : ranges) {
-            long length =
-                    condition instanceof Compare.Value value ? value.value().length() : 0;
-            comparisons += store.keys(condition.keys()).size() * (1 + length / BYTES_PER_COMPARISON);
+            comparisons += store.keys(condition.keys()).size() * (1 + valueLength(condition) / BYTES_PER_COMPARISON);
         }
         if (comparisons > FREE_COMPARISONS + 2L * store.keys().size()) {
             throw Errors.of(Code.INVALID_ARGUMENT, "the conditions of the txn request cover too many keys");
         }
+        return comparisons;
     }
 
     /** By how many bytes a request can let this store grow. A value that is kept counts again, as it does in a snapshot. */
-    static long growth(Request request, Store store) {
+    private static long growth(Request request, Store store) {
         if (request instanceof Request.Put put) {
             return Store.growth(
                     put.key(), put.keepsValue() ? store.get(put.key()).value() : put.value());

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.pcollections.Empty;
 
 /**
  * All watches at this server. Most of them are up to date, and advance together. A watch is alone while it is behind, either
@@ -26,6 +27,9 @@ final class WatchHub implements FrontEnd.Listener {
 
     /** So many watches take their turns before the thread reads its sockets again. */
     private static final int WATCHES_PER_TURN = 32;
+
+    /** The watches advance together only if they have at most this many events to look at, in all. */
+    private static final long MAX_TOGETHER = 4_000_000;
 
     private final FrontEnd frontEnd;
     private Optional<State> state = Optional.empty();
@@ -61,8 +65,8 @@ final class WatchHub implements FrontEnd.Listener {
         if (current.revision() == reached.revision()) {
             return;
         }
-        if (current.revision() + 1 < reached.store().compacted()) {
-            // A snapshot has replaced the state, and does not contain all events since the last one.
+        // A snapshot that has replaced the state may not contain all events since the last one.
+        if (current.revision() + 1 < reached.store().compacted() || eventsToLookAt(reached) > MAX_TOGETHER) {
             for (ClientWatch watch : List.copyOf(current.byId().keySet())) {
                 fallBehind(watch);
             }
@@ -73,6 +77,17 @@ final class WatchHub implements FrontEnd.Listener {
         messages.clear();
         notifyProgress();
         schedule();
+    }
+
+    private long eventsToLookAt(State reached) {
+        return current.byId().isEmpty()
+                ? 0
+                : reached.store().eventsSince(current.revision() + 1).stream()
+                        .mapToLong(event -> current.ranges().size()
+                                + current.byKey()
+                                        .getOrDefault(event.key(), Empty.set())
+                                        .size())
+                        .sum();
     }
 
     private void send(ClientWatch watch, List<Event> events) {
@@ -165,8 +180,11 @@ final class WatchHub implements FrontEnd.Listener {
     }
 
     private void notifyProgress() {
-        if (!owed.isEmpty()) {
-            owed.removeIf(WatchStream::notifyProgress);
+        // To send, a stream may close another.
+        for (WatchStream stream : List.copyOf(owed)) {
+            if (stream.notifyProgress()) {
+                owed.remove(stream);
+            }
         }
     }
 

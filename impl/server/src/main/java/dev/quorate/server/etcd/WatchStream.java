@@ -6,6 +6,7 @@ import dev.quorate.etcd.State;
 import dev.quorate.etcd.Watch;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.Receiver;
+import dev.quorate.server.grpc.StatusException;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
@@ -62,6 +63,12 @@ final class WatchStream implements Receiver<WatchRequest> {
             refuse("mvcc: watcher range is empty");
         } else {
             ClientWatch watch = new ClientWatch(this, wanted == 0 ? newId() : wanted, request);
+            try {
+                call.hold(watch.memory);
+            } catch (StatusException full) {
+                refuse(full.getMessage());
+                return;
+            }
             watches.put(watch.id, watch);
             call.send(response(watch.id).setCreated(true).build());
             hub.add(watch, Watch.start(keys, request.getStartRevision(), state));
@@ -88,6 +95,7 @@ final class WatchStream implements Receiver<WatchRequest> {
         ClientWatch watch = watches.remove(id);
         if (watch != null) {
             hub.remove(watch);
+            call.hold(-watch.memory);
             call.send(response(id).setCanceled(true).build());
         }
     }
@@ -180,6 +188,7 @@ final class WatchStream implements Receiver<WatchRequest> {
     /** The events for a watch are gone. The client must read the keys again. */
     void compacted(ClientWatch watch, long revision) {
         watches.remove(watch.id);
+        call.hold(-watch.memory);
         call.send(response(watch.id)
                 .setCanceled(true)
                 .setCompactRevision(revision)

@@ -26,6 +26,13 @@ public interface Call {
         return false;
     }
 
+    /**
+     * Counts more memory that the server keeps for this call, or less. All of it is given back when the call ends.
+     *
+     * @throws StatusException if the client's connection would have more than its share
+     */
+    default void hold(long bytes) {}
+
     /** How much memory an answer may take. Sending it takes as much again. */
     default long maxAnswerBytes() {
         return Runtime.getRuntime().maxMemory() / 8;

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import dev.quorate.server.grpc.Methods.Method;
 import dev.quorate.server.peers.CertificateIdentity;
+import dev.quorate.server.peers.SharedMemory;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
@@ -15,7 +16,13 @@ import java.util.Optional;
 /** A call that has come by gRPC. */
 final class GrpcCall implements Call {
     /** A call is not {@link #isReady ready} while this much waits for the client. */
-    private static final int QUEUED_BYTES = 128 << 10;
+    private static final int LONG_QUEUE = 128 << 10;
+
+    /** The same if there are so many streams that long queues would take too much memory. */
+    private static final int SHORT_QUEUE = 1 << 10;
+
+    /** The memory of a call itself, with a short queue. */
+    private static final int CALL_BYTES = 3 << 10;
 
     /** The requests of the library's own services only name a service. Their memory is not counted. */
     private static final int LIBRARY_BYTES = 1 << 10;
@@ -30,8 +37,11 @@ final class GrpcCall implements Call {
     private Method<?> method;
     private Channel connection;
 
+    private SharedMemory.Account memory;
+    private int queue = SHORT_QUEUE;
+
     /** The size of a request until it is answered. In a stream, until it is complete. */
-    private long held;
+    private long requestBytes;
 
     private boolean hasSentHeaders;
     private boolean hasEnded;
@@ -46,32 +56,39 @@ final class GrpcCall implements Call {
         method = called;
         call = begun;
         connection = on;
-        call.setOnReadyThreshold(QUEUED_BYTES);
+        memory = server.memory.open(on);
+        if (called.isStream() && server.queueBytes >= LONG_QUEUE) {
+            queue = LONG_QUEUE;
+            server.queueBytes -= queue;
+        }
+        call.setOnReadyThreshold(queue);
         Events<Q> events = new Events<>(called);
-        attempt(() -> events.receiver = called.begin().apply(this));
+        attempt(() -> {
+            hold(CALL_BYTES);
+            events.receiver = called.begin().apply(this);
+        });
         call.request(Integer.MAX_VALUE);
         return events;
     }
 
     /** A part of a request has arrived. */
     void arrived(long bytes) {
-        if (call == null && bytes > LIBRARY_BYTES - held) {
+        if (call == null && bytes > LIBRARY_BYTES - requestBytes) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription("the request is too large")
                     .asRuntimeException();
-        } else if (call == null) {
-            held += bytes;
-        } else if (!hasEnded) {
-            held += bytes;
-            if (!server.hold(bytes)) {
-                fail(new StatusException(Code.RESOURCE_EXHAUSTED, "etcdserver: too many requests"));
-            }
+        }
+        requestBytes += bytes;
+        if (call != null) {
+            attempt(() -> hold(bytes));
         }
     }
 
-    private void release() {
-        server.hold(-held);
-        held = 0;
+    @Override
+    public void hold(long bytes) {
+        if (!hasEnded) {
+            server.hold(memory, bytes);
+        }
     }
 
     private final class Events<Q extends Message> extends ServerCall.Listener<InputStream> {
@@ -93,7 +110,8 @@ final class GrpcCall implements Call {
         public void onMessage(InputStream message) {
             unlessEnded(() -> {
                 if (called.isStream()) {
-                    release();
+                    hold(-requestBytes);
+                    requestBytes = 0;
                 } else if (hasMessage) {
                     throw new StatusException(Code.INTERNAL, "expected one message, found more");
                 }
@@ -128,7 +146,8 @@ final class GrpcCall implements Call {
         @Override
         public void onComplete() {
             hasEnded = true;
-            release();
+            memory.clear();
+            server.queueBytes += queue == LONG_QUEUE ? queue : 0;
             server.unread.release(GrpcCall.this);
             receiver.closed();
         }
@@ -172,7 +191,7 @@ final class GrpcCall implements Call {
         call.sendMessage(message);
         if (!hasEnded && (method.isStream() ? !call.isReady() : bytes > UnreadAnswers.FEW_BYTES)) {
             // The library does not say when a stream's messages leave. So they count only while the stream is full.
-            server.unread.add(this, connection, bytes + (method.isStream() && wasReady ? QUEUED_BYTES : 0));
+            server.unread.add(this, connection, bytes + (method.isStream() && wasReady ? queue : 0));
         }
     }
 

@@ -8,7 +8,6 @@ import dev.quorate.server.peers.TlsContext;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -55,11 +54,8 @@ public final class GrpcPort implements AutoCloseable {
 
         ChannelPipeline pipeline = channel.pipeline();
         tls.ifPresent(context -> pipeline.addLast(context.acceptor(channel, HANDSHAKE)));
-        pipeline.addLast(
-                new ProtocolDetection(grpc::adopt),
-                new HttpServerCodec(),
-                new HttpObjectAggregator(2 * grpc.maxBytes),
-                new JsonConnection(methods, grpc));
+        JsonConnection json = new JsonConnection(methods, grpc, channel);
+        pipeline.addLast(new ProtocolDetection(grpc::adopt), new HttpServerCodec(), json.aggregator(), json);
         Runnable closeIfSilent = () -> {
             if (pipeline.get(ProtocolDetection.class) != null) {
                 NettyChannels.close(channel);

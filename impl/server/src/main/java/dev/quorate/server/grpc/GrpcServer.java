@@ -7,6 +7,7 @@ import dev.quorate.server.peers.NettyChannels;
 import dev.quorate.server.peers.ProtocolDetection;
 import dev.quorate.server.peers.RateLimitedLog;
 import dev.quorate.server.peers.RefusedException;
+import dev.quorate.server.peers.SharedMemory;
 import dev.quorate.server.peers.TlsContext;
 import io.grpc.Attributes;
 import io.grpc.BindableService;
@@ -40,7 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +50,8 @@ public final class GrpcServer implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 10_000;
     private static final int MAX_CALLS = 100_000;
     private static final int HANDSHAKE_SECONDS = 10;
-    static final long MAX_HELD = Runtime.getRuntime().maxMemory() / 16;
+    /** The memory for open calls, with their requests and watches. */
+    static final long MAX_HELD = Runtime.getRuntime().maxMemory() / 8;
 
     /** Clients cancel calls by these frames, for example thousands of watches at once. */
     private static final int MAX_RESETS_PER_SECOND = 10_000;
@@ -63,12 +64,16 @@ public final class GrpcServer implements AutoCloseable {
     final RateLimitedLog log = new RateLimitedLog(LOG, System::nanoTime);
     final UnreadAnswers unread = new UnreadAnswers(Runtime.getRuntime().maxMemory() / 4, System::nanoTime, log);
 
+    final SharedMemory memory = new SharedMemory(MAX_HELD);
+
+    /** The memory that is left for the long queues of streams. */
+    long queueBytes = Runtime.getRuntime().maxMemory() / 16;
+
     /** The library listens here, where there is no socket, and takes what arrives for an accepted connection. */
     private final LocalServerChannel entrance = new LocalServerChannel();
 
     private final EventLoopGroup group = new KeepingThreads();
     private final Map<Ends, Channel> connections = new ConcurrentHashMap<>();
-    private final AtomicLong held = new AtomicLong();
     private final Server server;
 
     /** Is told how long each call with one request has taken. */
@@ -208,9 +213,12 @@ public final class GrpcServer implements AutoCloseable {
         }
     }
 
-    /** Counts the bytes of requests that are not answered yet. Returns false if others must be refused, to save memory. */
-    boolean hold(long bytes) {
-        return held.addAndGet(bytes) <= MAX_HELD;
+    /** See {@link Call#hold}. */
+    void hold(SharedMemory.Account account, long bytes) {
+        if (!account.add(bytes)) {
+            log.warn("memory", "refused a call, because the calls and watches of its connection take too much memory");
+            throw new StatusException(Code.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
+        }
     }
 
     static Optional<CertificateIdentity> certificate(Channel connection) {

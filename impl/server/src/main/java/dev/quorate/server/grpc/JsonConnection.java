@@ -8,9 +8,11 @@ import dev.quorate.server.grpc.Methods.Method;
 import dev.quorate.server.peers.CertificateIdentity;
 import dev.quorate.server.peers.ConnectionErrors;
 import dev.quorate.server.peers.NettyChannels;
+import dev.quorate.server.peers.SharedMemory;
 import io.grpc.Status.Code;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,12 +21,14 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.FullHttpMessage;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -32,6 +36,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -47,18 +52,36 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private Optional<JsonCall<?>> current = Optional.empty();
     private boolean isMakingPage;
 
-    JsonConnection(Methods methods, GrpcServer server) {
+    private final SharedMemory.Account incomplete;
+
+    JsonConnection(Methods methods, GrpcServer server, Channel connection) {
         this.methods = methods;
         this.server = server;
+        incomplete = server.memory.open(connection);
+    }
+
+    /** Gathers the parts of each request for this handler. It disconnects a client whose request finds no memory. */
+    HttpObjectAggregator aggregator() {
+        return new HttpObjectAggregator(2 * server.maxBytes) {
+            @Override
+            protected void aggregate(FullHttpMessage request, HttpContent part) throws Exception {
+                if (!incomplete.add(part.content().readableBytes())) {
+                    throw new IOException("the open requests take too much memory");
+                }
+                super.aggregate(request, part);
+            }
+        };
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+        incomplete.clear();
         QueryStringDecoder uri = new QueryStringDecoder(request.uri());
         boolean keepAlive = HttpUtil.isKeepAlive(request);
         Optional<Methods.PageSource> page = methods.page(uri.rawPath());
         Optional<MethodDescriptor> method = methods.json(uri.rawPath());
         if (current.isPresent()
+                || !context.channel().isActive()
                 || isMakingPage
                 || !context.channel().isWritable()
                 || request.decoderResult().isFailure()) {
@@ -143,6 +166,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
+        incomplete.clear();
         current.ifPresent(JsonCall::closed);
         context.fireChannelInactive();
     }
@@ -159,6 +183,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         private final JsonMessages messages;
         private final HttpHeaders headers;
         private final boolean keepAlive;
+        private final SharedMemory.Account memory;
         private Optional<Receiver<Q>> receiver = Optional.empty();
         private boolean hasBegun;
         private boolean hasEnded;
@@ -168,10 +193,12 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             this.method = method;
             this.messages = messages;
             headers = request.headers();
+            memory = server.memory.open(context.channel());
             keepAlive = HttpUtil.isKeepAlive(request);
         }
 
         void begin(String body) {
+            hold(body.length());
             List<Q> requests = messages.requests(body, method.parser());
             receiver = Optional.of(method.begin().apply(this));
             requests.forEach(receiver.get()::received);
@@ -182,8 +209,16 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             receiver.ifPresent(one -> attempt(one::ready));
         }
 
+        @Override
+        public void hold(long bytes) {
+            if (!hasEnded) {
+                server.hold(memory, bytes);
+            }
+        }
+
         void closed() {
             hasEnded = true;
+            memory.clear();
             current = Optional.empty();
             // Later, as with gRPC: a call can fail while its receiver is sending.
             receiver.ifPresent(one -> context.executor().execute(one::closed));

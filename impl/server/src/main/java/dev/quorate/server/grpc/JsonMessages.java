@@ -1,5 +1,6 @@
 package dev.quorate.server.grpc;
 
+import com.google.common.base.CharMatcher;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonStreamParser;
@@ -26,6 +27,12 @@ record JsonMessages(MethodDescriptor method) {
     /** Protects the stack. It is more than the parser accepts. */
     private static final int MAX_DEPTH = 300;
 
+    /** Once it is parsed, each value takes some hundred bytes. */
+    private static final int MAX_VALUES = 100_000;
+
+    /** Base 64 has none of these. The parser takes a semicolon for a comma. */
+    private static final CharMatcher BEFORE_VALUE = CharMatcher.anyOf("{[,;");
+
     /** The parser computes all digits of a number before it looks at the range. For these, that can take hours. */
     private static final Pattern HUGE = Pattern.compile(".{65}|[eE][+-]?\\p{Nd}{3}", Pattern.DOTALL);
 
@@ -34,6 +41,9 @@ record JsonMessages(MethodDescriptor method) {
 
     /** The requests in a body. Only a stream may have more than one. */
     <Q> List<Q> requests(String body, Parser<Q> parser) {
+        if (BEFORE_VALUE.countIn(body) > MAX_VALUES) {
+            throw new StatusException(Code.INVALID_ARGUMENT, "etcdserver: request is too large");
+        }
         List<Q> requests = new ArrayList<>();
         try {
             JsonStreamParser values = new JsonStreamParser(body.isBlank() ? "{}" : body);

@@ -20,6 +20,7 @@ import io.etcd.jetcd.api.WatchResponse;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +95,25 @@ class WatchHubTest {
         apply(Put.of("a", "second"));
         reach();
         assertEquals(List.of(2L, 4L), revisions());
+    }
+
+    /** The digits of each number say what happens next: a put, a compaction, or a turn of the port's thread. */
+    @Test
+    void eachEventArrivesOnceHoweverFarTheReplicaIsAheadOfThePort() {
+        frontEnd.addListeners(List.of(hub));
+        for (int schedule = 0; schedule < 3 * 3 * 3 * 3 * 3; schedule++) {
+            for (char step : Integer.toString(schedule, 3).toCharArray()) {
+                if (step == '0') {
+                    thread.runPendingTasks();
+                } else {
+                    Request request = step == '1' ? Put.of("a", "next") : new Compact(state.revision());
+                    apply(request);
+                    frontEnd.applied(new Submission(0, 0, request), null, state);
+                }
+            }
+        }
+        thread.runPendingTasks();
+        assertEquals(LongStream.rangeClosed(2, state.revision()).boxed().toList(), revisions());
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.quorate.server.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -38,7 +37,6 @@ class GrpcPortTest {
     private final Methods methods = new Methods();
     private final AtomicInteger sent = new AtomicInteger();
     private final CompletableFuture<Call> waiting = new CompletableFuture<>();
-    private GrpcServer server;
     private GrpcPort port;
     private ManagedChannel channel;
     private CallOptions options = CallOptions.DEFAULT;
@@ -48,10 +46,15 @@ class GrpcPortTest {
         methods.add("test/Echo", PART, (request, call) -> call.reply(request))
                 .add("test/Wait", PART, (request, call) -> waiting.complete(call))
                 .addStream("test/Flood", PART, Flood::new);
-        server = new GrpcServer(methods, 1 << 17, Optional.empty(), (method, succeeded, nanos) -> {}, List.of());
+        GrpcServer server =
+                new GrpcServer(methods, 1 << 17, Optional.empty(), (method, succeeded, nanos) -> {}, List.of());
         port = new GrpcPort(methods, server);
         port.listen(Transport.Config.local(0), Optional.empty());
-        channel = Grpc.newChannelBuilderForAddress(
+        channel = connect();
+    }
+
+    private ManagedChannel connect() {
+        return Grpc.newChannelBuilderForAddress(
                         "127.0.0.1", port.address().getPort(), InsecureChannelCredentials.create())
                 .build();
     }
@@ -141,14 +144,20 @@ class GrpcPortTest {
     }
 
     @Test
-    void requestsAreRefusedWhileOthersHoldTooMuchMemory() {
-        // Leaves room for one request.
-        server.hold(GrpcServer.MAX_HELD - PART.getSerializedSize());
-        ClientCall<?, ?> unanswered = begin("Wait", PART.toByteArray(), new CompletableFuture<>());
-        waiting.join();
-        assertFalse(server.hold(1));
-        server.hold(-1);
+    void aConnectionThatHoldsTooMuchMemoryIsRefusedAndOthersAreNot() {
+        ClientCall<?, ?> unanswered = begin("Wait", new byte[0], new CompletableFuture<>());
+        Call call = waiting.join();
+        port.thread()
+                .submit(() -> call.hold(GrpcServer.MAX_HELD / 2 - PART.getSerializedSize()))
+                .syncUninterruptibly();
         assertEquals(Code.RESOURCE_EXHAUSTED, echo(PART.toByteArray()));
+
+        ManagedChannel greedy = channel;
+        channel = connect();
+        assertEquals(Code.OK, echo(PART.toByteArray()));
+        channel.shutdownNow();
+
+        channel = greedy;
         unanswered.cancel("gives up", null);
         Await.until("there is room again", () -> echo(PART.toByteArray()) == Code.OK);
     }

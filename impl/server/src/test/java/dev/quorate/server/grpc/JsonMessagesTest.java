@@ -28,6 +28,11 @@ class JsonMessagesTest {
     }
 
     @Test
+    void tooManyValuesAreRefusedBeforeTheyAreParsed() {
+        assertThrows(StatusException.class, () -> member("1,\"unknown\":[" + "{},".repeat(100_000) + "{}]"));
+    }
+
+    @Test
     void otherNumbersAreRead() {
         assertEquals(-1L, member("\"18446744073709551615\""));
         assertEquals(1_000L, member("1e3"));

@@ -41,6 +41,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -134,7 +135,10 @@ class EtcdCostProperties {
         WATCH_OF_HISTORY,
         UNREAD_WATCHES_ON_ONE_STREAM,
         UNREAD_STREAMS,
-        UNREAD_RANGES
+        UNREAD_RANGES,
+        /** Each stream gets less than a long queue holds. */
+        MANY_UNREAD_STREAMS,
+        WATCHES_OF_LONG_KEYS
     }
 
     @Tag("long")
@@ -173,14 +177,34 @@ class EtcdCostProperties {
         });
     }
 
-    /** The server takes a connection's calls in order. On a slow machine, it may disconnect this client first. */
+    @Tag("full")
+    @Example
+    void manyWatchesOfALargeDeletionAreBounded() throws IOException {
+        survives((client, address) -> {
+            fill(client, 1);
+            ManagedChannel channel =
+                    NettyChannelBuilder.forAddress(address).usePlaintext().build();
+            try {
+                sendAndNeverRead(channel, "Watch/Watch", watch(0), 1, 2000);
+                awaitEarlierCalls(channel);
+                client.await(EtcdMethod.TXN, request(new Attack(List.of(1), List.of(Part.DELETE_ALL), false, 1)));
+            } finally {
+                channel.shutdownNow();
+            }
+        });
+    }
+
+    /** The server takes a connection's calls in order. It may refuse this greedy client, or disconnect it. */
     private static void awaitEarlierCalls(Channel channel) {
         try {
             ClientCalls.blockingUnaryCall(
                     call(channel, "KV/Range"),
                     ALL.toBuilder().setCountOnly(true).build());
         } catch (StatusRuntimeException e) {
-            assertEquals(Status.Code.UNAVAILABLE, e.getStatus().getCode(), e::toString);
+            assertTrue(
+                    List.of(Status.Code.UNAVAILABLE, Status.Code.RESOURCE_EXHAUSTED)
+                            .contains(e.getStatus().getCode()),
+                    e::toString);
         }
     }
 
@@ -196,6 +220,40 @@ class EtcdCostProperties {
             case UNREAD_WATCHES_ON_ONE_STREAM -> sendAndNeverRead(channel, "Watch/Watch", watch(0), 1, 1000);
             case UNREAD_STREAMS -> sendAndNeverRead(channel, "Watch/Watch", watch(1), 400, 1);
             case UNREAD_RANGES -> sendAndNeverRead(channel, "KV/Range", ALL, 50, 1);
+            case MANY_UNREAD_STREAMS -> {
+                sendAndNeverRead(channel, "Watch/Watch", watch(0), 4000, 1);
+                awaitEarlierCalls(channel);
+                client.await(
+                        EtcdMethod.PUT,
+                        key(created++)
+                                .setValue(ByteString.copyFrom(new byte[120_000]))
+                                .build());
+            }
+            case WATCHES_OF_LONG_KEYS -> {
+                WatchRequest request = WatchRequest.newBuilder()
+                        .setCreateRequest(
+                                WatchCreateRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1 << 20])))
+                        .build();
+                for (int i = 0; i < 400; i++) {
+                    CompletableFuture<Object> answered = new CompletableFuture<>();
+                    ClientCall<MessageLite, MessageLite> call = call(channel, "Watch/Watch");
+                    call.start(
+                            new ClientCall.Listener<>() {
+                                @Override
+                                public void onHeaders(Metadata headers) {
+                                    answered.complete(headers);
+                                }
+
+                                @Override
+                                public void onClose(Status status, Metadata trailers) {
+                                    answered.complete(status);
+                                }
+                            },
+                            new Metadata());
+                    call.sendMessage(request);
+                    answered.join();
+                }
+            }
         }
     }
 
