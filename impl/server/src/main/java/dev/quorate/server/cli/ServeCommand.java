@@ -16,9 +16,12 @@ import dev.quorate.server.replica.Replica;
 import dev.quorate.server.zookeeper.ClientPort;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -271,7 +274,13 @@ final class ServeCommand implements Callable<Integer> {
         logs();
         ServerConfig config = config(quotaBytes);
         Server server = Server.start(config);
-        Runtime.getRuntime().addShutdownHook(new Thread(server::close, "stop"));
+        QueuedOutput messages = new QueuedOutput(System.err);
+        System.setErr(new PrintStream(messages, true, Charset.defaultCharset()));
+        Runnable stop = () -> {
+            server.close();
+            messages.drain(Duration.ofSeconds(2));
+        };
+        Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
         greet(config, server);
         tellSystemd();
         if (untilInputEnds) {
