@@ -195,8 +195,9 @@ final class SnapshotCommand {
                 ? written
                 : BackupFile.writtenAt(source).orElse(written);
         if (Instant.now().plus(CLOCK_SKEW).isBefore(written)) {
-            throw new UsageException("this machine's clock says " + now() + ", but " + source + " was written at "
-                    + written + "; set the clock, or choose the revision with --bump-revision");
+            throw new UsageException(
+                    "this machine's clock says " + now() + ", but " + source + " was written at " + written
+                            + "; set the clock, or choose with --bump-revision a revision above all that clients have seen");
         }
     }
 
@@ -219,6 +220,10 @@ final class SnapshotCommand {
         } else if (bump < 1 || bump > MAX_REVISION - revision) {
             // With 0, a watch from the backup's revision would miss its events without an error.
             throw new UsageException("--bump-revision " + bump + ": expected 1 to " + (MAX_REVISION - revision));
+        } else if (revision + bump < clock) {
+            ServerCommands.say(
+                    "warning: a restore without --bump-revision would begin at revision %d. If clients have used such a cluster, they now see the revision go back",
+                    clock);
         }
         return revision + bump;
     }

@@ -3,6 +3,7 @@ package dev.quorate.server.storage;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -61,8 +62,11 @@ public final class StoppedFolder implements Closeable {
         Recovery recovery;
         try {
             recovery = Recovery.of(folder, secret);
-        } catch (DiskException damage) {
-            report.accept("DAMAGED: " + damage.finding());
+        } catch (AccessDeniedException e) {
+            throw e;
+        } catch (DiskException | IOException e) {
+            report.accept("DAMAGED: "
+                    + (e instanceof DiskException damage ? damage.finding() : "the log cannot be read (" + e + ")"));
             report.accept("LOST: " + salvage(secret, record));
             return false;
         }
@@ -81,7 +85,7 @@ public final class StoppedFolder implements Closeable {
             if (passed > 0) {
                 Checkpoints.read(folder, secret, passed, consumer);
             }
-        } catch (DiskException reported) {
+        } catch (DiskException | IOException reported) {
             return "the rest of the checkpoint, and the whole log after it";
         }
         String end = "the end";
@@ -95,7 +99,7 @@ public final class StoppedFolder implements Closeable {
                 }
                 long last = reader.lastNumber();
                 end = last > passed ? String.valueOf(last) : "the end";
-            } catch (DiskException unreadable) {
+            } catch (DiskException | IOException unreadable) {
                 end = "the end";
             }
         }

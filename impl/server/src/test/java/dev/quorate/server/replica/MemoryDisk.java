@@ -4,6 +4,7 @@ import dev.quorate.server.storage.Disk;
 import dev.quorate.server.storage.DiskFile;
 import dev.quorate.server.storage.NoSpaceException;
 import java.io.Closeable;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -21,6 +22,11 @@ final class MemoryDisk implements Disk {
 
     /** Whether there is space only in the files that exist, such as the log. */
     volatile boolean nearlyFull;
+
+    /** Lets each read of a byte fail, as with a bad sector. */
+    void makeUnreadable(Path file, int position) {
+        files.get(file).unreadable = position;
+    }
 
     /** A disk with the same files. */
     MemoryDisk copy() {
@@ -74,6 +80,7 @@ final class MemoryDisk implements Disk {
     private final class File implements DiskFile {
         private byte[] bytes = new byte[0];
         private int size;
+        private int unreadable = -1;
 
         synchronized File copy(MemoryDisk to) {
             File copy = to.new File();
@@ -88,7 +95,10 @@ final class MemoryDisk implements Disk {
         }
 
         @Override
-        public synchronized int read(ByteBuffer into, long position) {
+        public synchronized int read(ByteBuffer into, long position) throws IOException {
+            if (unreadable >= position && unreadable < position + into.remaining()) {
+                throw new IOException("Input/output error");
+            }
             int length = Math.max(0, Math.min(into.remaining(), size - (int) position));
             into.put(bytes, (int) position, length);
             return length;

@@ -64,7 +64,7 @@ class SalvageProperties {
         }
     }
 
-    /** Flips a bit in a log, a checkpoint or a snapshot, but not among the zeros at its end. */
+    /** Changes a byte of a log, a checkpoint or a snapshot, or makes it unreadable. The zeros at the end are left out. */
     private static String damage(MemoryDisk disk, SplittableRandom random) throws IOException {
         List<Path> files = new ArrayList<>();
         for (Path folder : List.of(DATA, DATA.resolve("snapshots"))) {
@@ -81,6 +81,9 @@ class SalvageProperties {
                 end--;
             }
             int at = random.nextInt(end);
+            if (random.nextInt(4) == 0) {
+                disk.makeUnreadable(path, at);
+            }
             bytes[at] ^= 1;
             file.write(ByteBuffer.wrap(bytes), 0);
             return path + " at " + at;
