@@ -240,6 +240,7 @@ public final class ServerParts {
                 host.pace().get(),
                 tracer,
                 new SplittableRandom(host.random().nextLong()),
+                host.millis(),
                 config.replica());
     }
 

@@ -342,13 +342,14 @@ public final class Membership implements Service, Transport.Handler {
     @Override
     public long turn(long now) {
         turnAt = now;
-        while (isSaved() && !tasks.isEmpty()) {
+        while (isSaved() && !awaitsReplica() && !tasks.isEmpty()) {
             tasks.remove().run();
         }
         joinedWith.values().removeIf(account -> now - account.heardAt() > SILENT_MICROS);
-        if (joined && replica.isEmpty() && !roster.members().get(self).isFounder()) {
-            // The replica begins after this turn. Only then is it known in which term.
+        if (awaitsReplica()) {
             return now;
+        } else if (!joined) {
+            alarms().forEach(this::complain);
         }
         boolean isDue = now >= nextNotice;
         if (isDue) {
@@ -368,6 +369,11 @@ public final class Membership implements Service, Transport.Handler {
             tell(asks);
         }
         return nextNotice;
+    }
+
+    /** The replica begins after this turn, and may open the storage again. Only then is it known in which term. */
+    private boolean awaitsReplica() {
+        return joined && replica.isEmpty() && !roster.members().get(self).isFounder();
     }
 
     @Override
@@ -531,6 +537,9 @@ public final class Membership implements Service, Transport.Handler {
             saving.poll().ifPresent(Runnable::run);
         } catch (DiskFullException e) {
             LOG.error("{}: could not save the members of the cluster: {}", self, e.getMessage());
+            if (!joined) {
+                complain("the disk is full");
+            }
         }
         return saving.isIdle();
     }

@@ -4,6 +4,7 @@ import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.storage.DiskException;
 import dev.quorate.server.storage.DiskFullException;
+import dev.quorate.server.storage.NoSpaceException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,7 @@ public final class Compaction {
     private final BackgroundTask<Written> writing;
     private Optional<SnapshotReference> last = Optional.empty();
     private Optional<Written> written = Optional.empty();
+    private Optional<String> failure = Optional.empty();
     private int timeout;
     private long replaceAt = Long.MIN_VALUE;
 
@@ -77,10 +79,22 @@ public final class Compaction {
     /** Notices that a snapshot is on disk, or could not be written. */
     void poll() {
         try {
-            writing.poll().ifPresent(done -> written = Optional.of(done));
+            writing.poll().ifPresent(done -> {
+                written = Optional.of(done);
+                failure = Optional.empty();
+            });
         } catch (DiskException | DiskFullException | UncheckedIOException e) {
             LOG.warn("{}: could not write a snapshot, will try again later: {}", node, e.getMessage());
+            // A full disk has an alarm of its own, which ends as soon as there is space.
+            if (!(e instanceof DiskFullException || e.getCause() instanceof NoSpaceException)) {
+                failure = Optional.of(e.getMessage());
+            }
         }
+    }
+
+    /** Without snapshots, the log grows until the heap is full. */
+    Optional<String> alarm() {
+        return failure.map(why -> "its last snapshot could not be written: " + why);
     }
 
     /**

@@ -29,6 +29,9 @@ final class Persistence<S, E, M> {
     /** The pause after a checkpoint could not even begin, in microseconds. */
     private static final long RETRY_MICROS = 1_000_000;
 
+    /** The pause after one could not be finished. It is long, because each attempt may fill the disk. */
+    private static final long REWRITE_MICROS = 60_000_000;
+
     private final NodeId node;
     private final ProtocolAdapter<S, E, M> adapter;
     private final Storage storage;
@@ -51,6 +54,9 @@ final class Persistence<S, E, M> {
     private long requests;
 
     private long checkpointAt = Long.MIN_VALUE;
+
+    /** When the last checkpoint is written again, because it has failed. */
+    private long rewriteAt = Long.MAX_VALUE;
 
     /** The index of the last snapshot for which a checkpoint was started. */
     private long checkpointed;
@@ -220,7 +226,8 @@ final class Persistence<S, E, M> {
         return isIdle()
                 && !isWritingCheckpoint()
                 && now >= checkpointAt
-                && (snapshotIndex(state) > checkpointed || (!isSick && requests > 0 && position > 0));
+                && (snapshotIndex(state) > checkpointed
+                        || (!isSick && (requests > 0 || now >= rewriteAt) && position > 0));
     }
 
     /** Like {@link #sync}, and then starts to write a checkpoint. Only when {@link #isCheckpointDue}. */
@@ -239,6 +246,7 @@ final class Persistence<S, E, M> {
 
     private void save(long end, S state, long served) {
         requests -= served;
+        rewriteAt = Long.MAX_VALUE;
         checkpointed = snapshotIndex(state);
         writing.start(() -> {
             storage.saveCheckpoint(end, records(state));
@@ -263,12 +271,13 @@ final class Persistence<S, E, M> {
     }
 
     /** Whether a checkpoint was completed since the last call. */
-    boolean hasNewCheckpoint() {
+    boolean hasNewCheckpoint(long now) {
         try {
             return writing.poll().isPresent();
         } catch (DiskException | DiskFullException e) {
             // Nothing is lost: the records that the checkpoint would have replaced are still there.
             LOG.warn("{}: could not write a checkpoint: {}", node, e.getMessage());
+            rewriteAt = now + REWRITE_MICROS;
             return false;
         }
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -39,6 +40,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replica<S, E, M> implements Turns {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
+    /** After this time, a turn applies no further entry. Even short commands can be so expensive that heartbeats would stop. */
+    private static final long APPLY_MILLIS = 50;
 
     /** Sends messages to other replicas. */
     public interface Network {
@@ -138,6 +142,7 @@ public final class Replica<S, E, M> implements Turns {
     private final List<Service> services;
     private final Network network;
     private final Options options;
+    private final LongSupplier millis;
     private final ProtocolDriver<S, E, M> driver;
     private final Mailbox<Input> mailbox;
     private final ClientRequests<S, E> requests;
@@ -170,6 +175,7 @@ public final class Replica<S, E, M> implements Turns {
      * @param diskThread writes the log, one task at a time
      * @param background runs a few long tasks at the same time while the replica continues
      * @param pace how fast this replica sends snapshots to others, and writes checkpoints
+     * @param millis a clock that runs during a turn. It may jump
      * @throws DiskException if what is on disk is not complete, or belongs to another protocol
      */
     public Replica(
@@ -186,7 +192,9 @@ public final class Replica<S, E, M> implements Turns {
             Pace pace,
             Tracer<S, E, M> tracer,
             RandomGenerator random,
+            LongSupplier millis,
             Options options) {
+        this.millis = millis;
         this.self = self;
         this.adapter = adapter;
         this.machine = machine;
@@ -559,7 +567,10 @@ public final class Replica<S, E, M> implements Turns {
         Status released = driver.releasedStatus();
         if (loader.hasReached(released.snapshotIndex())) {
             long start = machine.weight();
-            while (machine.applied() < released.commitIndex() && machine.weight() - start < options.applied()) {
+            long began = millis.getAsLong();
+            while (machine.applied() < released.commitIndex()
+                    && machine.weight() - start < options.applied()
+                    && Math.abs(millis.getAsLong() - began) < APPLY_MILLIS) {
                 Optional<Command> command = adapter.log().command(state, machine.applied() + 1);
                 machine.apply(command);
                 command.ifPresent(requests::applied);
@@ -573,7 +584,7 @@ public final class Replica<S, E, M> implements Turns {
 
     /** Also between two loads: each snapshot may be replaced before it is loaded. */
     private void cleanUp() {
-        if (disk.hasNewCheckpoint()) {
+        if (disk.hasNewCheckpoint(driver.alarms().now())) {
             cleanup.checkpointed();
         }
         if (loader.loading().isIdle()) {
@@ -619,6 +630,7 @@ public final class Replica<S, E, M> implements Turns {
         if (configuration.filter(now -> !now.contains(self)).isPresent()) {
             all.add("it is no member, as far as its log goes; see `quorate admin list`");
         }
+        compaction.alarm().ifPresent(all::add);
         requests.alarm().ifPresent(all::add);
         services.forEach(service -> all.addAll(service.alarms()));
         return all;

@@ -206,6 +206,7 @@ final class Replicas implements AutoCloseable {
                     Pace.UNLIMITED,
                     new Tracer<>() {},
                     random.split(),
+                    () -> 0,
                     options);
         }
 
