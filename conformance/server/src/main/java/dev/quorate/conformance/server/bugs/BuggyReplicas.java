@@ -124,7 +124,8 @@ public record BuggyReplicas() implements BugSource.AddedLayer {
                 .with(ServerSettings.RESIZE, 0)
                 .with(ServerSettings.LOCKERS, 0)
                 .with(ServerSettings.LATENCY, 0)
-                .with(ServerSettings.BIT_ROT, 0);
+                .with(ServerSettings.BIT_ROT, 0)
+                .with(ServerSettings.WATCHERS, 0);
         int size = 3;
         for (String word : words.subList(1, words.size())) {
             if (Character.isDigit(word.charAt(0))) {

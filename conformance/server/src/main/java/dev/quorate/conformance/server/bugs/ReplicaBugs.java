@@ -10,6 +10,8 @@ import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Reads;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.State;
+import dev.quorate.etcd.Watches;
+import dev.quorate.etcd.Watches.Advanced;
 import dev.quorate.raft.complete.Event;
 import dev.quorate.raft.complete.Node;
 import dev.quorate.raft.complete.RaftReplicatedLog;
@@ -52,6 +54,19 @@ public final class ReplicaBugs {
             seen = "robustmq/robustmq#2039 votes and entries are confirmed while RocksDB still has them in memory")
     public static long sentBeforeSync(Status after, boolean hasOtherRecord) {
         return Integer.MAX_VALUE;
+    }
+
+    @Bug(
+            value = "After a compaction, watches get an event again.",
+            in = Watches.class,
+            method = "advance",
+            simulate = "raft zookeeper=0 watchers=2")
+    public static <W> Advanced<W> repeatedEvent(Original<Advanced<W>> advance, Watches<W> watches, State s) {
+        Advanced<W> right = advance.call(s);
+        Watches<W> next = right.watches();
+        long revision = s.store().compacted() == watches.revision() ? watches.revision() : next.revision();
+        return new Advanced<>(
+                new Watches<>(revision, next.byId(), next.byKey(), next.ranges()), right.events(), right.compacted());
     }
 
     @Bug(value = "A leader counts its own copy of a command before that is on disk.", method = "mayStayUnsynced")

@@ -199,6 +199,10 @@ public final class ClusterSimulation {
         for (int i = 0; i < environment.profile().get(ServerSettings.LOCKERS) && !cluster.servesZooKeeper; i++) {
             lockers.add(random.split());
         }
+        WatchingClients watchers = new WatchingClients(cluster);
+        for (int i = 0; i < environment.profile().get(ServerSettings.WATCHERS) && !cluster.servesZooKeeper; i++) {
+            watchers.add(random.split());
+        }
         plan.forEach(fault -> environment.agenda.in(fault.time(), () -> faults.strike(fault)));
         environment.agenda.in(end, faults::stop);
         if (cluster.isResizing) {
@@ -209,6 +213,7 @@ public final class ClusterSimulation {
             new SimulatedOperator(cluster, end + MAX_SETTLING).replace(faults.emptied.orElseThrow());
             faults.emptied = Optional.empty();
         }
+        watchers.stop();
         // A new cluster waits for all its founders, by design.
         if (!environment.await(cluster::hasBegun, MAX_SETTLING)) {
             throw cluster.stuck("Liveness", "one minute after the last fault, the cluster has not begun");

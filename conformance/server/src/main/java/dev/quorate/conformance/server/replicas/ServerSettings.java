@@ -51,6 +51,8 @@ public final class ServerSettings {
             "bit-rot", 0, 1, "with compact-every above 0 and three or more servers: 1 if a needed snapshot is damaged");
     public static final Setting FSYNC =
             new Setting("fsync", 0, 1e6, "longest usual time for an fsync, until the faults end");
+    public static final Setting WATCHERS =
+            new Setting("watchers", 0, 100, "number of further clients of etcd that watch all keys and compact them");
 
     private static final Set<Setting> ONLY_OF_CORES =
             Set.of(Setting.DUPLICATION, Setting.SKEW, Setting.SESSIONS, Setting.SNAPSHOTS);
@@ -79,7 +81,8 @@ public final class ServerSettings {
                             LOCKERS,
                             LATENCY,
                             BIT_ROT,
-                            FSYNC))
+                            FSYNC,
+                            WATCHERS))
             .toList();
 
     private ServerSettings() {}

@@ -71,6 +71,7 @@ final class Swarm {
         fill(ServerSettings.LATENCY, oneOf(0, 0, 0, 1));
         fill(ServerSettings.BIT_ROT, oneOf(0, 0, 0, 1));
         fill(ServerSettings.FSYNC, oneOf(0, 0, 5, 50));
+        fill(ServerSettings.WATCHERS, oneOf(0, 2));
         if (!drawn.settings().equals(ServerSettings.ALL)
                 || drawn.settings().stream().anyMatch(drawn::isOpen)) {
             throw new IllegalArgumentException("expected a value for each of the ServerSettings");
