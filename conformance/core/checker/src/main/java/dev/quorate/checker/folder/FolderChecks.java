@@ -85,7 +85,11 @@ public final class FolderChecks {
                 own = own.lookingFirstIn(found.file().getParent().getParent());
             }
             if (tags.get("skip").isPresent()) {
-                skipped.put(found.name(), tags.get("skip").get());
+                skipped.put(
+                        given.size() == 1
+                                ? found.name()
+                                : relative(found.file()).toString(),
+                        tags.get("skip").get());
             } else {
                 add(found, tags, known.computeIfAbsent(own, each -> new Setting(each, caches.apply(each))));
             }

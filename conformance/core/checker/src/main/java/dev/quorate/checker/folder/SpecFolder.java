@@ -4,6 +4,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.ModuleWords;
 import dev.quorate.checker.model.Tags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,9 +53,7 @@ final class SpecFolder {
         }
 
         private boolean mentions(String word) {
-            return module().filter(Files::isReadable)
-                    .map(own -> ModelFile.code(ModelFile.readModule(own)))
-                    .filter(Pattern.compile("\\b" + Pattern.quote(word) + "\\b").asPredicate())
+            return module().filter(own -> new ModuleWords(List.of()).has(word, own))
                     .isPresent();
         }
 

@@ -55,9 +55,9 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         ModuleWords modules = new ModuleWords(added);
         for (Path folder : folders(root)) {
             Path files = folder.resolve(MODELS);
-            refuseModelsIn(folder);
+            refuseMisplacedIn(folder);
             if (Files.isDirectory(files)) {
-                folders(files).forEach(Catalog::refuseModelsIn);
+                folders(files).forEach(Catalog::refuseMisplacedIn);
                 List<Model> plain = list(files).stream()
                         .filter(Catalog::isModel)
                         .map(file -> ModelFile.read(file, modules))
@@ -86,12 +86,15 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         return catalog;
     }
 
-    private static void refuseModelsIn(Path folder) {
+    private static void refuseMisplacedIn(Path folder) {
         for (Path file : list(folder)) {
             if (file.toString().endsWith(".cfg")
                     && !Files.isSymbolicLink(file)
                     && ModelFile.readModule(file).contains("@expect")) {
                 throw new BadInputException(file + " would not be checked; a model is a file FOLDER/models/NAME.cfg");
+            } else if (file.endsWith(Project.FILE)) {
+                throw new BadInputException(
+                        file + " would not be read; these specs share one library, so move it above their folders");
             }
         }
     }
@@ -164,8 +167,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         return models.stream()
                 .map(Model::module)
                 .distinct()
-                .anyMatch(user -> !modulesAround(user).containsKey(name)
-                        && words.firstMissing(Set.of(name), user).isEmpty());
+                .anyMatch(user -> !modulesAround(user).containsKey(name) && words.has(name, user));
     }
 
     /** The folders and jars in which TLC looks for modules. */

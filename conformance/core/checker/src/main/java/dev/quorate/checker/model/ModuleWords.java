@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Looks for names in a module and in the modules that it extends. Reads each module only once. */
-final class ModuleWords {
+public final class ModuleWords {
     private static final Pattern WORD = Pattern.compile("\\w+");
 
     private final List<Path> library;
@@ -34,8 +34,13 @@ final class ModuleWords {
     private record Words(Set<String> all, List<Path> uses) {}
 
     /** Also reads modules from these folders and jars. */
-    ModuleWords(List<Path> library) {
+    public ModuleWords(List<Path> library) {
         this.library = library;
+    }
+
+    /** Whether a word is in a module, or in one that it may extend. */
+    public boolean has(String word, Path module) {
+        return firstMissing(Set.of(word), module).isEmpty();
     }
 
     /** Says which of these constants is not in the modules; empty if all are. */

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * @param properties the properties of the JVM in which TLC runs
  */
 public record Project(List<Path> library, Map<String, String> properties) {
-    private static final String FILE = "quorate.yaml";
+    static final String FILE = "quorate.yaml";
     private static final List<String> KEYS = List.of("library", "properties");
 
     /**

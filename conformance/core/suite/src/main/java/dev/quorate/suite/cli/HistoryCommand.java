@@ -37,6 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -131,8 +132,7 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
     @Override
     public Integer call() {
         json.check();
-        // A history may have any name.
-        Inputs.checkOutputFolder("--save", save, ".*(?<!" + Pattern.quote(PART) + ")", 1);
+        checkSaveFolder();
         Inputs.checkOutput("--html", html, ".html", '<');
         List<Path> files = paths.stream().flatMap(path -> files(path).stream()).toList();
         if (model != null && services().containsKey(model)) {
@@ -164,6 +164,15 @@ final class HistoryCommand implements Callable<Integer>, ClaimDecider {
                 refused == 0 ? "" : ", %,d files refused".formatted(refused),
                 results.seconds());
         return results.status().exitStatus();
+    }
+
+    /** A history may have any name. So the folder may have only hidden files, and what this command writes. */
+    private void checkSaveFolder() {
+        String reports = Stream.of("--json", "--html")
+                .flatMap(option -> Stream.ofNullable(command.findOption(option).<Path>getValue()))
+                .map(file -> "|" + Pattern.quote(String.valueOf(file.getFileName())) + "$")
+                .collect(Collectors.joining());
+        Inputs.checkOutputFolder("--save", save, "(?!\\." + reports + ").*(?<!" + Pattern.quote(PART) + ")", 1);
     }
 
     /** Checks histories. If there are several, an invalid one does not keep the others from being checked. */

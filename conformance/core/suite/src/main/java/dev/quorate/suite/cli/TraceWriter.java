@@ -14,6 +14,7 @@ import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.trace.Traces;
 import dev.quorate.checker.verdict.Status;
+import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.check.CodeChecks;
 import dev.quorate.harness.trace.CoverageTraces;
 import java.io.IOException;
@@ -46,9 +47,13 @@ final class TraceWriter {
     Status run(Catalog catalog) {
         Status status = Status.OK;
         Set<String> covered = new LinkedHashSet<>();
-        List<Model> models = inputs.models(catalog);
+        // Committed traces exist only to be replayed on code.
+        List<Model> models = inputs.models(catalog).stream()
+                .filter(model -> Binding.of(model.spec()).isPresent())
+                .toList();
         if (models.stream().noneMatch(model -> model.expectation().violates().isPresent() || isForCoverage(model))) {
-            throw new BadInputException("--write-traces: none of these models has a trace; name their spec");
+            throw new BadInputException(
+                    "--write-traces: none of these models has a trace; name a spec with the Java code of a protocol");
         }
         for (Model model : models) {
             if (model.expectation().violates().isPresent()) {
@@ -119,7 +124,7 @@ final class TraceWriter {
         }
         Trace trace = CodeChecks.traceOf(model, result);
         Path file = inputs.traces().fileOf(model);
-        if (Files.exists(file) && mayHideBug(Itf.read(file), trace)) {
+        if (Files.exists(file) && mayHideBug(committed(file), trace)) {
             console.line(
                     "%s is kept: the code no longer follows and refuses the same steps. Run `quorate conform %s`."
                             + " If the code is right, delete the trace, and write it again",
@@ -128,6 +133,14 @@ final class TraceWriter {
         }
         write(trace, file);
         return Status.OK;
+    }
+
+    private static Trace committed(Path file) {
+        try {
+            return Itf.read(file);
+        } catch (BadInputException e) {
+            throw new BadInputException(e.getMessage() + "; restore or delete this trace, and write it again", e);
+        }
     }
 
     /** The refused step is taken from the code. So a new bug of the code would become the expected result. */
