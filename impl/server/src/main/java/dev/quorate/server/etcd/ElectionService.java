@@ -1,5 +1,6 @@
 package dev.quorate.server.etcd;
 
+import com.google.protobuf.ByteString;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Compare;
 import dev.quorate.etcd.KeyRange;
@@ -49,24 +50,27 @@ final class ElectionService implements FrontEnd.Listener {
 
     /** A client waits until it leads. If it stops waiting, it is no candidate any more. */
     private Receiver<CampaignRequest> campaign(Call call) {
-        return NameClaims.waitFor(request -> claims.claim(
-                request.getName(),
-                request.getLease(),
-                request.getValue(),
-                call,
-                own -> call.reply(CampaignResponse.newBuilder()
-                        .setHeader(frontEnd.header())
-                        .setLeader(LeaderKey.newBuilder()
-                                .setName(request.getName())
-                                .setKey(Messages.bytes(own.key()))
-                                .setRev(own.createRevision())
-                                .setLease(own.lease())))));
+        return NameClaims.waitFor(request -> {
+            ByteString name = request.getName();
+            return claims.claim(
+                    name,
+                    request.getLease(),
+                    request.getValue(),
+                    call,
+                    own -> call.reply(CampaignResponse.newBuilder()
+                            .setHeader(frontEnd.header())
+                            .setLeader(LeaderKey.newBuilder()
+                                    .setName(name)
+                                    .setKey(Messages.bytes(own.key()))
+                                    .setRev(own.createRevision())
+                                    .setLease(own.lease()))));
+        });
     }
 
     /** A client hears of each leader, and of each value that a leader proclaims. */
     private final class Observer implements Receiver<LeaderRequest> {
         private final Call call;
-        private Optional<LeaderRequest> request = Optional.empty();
+        private Optional<String> name = Optional.empty();
         private Optional<KeyValue> last = Optional.empty();
 
         Observer(Call call) {
@@ -75,8 +79,8 @@ final class ElectionService implements FrontEnd.Listener {
 
         @Override
         public void received(LeaderRequest received) {
-            call.hold(received.getSerializedSize());
-            request = Optional.of(received);
+            call.hold(received.getName().size());
+            name = Optional.of(Messages.text(received.getName()));
             observers.add(this);
             look(frontEnd.state());
         }
@@ -85,8 +89,7 @@ final class ElectionService implements FrontEnd.Listener {
             if (last.filter(kv -> state.store().get(kv.key()).equals(kv)).isPresent() || !call.isReady()) {
                 return;
             }
-            Optional<KeyValue> leader =
-                    LockRecipe.owner(state, Messages.text(request.orElseThrow().getName()));
+            Optional<KeyValue> leader = LockRecipe.owner(state, name.orElseThrow());
             if (leader.isPresent()) {
                 call.send(response(leader.get()));
             }
@@ -95,7 +98,7 @@ final class ElectionService implements FrontEnd.Listener {
 
         @Override
         public void ready() {
-            if (request.isPresent()) {
+            if (name.isPresent()) {
                 look(frontEnd.state());
             }
         }
@@ -120,10 +123,11 @@ final class ElectionService implements FrontEnd.Listener {
     }
 
     private void leader(LeaderRequest request, Call call) {
+        String name = Messages.text(request.getName());
         frontEnd.read(
                 call,
-                new RequestCost(request.getSerializedSize(), 0),
-                state -> call.reply(response(LockRecipe.owner(state, Messages.text(request.getName()))
+                new RequestCost(name.length(), 0),
+                state -> call.reply(response(LockRecipe.owner(state, name)
                         .orElseThrow(() -> new StatusException(Code.UNKNOWN, "election: no leader")))));
     }
 

@@ -23,6 +23,9 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
     /** Shorter leases could end while the cluster elects a leader. */
     private static final long MIN_TTL = 2;
 
+    /** The memory of a renewal that waits for the leader. */
+    private static final int RENEWAL_BYTES = 512;
+
     void addTo(Methods methods) {
         methods.add("etcdserverpb.Lease/LeaseGrant", LeaseGrantRequest.getDefaultInstance(), this::grant)
                 .add("etcdserverpb.Lease/LeaseRevoke", LeaseRevokeRequest.getDefaultInstance(), this::revoke)
@@ -70,12 +73,16 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
 
         @Override
         public void received(LeaseKeepAliveRequest request) {
+            // Not the whole request, which may be long, and would outlive its call.
+            long id = request.getID();
+            call.hold(RENEWAL_BYTES);
             unanswered++;
-            renewals.renew(request.getID(), call, ttl -> {
+            renewals.renew(id, call, ttl -> {
+                call.hold(-RENEWAL_BYTES);
                 unanswered--;
                 call.send(LeaseKeepAliveResponse.newBuilder()
                         .setHeader(frontEnd.header())
-                        .setID(request.getID())
+                        .setID(id)
                         .setTTL(ttl)
                         .build());
                 endIfDone();
@@ -97,6 +104,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
 
     private void timeToLive(LeaseTimeToLiveRequest request, Call call) {
         long id = request.getID();
+        boolean wantsKeys = request.getKeys();
         renewals.remaining(id, call, seconds -> {
             State state = frontEnd.state();
             LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
@@ -105,7 +113,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
                     .setTTL(-1);
             state.leases().get(id).ifPresent(lease -> {
                 response.setGrantedTTL(lease.ttl()).setTTL(seconds);
-                if (request.getKeys()) {
+                if (wantsKeys) {
                     new AnswerBudget(call.maxAnswerBytes(), false).checkKeys(lease.keys());
                     lease.keys().forEach(key -> response.addKeys(Messages.bytes(key)));
                 }

@@ -16,19 +16,25 @@ import java.util.Optional;
 /** A call that has come by gRPC. */
 final class GrpcCall implements Call {
     /** A call is not {@link #isReady ready} while this much waits for the client. */
-    private static final int LONG_QUEUE = 128 << 10;
+    private static final int LONG_QUEUE = 64 << 10;
 
     /** The same if there are so many streams that long queues would take too much memory. */
-    private static final int SHORT_QUEUE = 1 << 10;
+    private static final int SHORT_QUEUE = 256;
+
+    /** The memory of a queued message, besides its bytes. */
+    private static final int MESSAGE_BYTES = 512;
+
+    /** The memory of a long queue that is full of the shortest messages. */
+    private static final int LONG_QUEUE_BYTES = 8 * LONG_QUEUE;
 
     /** The memory of a call itself, with a short queue. */
-    private static final int CALL_BYTES = 3 << 10;
+    private static final int CALL_BYTES = 4 << 10;
 
-    /** The requests of the library's own services only name a service. Their memory is not counted. */
+    /** The requests of the library's own services only name a service. */
     private static final int LIBRARY_BYTES = 1 << 10;
 
     private final GrpcServer server;
-    private final Metadata headers;
+    private Metadata headers;
     private final long since = System.nanoTime();
 
     /** Null until the call begins, and so for ever if the library serves it. */
@@ -57,18 +63,23 @@ final class GrpcCall implements Call {
         call = begun;
         connection = on;
         memory = server.memory.open(on);
-        if (called.isStream() && server.queueBytes >= LONG_QUEUE) {
+        if (called.isStream() && server.queueBytes >= LONG_QUEUE_BYTES) {
             queue = LONG_QUEUE;
-            server.queueBytes -= queue;
+            server.queueBytes -= LONG_QUEUE_BYTES;
         }
         call.setOnReadyThreshold(queue);
         Events<Q> events = new Events<>(called);
         attempt(() -> {
-            hold(CALL_BYTES);
+            hold(bytes(headers));
             events.receiver = called.begin().apply(this);
         });
         call.request(Integer.MAX_VALUE);
         return events;
+    }
+
+    /** The memory of a call with these headers. */
+    static long bytes(Metadata headers) {
+        return CALL_BYTES + 2L * headers.toString().length();
     }
 
     /** A part of a request has arrived. */
@@ -109,6 +120,10 @@ final class GrpcCall implements Call {
         @Override
         public void onMessage(InputStream message) {
             unlessEnded(() -> {
+                Q request = Marshalling.parse(message, called, bytes -> {
+                    hold(bytes);
+                    requestBytes += bytes;
+                });
                 if (called.isStream()) {
                     hold(-requestBytes);
                     requestBytes = 0;
@@ -116,7 +131,7 @@ final class GrpcCall implements Call {
                     throw new StatusException(Code.INTERNAL, "expected one message, found more");
                 }
                 hasMessage = true;
-                receiver.received(Marshalling.parse(message, called.parser()));
+                receiver.received(request);
             });
         }
 
@@ -147,7 +162,9 @@ final class GrpcCall implements Call {
         public void onComplete() {
             hasEnded = true;
             memory.clear();
-            server.queueBytes += queue == LONG_QUEUE ? queue : 0;
+            // A request that waits for the cluster still refers to its call.
+            headers = new Metadata();
+            server.queueBytes += queue == LONG_QUEUE ? LONG_QUEUE_BYTES : 0;
             server.unread.release(GrpcCall.this);
             receiver.closed();
         }
@@ -187,11 +204,10 @@ final class GrpcCall implements Call {
             hasSentHeaders = true;
             call.sendHeaders(new Metadata());
         }
-        boolean wasReady = call.isReady();
         call.sendMessage(message);
         if (!hasEnded && (method.isStream() ? !call.isReady() : bytes > UnreadAnswers.FEW_BYTES)) {
             // The library does not say when a stream's messages leave. So they count only while the stream is full.
-            server.unread.add(this, connection, bytes + (method.isStream() && wasReady ? queue : 0));
+            server.unread.add(this, connection, bytes + MESSAGE_BYTES);
         }
     }
 

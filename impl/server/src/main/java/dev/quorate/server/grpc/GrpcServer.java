@@ -18,9 +18,13 @@ import io.grpc.Grpc;
 import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.ServerTransportFilter;
+import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.buffer.ByteBufAllocator;
@@ -67,7 +71,7 @@ public final class GrpcServer implements AutoCloseable {
     final SharedMemory memory = new SharedMemory(MAX_HELD);
 
     /** The memory that is left for the long queues of streams. */
-    long queueBytes = Runtime.getRuntime().maxMemory() / 16;
+    long queueBytes = Runtime.getRuntime().maxMemory() / 8;
 
     /** The library listens here, where there is no socket, and takes what arrives for an accepted connection. */
     private final LocalServerChannel entrance = new LocalServerChannel();
@@ -142,8 +146,21 @@ public final class GrpcServer implements AutoCloseable {
         age.map(Duration::toMillis)
                 .ifPresent(millis -> builder.maxConnectionAge(millis, TimeUnit.MILLISECONDS)
                         .maxConnectionAgeGrace(millis, TimeUnit.MILLISECONDS));
-        standard.forEach(builder::addService);
+        standard.forEach(service -> builder.addService(ServerInterceptors.intercept(service, this::beginStandard)));
         server = builder.build().start();
+    }
+
+    /** The calls of the library's own services take memory, too. */
+    private <Q, R> ServerCall.Listener<Q> beginStandard(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> service) {
+        Channel connection = call.getAttributes().get(CONNECTION);
+        SharedMemory.Account account = memory.open(connection);
+        if (!account.add(GrpcCall.bytes(headers))) {
+            call.close(Status.RESOURCE_EXHAUSTED, new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
+        Context.current().addListener(ended -> account.clear(), connection.eventLoop());
+        return service.startCall(call, headers);
     }
 
     /** How many connections are open. */

@@ -11,7 +11,7 @@ import java.util.Map;
  */
 public final class SharedMemory {
     /** A connection may always hold this much, so that its client can keep a lease alive. */
-    private static final int FEW_BYTES = 8 << 10;
+    private static final int FEW_BYTES = 12 << 10;
 
     private final Map<Channel, Long> byConnection = new HashMap<>();
     private long free;

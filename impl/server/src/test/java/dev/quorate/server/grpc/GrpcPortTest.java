@@ -19,6 +19,7 @@ import io.grpc.Status.Code;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -131,6 +132,26 @@ class GrpcPortTest {
     }
 
     @Test
+    void aRequestCountsWithTheMemoryThatItTakesWhenItIsParsed() {
+        // Each pair of bytes is a value of the unknown field 2.
+        byte[] request = new byte[10_000];
+        Arrays.fill(request, (byte) 16);
+        assertEquals(Code.OK, echo(request));
+
+        leaveRoomFor(10 * request.length);
+        assertEquals(Code.RESOURCE_EXHAUSTED, echo(request));
+        assertEquals(Code.OK, echo(PART.toByteArray()));
+    }
+
+    /** Returns the call that takes the rest of this connection's memory. */
+    private ClientCall<?, ?> leaveRoomFor(int bytes) {
+        ClientCall<?, ?> unanswered = begin("Wait", new byte[0], new CompletableFuture<>());
+        Call call = waiting.join();
+        port.thread().submit(() -> call.hold(GrpcServer.MAX_HELD / 2 - bytes)).syncUninterruptibly();
+        return unanswered;
+    }
+
+    @Test
     void aClientMaySayThatItDoesNotCompress() {
         // The library's client removes this header if it is set earlier.
         options = options.withStreamTracerFactory(new ClientStreamTracer.Factory() {
@@ -145,11 +166,7 @@ class GrpcPortTest {
 
     @Test
     void aConnectionThatHoldsTooMuchMemoryIsRefusedAndOthersAreNot() {
-        ClientCall<?, ?> unanswered = begin("Wait", new byte[0], new CompletableFuture<>());
-        Call call = waiting.join();
-        port.thread()
-                .submit(() -> call.hold(GrpcServer.MAX_HELD / 2 - PART.getSerializedSize()))
-                .syncUninterruptibly();
+        ClientCall<?, ?> unanswered = leaveRoomFor(PART.getSerializedSize());
         assertEquals(Code.RESOURCE_EXHAUSTED, echo(PART.toByteArray()));
 
         ManagedChannel greedy = channel;
