@@ -68,12 +68,25 @@ final class ZooKeeperTarget implements Target {
 
     @Override
     public void close() {
-        for (ZooKeeper session : sessions) {
-            try {
-                session.close();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+        // Each session takes a tenth of a second to close.
+        List<Thread> closing = sessions.stream()
+                .map(session -> new Thread(() -> close(session)))
+                .toList();
+        closing.forEach(Thread::start);
+        try {
+            for (Thread thread : closing) {
+                thread.join();
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void close(ZooKeeper session) {
+        try {
+            session.close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
