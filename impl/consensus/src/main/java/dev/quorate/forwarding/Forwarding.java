@@ -41,6 +41,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.pcollections.HashTreePSet;
 import org.pcollections.PSet;
+import org.pcollections.TreePSet;
 
 /**
  * What a server does between its clients and the replicated log. It forwards their commands to the leader until it has
@@ -257,6 +258,11 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         return set instanceof PSet<T> already ? already : HashTreePSet.from(set);
     }
 
+    /** Clients choose the numbers of their leases, and could give all of them one hash code. */
+    private static PSet<Long> sorted(Set<Long> sessions) {
+        return sessions instanceof TreePSet<Long> already ? already : TreePSet.from(sessions);
+    }
+
     private static Set<Long> union(List<Asked> asked, Function<Asked, Set<Long>> part) {
         Set<Long> all = new LinkedHashSet<>();
         asked.forEach(q -> all.addAll(part.apply(q)));
@@ -370,7 +376,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
             return Step.to(s);
         }
         Set<Question> held = new LinkedHashSet<>(s.duties().held());
-        PSet<Long> heard = persistent(s.duties().heard());
+        PSet<Long> heard = sorted(s.duties().heard());
         for (Question q : ready) {
             held.remove(q);
             heard = heard.plusAll(q.signs());
@@ -460,10 +466,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         Set<Question> held = new LinkedHashSet<>(d.held());
         held.add(m);
         return Step.to(s.with(new Duties(
-                Collections.unmodifiableSet(held),
-                persistent(d.heard()).plusAll(m.signs()),
-                d.renewing(),
-                d.timers())));
+                Collections.unmodifiableSet(held), sorted(d.heard()).plusAll(m.signs()), d.renewing(), d.timers())));
     }
 
     /** An answer also stands for the earlier questions. The contact counts from the question, because it may be old. */

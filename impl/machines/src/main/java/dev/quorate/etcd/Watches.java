@@ -10,6 +10,7 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
 import org.pcollections.PSet;
+import org.pcollections.TreePMap;
 
 /**
  * The watches at one server that are not behind its state. They advance together, so that a change costs little even if
@@ -19,7 +20,7 @@ import org.pcollections.PSet;
  * @param <W> identifies a watch
  * @param revision all events up to this revision were sent
  * @param byId the watches. Their own {@code next} may be lower; see {@link #get}
- * @param byKey the watches of a single key
+ * @param byKey the watches of a single key. It is sorted, because a client could choose keys with one hash code
  * @param ranges the other watches
  */
 public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W>> byKey, PSet<W> ranges) {
@@ -33,7 +34,7 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
 
     /** No watches, at a server in this state. */
     public static <W> Watches<W> none(State s) {
-        return new Watches<>(s.revision(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePSet.empty());
+        return new Watches<>(s.revision(), HashTreePMap.empty(), TreePMap.empty(), HashTreePSet.empty());
     }
 
     /** Adds a watch that is not behind. */

@@ -51,10 +51,11 @@ public final class Reads {
 
     /** The ephemeral znodes of a session whose path starts like this. */
     public static Answer getEphemerals(State s, long session, String prefix) {
+        String start = prefix.trim();
         return s.sessions()
                 .get(session)
-                .<Answer>map(open -> new Paths(open.ephemerals().stream()
-                        .filter(path -> path.startsWith(prefix.trim()))
+                .<Answer>map(open -> new Paths(open.ephemerals().tailSet(start).stream()
+                        .takeWhile(path -> path.startsWith(start))
                         .toList()))
                 .orElse(new Failed(ErrorCode.SESSION_EXPIRED));
     }

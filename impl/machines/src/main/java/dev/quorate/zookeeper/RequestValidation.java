@@ -17,6 +17,9 @@ public final class RequestValidation {
     /** Each later request to a znode reads its list, and each write hashes it. This is enough for 200 passwords. */
     private static final int MAX_LIST_CHARACTERS = 8 << 10;
 
+    /** Each write copies the znodes above its own. */
+    private static final int MAX_DEPTH = 128;
+
     private RequestValidation() {}
 
     /**
@@ -43,6 +46,14 @@ public final class RequestValidation {
     public static boolean hasTooManyAcls(Operation operation, List<Identity> client) {
         return aclCharacters(operation, client) > Acl.MAX_CHARACTERS
                 || acls(operation).anyMatch(list -> Acl.characters(list, client) > MAX_LIST_CHARACTERS);
+    }
+
+    /** Whether an operation creates a znode too far below the root. Only a server asks this, before the log. */
+    public static boolean isTooDeep(Operation operation) {
+        return operation instanceof Operation.Multi multi
+                ? multi.operations().stream().anyMatch(RequestValidation::isTooDeep)
+                : operation instanceof Create create
+                        && create.path().chars().filter(c -> c == '/').count() > MAX_DEPTH;
     }
 
     /** The length of all lists that an operation can add to the tree. It may be far more than that of its request. */

@@ -12,6 +12,8 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
 import org.pcollections.PSet;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
  * The watches of the clients that are connected to one server. They are not replicated: a client that moves to another
@@ -21,7 +23,7 @@ import org.pcollections.PSet;
  * answers anything that shows the change.
  *
  * @param <C> the type of a connection
- * @param byPath the watches of a path
+ * @param byPath the watches of a path. Paths are sorted, because a client could choose many with one hash code
  * @param byConnection the paths that a connection watches
  */
 public record Watches<C>(PMap<String, PSet<Watches.Watch<C>>> byPath, PMap<C, PSet<String>> byConnection) {
@@ -74,7 +76,7 @@ public record Watches<C>(PMap<String, PSet<Watches.Watch<C>>> byPath, PMap<C, PS
 
     /** No watches. */
     public static <C> Watches<C> none() {
-        return new Watches<>(HashTreePMap.empty(), HashTreePMap.empty());
+        return new Watches<>(TreePMap.empty(), HashTreePMap.empty());
     }
 
     public Watches<C> add(C connection, String path, Type type) {
@@ -117,7 +119,7 @@ public record Watches<C>(PMap<String, PSet<Watches.Watch<C>>> byPath, PMap<C, PS
                 rest = watch.type().isOneTime() ? rest.remove(watch.connection(), change.path(), watch.type()) : rest;
             }
         }
-        if (change.kind() != Kind.CHILDREN_CHANGED) {
+        if (change.kind() != Kind.CHILDREN_CHANGED && !byPath.isEmpty()) {
             for (String path = change.path(); !path.equals(Path.ROOT); ) {
                 path = Path.parent(path);
                 watches(path).stream()
@@ -180,6 +182,6 @@ public record Watches<C>(PMap<String, PSet<Watches.Watch<C>>> byPath, PMap<C, PS
 
     /** The paths that a connection watches. */
     public PSet<String> paths(C connection) {
-        return byConnection.getOrDefault(connection, HashTreePSet.empty());
+        return byConnection.getOrDefault(connection, TreePSet.empty());
     }
 }

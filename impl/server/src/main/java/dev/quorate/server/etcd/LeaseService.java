@@ -4,6 +4,7 @@ import com.google.protobuf.Int64Value;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
 import dev.quorate.etcd.Answer;
+import dev.quorate.etcd.Lease;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.State;
 import dev.quorate.server.grpc.Call;
@@ -17,6 +18,7 @@ import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.LeaseRevokeResponse;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
+import java.util.Optional;
 
 /** Grants leases and keeps them alive. */
 record LeaseService(FrontEnd frontEnd, Renewals renewals) {
@@ -111,23 +113,30 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
                     .setHeader(frontEnd.header(state.revision()))
                     .setID(id)
                     .setTTL(-1);
-            state.leases().get(id).ifPresent(lease -> {
-                response.setGrantedTTL(lease.ttl()).setTTL(seconds);
-                if (wantsKeys) {
-                    new AnswerBudget(call.maxAnswerBytes(), false).checkKeys(lease.keys());
-                    lease.keys().forEach(key -> response.addKeys(Messages.bytes(key)));
-                }
-            });
-            call.reply(response);
+            Optional<Lease> lease = state.leases().get(id);
+            lease.ifPresent(found -> response.setGrantedTTL(found.ttl()).setTTL(seconds));
+            if (wantsKeys && lease.isPresent()) {
+                frontEnd.aside(call, () -> {
+                    new AnswerBudget(call.maxAnswerBytes(), false)
+                            .checkKeys(lease.get().keys());
+                    lease.get().keys().forEach(key -> response.addKeys(Messages.bytes(key)));
+                    return response.build();
+                });
+            } else {
+                call.reply(response);
+            }
         });
     }
 
     private void list(Call call) {
         frontEnd.read(
                 call,
-                state -> call.reply(LeaseRevokeResponse.newBuilder()
-                        .setHeader(frontEnd.header(state.revision()))
-                        .setUnknownFields(leases(state))));
+                state -> frontEnd.aside(
+                        call,
+                        () -> LeaseRevokeResponse.newBuilder()
+                                .setHeader(frontEnd.header(state.revision()))
+                                .setUnknownFields(leases(state))
+                                .build()));
     }
 
     /** The messages do not know this answer: its second field is repeated, and contains the number of a lease, as field 1. */

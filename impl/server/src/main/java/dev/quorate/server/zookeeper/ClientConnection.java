@@ -32,6 +32,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** A client may always have this many bytes of requests, however much the others have. */
     private static final int FEW_BYTES = 4 << 10;
 
+    /** After its requests have taken this long, a connection lets the others go first. */
+    private static final long TURN_NANOS = 10_000_000;
+
     final ReplyQueue replies;
 
     private final ClientPort port;
@@ -43,6 +46,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private boolean paused;
     private boolean continuing;
     private boolean ending;
+    private long busyNanos;
 
     /** The number of packets. */
     long received;
@@ -101,10 +105,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     void handlePackets() {
-        while (!paused && !ending && !packets.isEmpty() && isKeepingUp() && hasRoom()) {
+        while (!paused && !ending && busyNanos < TURN_NANOS && !packets.isEmpty() && isKeepingUp() && hasRoom()) {
             ByteBuf packet = packets.remove();
             received++;
             port.statistics.received++;
+            long start = port.frontEnd.host().nanos();
             try {
                 client.packet(packet);
             } catch (IOException | RuntimeException e) {
@@ -112,8 +117,18 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             } finally {
                 packet.release();
             }
+            busyNanos += port.frontEnd.host().nanos() - start;
+            if (busyNanos >= TURN_NANOS) {
+                // Unlike an ordinary task, this one runs only after the thread has read its sockets.
+                var unused = channel.eventLoop().schedule(this::takeNextTurn, 0, TimeUnit.NANOSECONDS);
+            }
         }
         limitInput();
+    }
+
+    private void takeNextTurn() {
+        busyNanos = 0;
+        handlePackets();
     }
 
     /** Whether the client reads its replies, and few requests wait for theirs. Otherwise, further requests have to wait. */

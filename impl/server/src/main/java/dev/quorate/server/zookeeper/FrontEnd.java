@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.pcollections.PSet;
@@ -32,6 +33,9 @@ import org.slf4j.LoggerFactory;
 final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome, State> {
     private static final Logger LOG = LoggerFactory.getLogger(FrontEnd.class);
 
+    /** The most states that may wait for this thread. If it falls further behind, the clients with watches are disconnected. */
+    private static final long MAX_BEHIND = 50_000;
+
     private final ReplicatedService<Transaction, Outcome, State> service;
     private final FrontEndHost host;
     private final FrontEndThread thread;
@@ -42,6 +46,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     private Optional<State> state = Optional.empty();
     private boolean admitting;
+    private final AtomicLong behind = new AtomicLong();
 
     /** The last contact with the leader, in nanoseconds. The replica's thread writes it. */
     private volatile long contact = Long.MAX_VALUE;
@@ -72,6 +77,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     @Override
     public void applied(Transaction transaction, Outcome outcome, State applied) {
+        behind.incrementAndGet();
         thread.afterTurn(() -> show(transaction, outcome, applied));
     }
 
@@ -107,6 +113,11 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     private void show(Transaction transaction, Outcome outcome, State applied) {
         state = Optional.of(applied);
+        if (behind.decrementAndGet() > MAX_BEHIND && !watches.byConnection().isEmpty()) {
+            LOG.warn("closed the connections with watches, because their events come faster than they can be sent");
+            watches.byConnection().keySet().forEach(SessionClient::disconnect);
+            watches = Watches.none();
+        }
         for (Change change : outcome.changes()) {
             Fired<SessionClient> fired = watches.fire(change);
             Watches<SessionClient> before = watches;

@@ -9,10 +9,11 @@ import dev.quorate.zookeeper.Watches;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ClientInfo;
@@ -171,7 +172,7 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
 
     private ReplyBody replyToAll(List<Part> parts) {
         List<Record> records = new ArrayList<>();
-        Map<Part, Answer> known = new HashMap<>();
+        Map<Part, Answer> known = new TreeMap<>(Comparator.comparing(Part::code).thenComparing(Part::path));
         long bytes = 0;
         for (Part part : parts) {
             Answer answer = known.computeIfAbsent(part, first -> znode(part.code(), part.path(), false));

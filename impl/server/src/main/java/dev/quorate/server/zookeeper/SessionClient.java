@@ -241,10 +241,13 @@ final class SessionClient {
                 frontEnd.host().millis().getAsLong(),
                 identities,
                 write.operation());
+        // First, because even the validation of a long list is expensive.
+        if (RequestValidation.hasTooManyAcls(write.operation(), identities)
+                || RequestValidation.isTooDeep(write.operation())) {
+            throw new RequestException(ErrorCode.BAD_ARGUMENTS);
+        }
         Optional<ErrorCode> invalid = RequestValidation.error(write.operation(), identities);
-        if (invalid.isPresent()
-                || !TreeMachine.COMMANDS.fits(transaction)
-                || RequestValidation.hasTooManyAcls(write.operation(), identities)) {
+        if (invalid.isPresent() || !TreeMachine.COMMANDS.fits(transaction)) {
             throw new RequestException(invalid.orElse(ErrorCode.BAD_ARGUMENTS));
         } else if (frontEnd.isFull() && RequestValidation.needsSpace(write.operation())) {
             throw new RequestException(ErrorCode.QUOTA_EXCEEDED);

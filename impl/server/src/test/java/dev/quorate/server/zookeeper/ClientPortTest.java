@@ -149,6 +149,18 @@ class ClientPortTest {
     }
 
     @Test
+    void theDepthOfTheTreeIsLimited() throws IOException {
+        try (RawClient client = client()) {
+            for (int depth = 1; depth <= 129; depth++) {
+                client.send(depth, OpCode.CREATE, create("/a".repeat(depth), 0));
+                assertEquals(
+                        depth <= 128 ? 0 : ErrorCode.BAD_ARGUMENTS.number(),
+                        client.skip().getErr());
+            }
+        }
+    }
+
+    @Test
     void theListsOfAMultiAreLimitedTogether() {
         List<Identity> client = List.of(new Identity("digest", "a:" + "b".repeat(4000)));
         Operation part =
