@@ -57,6 +57,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
             Path files = folder.resolve(MODELS);
             refuseMisplacedIn(folder);
             if (Files.isDirectory(files)) {
+                refuseProjectIn(files);
                 folders(files).forEach(Catalog::refuseMisplacedIn);
                 List<Model> plain = list(files).stream()
                         .filter(Catalog::isModel)
@@ -86,15 +87,21 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         return catalog;
     }
 
+    private static void refuseProjectIn(Path folder) {
+        Path file = folder.resolve(Project.FILE);
+        if (Files.exists(file)) {
+            throw new BadInputException(
+                    file + " would not be read; these specs share one library, so move it above their folders");
+        }
+    }
+
     private static void refuseMisplacedIn(Path folder) {
+        refuseProjectIn(folder);
         for (Path file : list(folder)) {
             if (file.toString().endsWith(".cfg")
                     && !Files.isSymbolicLink(file)
                     && ModelFile.readModule(file).contains("@expect")) {
                 throw new BadInputException(file + " would not be checked; a model is a file FOLDER/models/NAME.cfg");
-            } else if (file.endsWith(Project.FILE)) {
-                throw new BadInputException(
-                        file + " would not be read; these specs share one library, so move it above their folders");
             }
         }
     }

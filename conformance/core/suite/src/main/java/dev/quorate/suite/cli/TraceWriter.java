@@ -17,6 +17,7 @@ import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.check.CodeChecks;
 import dev.quorate.harness.trace.CoverageTraces;
+import dev.quorate.harness.transition.StepChecker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -91,6 +92,12 @@ final class TraceWriter {
                     inputs.checks(catalog).withOneWorker().steps(model, SpecSteps.Kind.PROTOCOL, console::progress);
             if (search.steps().isEmpty()) {
                 return unexpected(model, search.result());
+            } else if (!StepChecker.of(model).conforms(search.steps().get())) {
+                // The traces are chosen by the branches of the code. The one that shows its bug could be dropped.
+                console.line(
+                        "%1$s: the code differs from the spec, so the traces are kept; run `quorate conform %1$s`",
+                        model);
+                return Status.FAILED;
             }
             addNumbered(model, CoverageTraces.of(model, search, covered), traces);
         }
@@ -100,11 +107,12 @@ final class TraceWriter {
         return Status.OK;
     }
 
-    private static void deleteOthers(Path folder, Set<Path> kept) {
+    private void deleteOthers(Path folder, Set<Path> kept) {
         try {
-            for (Path old : Traces.files(folder)) {
-                if (!kept.contains(old)) {
+            for (Path old : Catalog.list(folder)) {
+                if (old.toString().endsWith(Traces.SUFFIX) && !kept.contains(old)) {
                     Files.delete(old);
+                    console.line("%s: deleted", old);
                 }
             }
         } catch (IOException e) {
