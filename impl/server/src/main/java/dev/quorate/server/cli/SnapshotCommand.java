@@ -90,6 +90,10 @@ final class SnapshotCommand {
         }
         return attempt(() -> {
             checkOutside(from, file);
+            if (Files.isDirectory(from) && Files.exists(file)) {
+                throw new UsageException(
+                        "cannot write " + file + ": it exists, and may have more than " + from + "; name a new file");
+            }
             Salvage found = read(from);
             write(file, found.backup()::write);
             checkWhole(from, found);

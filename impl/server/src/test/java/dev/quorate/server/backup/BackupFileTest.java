@@ -215,6 +215,7 @@ class BackupFileTest {
         Path data = disk.resolve("1");
         Path inside = Files.createSymbolicLink(folder.resolve("inside"), data.resolve("members"));
         assertRefused("which must not change", Site.run(2, "snapshot", "save", "--from", data, inside));
+        assertRefused("name a new file", Site.run(2, "snapshot", "save", "--from", data, link));
     }
 
     private static void assertRefused(String expected, String output) {
