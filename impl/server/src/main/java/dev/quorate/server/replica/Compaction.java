@@ -44,6 +44,10 @@ public final class Compaction {
     private Optional<SnapshotReference> last = Optional.empty();
     private Optional<Written> written = Optional.empty();
     private Optional<String> failure = Optional.empty();
+
+    /** The weight of the applied entries at the first of the present failures. */
+    private long failedAt;
+
     private int timeout;
     private long replaceAt = Long.MIN_VALUE;
 
@@ -87,12 +91,23 @@ public final class Compaction {
             LOG.warn("{}: could not write a snapshot, will try again later: {}", node, e.getMessage());
             // A full disk has an alarm of its own, which ends as soon as there is space.
             if (!(e instanceof DiskFullException || e.getCause() instanceof NoSpaceException)) {
+                failedAt = failure.isPresent() ? failedAt : machine.weight();
                 failure = Optional.of(e.getMessage());
             }
         }
     }
 
-    /** Without snapshots, the log grows until the heap is full. */
+    boolean hasFailed() {
+        return failure.isPresent();
+    }
+
+    /** Whether the log must not grow any further, because no snapshot can be written. It would fill the heap. */
+    boolean failsTooLong() {
+        return hasFailed()
+                && machine.weight() - failedAt
+                        >= Math.max(options.compactEvery() / 2, machine.stateWeight() / STATE_TO_LOG);
+    }
+
     Optional<String> alarm() {
         return failure.map(why -> "its last snapshot could not be written: " + why);
     }
@@ -138,7 +153,7 @@ public final class Compaction {
         }
     }
 
-    /** Starts to write a snapshot in place of a damaged one, unless another is on its way. */
+    /** Starts to write a snapshot in place of a damaged or failed one, unless another is on its way. */
     void replace(long now) {
         snapshots.hurry(true);
         if (!writing.isIdle() || written.isPresent()) {

@@ -33,6 +33,7 @@ public final class DiskHealth {
     private final Persistence<?, ?, ?> disk;
     private final Runnable resumed;
     private final HangDetector log;
+    private final HangDetector checkpoints;
     private final HangDetector ownSnapshots;
 
     /**
@@ -53,6 +54,7 @@ public final class DiskHealth {
         this.disk = disk;
         this.resumed = resumed;
         log = new HangDetector(disk::finished);
+        checkpoints = new HangDetector(disk::checkpointRecords);
         ownSnapshots = new HangDetector(snapshots::streamed);
         pieceReads = new HangDetector(snapshots::pieces);
     }
@@ -60,6 +62,7 @@ public final class DiskHealth {
     /** Called in each turn. Returns how the disk hangs, if the replica must fall silent now. */
     Optional<String> look(long now, boolean awaitsSnapshot, boolean readsPieces) {
         watchLog(now);
+        checkpoints.look(now, disk.isWritingCheckpoint());
         ownSnapshots.look(now, awaitsSnapshot);
         pieceReads.look(now, readsPieces);
         if (log.hangs() || ownSnapshots.hangs() || pieceReads.hangs()) {
@@ -94,6 +97,10 @@ public final class DiskHealth {
         sickAt = now;
     }
 
+    void staySilent(long now) {
+        sickAt = now;
+    }
+
     private void resume() {
         sickness = Optional.empty();
         resumed.run();
@@ -114,6 +121,13 @@ public final class DiskHealth {
                 .or(() -> isSlow()
                         ? Optional.of("the disk has not finished a write of the log for over a second")
                         : Optional.empty());
+    }
+
+    /** Nobody waits for a checkpoint, but without one, the disk fills up. */
+    Optional<String> checkpointAlarm() {
+        return checkpoints.hangs()
+                ? Optional.of("the disk has not finished a write of a checkpoint for seconds")
+                : Optional.empty();
     }
 
     /** When the next look is due. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,7 @@ final class Persistence<S, E, M> {
     private final Pace pace;
     private final BackgroundTask<Runnable> diskThread;
     private final BackgroundTask<Boolean> writing;
+    private final LongAdder checkpointRecords = new LongAdder();
     private final Encoder encoder = new Encoder();
 
     private List<byte[]> pending = new ArrayList<>();
@@ -213,6 +215,11 @@ final class Persistence<S, E, M> {
         return !writing.isIdle();
     }
 
+    /** A number that grows while checkpoints are written. */
+    long checkpointRecords() {
+        return checkpointRecords.sum();
+    }
+
     void requestCheckpoint() {
         requests++;
     }
@@ -264,6 +271,7 @@ final class Persistence<S, E, M> {
                 .checkpoint(state)
                 .map(write -> {
                     write.accept(record.clear());
+                    checkpointRecords.increment();
                     pace.take(record.view().remaining());
                     return record.view();
                 })

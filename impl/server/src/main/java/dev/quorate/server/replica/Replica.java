@@ -501,7 +501,7 @@ public final class Replica<S, E, M> implements Turns {
         compaction.poll();
         compaction.dropDamaged(driver::liveSnapshots);
         boolean isDamaged = hasDamagedSnapshot(driver.state());
-        if (isDamaged && !mustLoad()) {
+        if ((isDamaged || compaction.hasFailed()) && !mustLoad()) {
             compaction.replace(driver.alarms().now());
         } else if (!mustLoad()) {
             compaction.mark(helping);
@@ -528,6 +528,11 @@ public final class Replica<S, E, M> implements Turns {
         } catch (DiskFullException e) {
             driver.takeBack();
             giveUp(DiskHealth.FULL, e.getMessage());
+        }
+        if (compaction.failsTooLong() && health.isSilent()) {
+            health.staySilent(now);
+        } else if (compaction.failsTooLong()) {
+            giveUp("takes no snapshot", "the log is too long");
         }
         health.look(now, needsSnapshotDisk(), transfers.isReading())
                 .ifPresent(hang -> giveUp(hang, "no progress for seconds"));
@@ -630,6 +635,7 @@ public final class Replica<S, E, M> implements Turns {
         if (configuration.filter(now -> !now.contains(self)).isPresent()) {
             all.add("it is no member, as far as its log goes; see `quorate admin list`");
         }
+        health.checkpointAlarm().ifPresent(all::add);
         compaction.alarm().ifPresent(all::add);
         requests.alarm().ifPresent(all::add);
         services.forEach(service -> all.addAll(service.alarms()));

@@ -75,6 +75,25 @@ class DamagedSnapshotProperties {
     }
 
     @Property(tries = 6)
+    void aLeaderThatCannotWriteOneStopsItsLogUntilItCan(@ForAll TestAdapters protocol, @ForAll long seed) {
+        try (Replicas cluster = new Replicas(protocol, options(2), seed)) {
+            Replicas.Running sick = cluster.leader();
+            MemoryDisk disk = cluster.disks.get(cluster.id(sick));
+            disk.refusesSnapshots = true;
+            for (int i = 0; i < 200; i++) {
+                cluster.apply(cluster.put("k", "v" + i));
+                cluster.pass(SECOND / 10);
+            }
+            assertTrue(sick.replica.status().lastIndex() < 100);
+            assertTrue(sick.replica.status().alarms().toString().contains("takes no snapshot"));
+
+            disk.refusesSnapshots = false;
+            assertTrue(cluster.until(() -> sick.value("k").equals(Optional.of("v199")), 20 * SECOND));
+            assertEquals(List.of(), sick.replica.status().alarms());
+        }
+    }
+
+    @Property(tries = 6)
     void itReplacesNoPartOfTheLog(@ForAll TestAdapters protocol, @ForAll long seed) {
         try (Replicas cluster = new Replicas(protocol, options(10), seed)) {
             NodeId owner = cluster.id(cluster.leader());

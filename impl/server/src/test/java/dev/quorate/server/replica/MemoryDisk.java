@@ -23,6 +23,8 @@ final class MemoryDisk implements Disk {
     /** Whether there is space only in the files that exist, such as the log. */
     volatile boolean nearlyFull;
 
+    volatile boolean refusesSnapshots;
+
     /** Lets each read of a byte fail, as with a bad sector. */
     void makeUnreadable(Path file, int position) {
         files.get(file).unreadable = position;
@@ -47,8 +49,10 @@ final class MemoryDisk implements Disk {
     }
 
     @Override
-    public DiskFile open(Path file) throws NoSpaceException {
-        if (nearlyFull && !files.containsKey(file)) {
+    public DiskFile open(Path file) throws IOException {
+        if (refusesSnapshots && file.getParent().endsWith("snapshots")) {
+            throw new IOException("Input/output error");
+        } else if (nearlyFull && !files.containsKey(file)) {
             throw new NoSpaceException("full");
         }
         return files.computeIfAbsent(file, f -> new File());
