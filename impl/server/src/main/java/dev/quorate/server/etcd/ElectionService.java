@@ -72,6 +72,7 @@ final class ElectionService implements FrontEnd.Listener {
         private final Call call;
         private Optional<String> name = Optional.empty();
         private Optional<KeyValue> last = Optional.empty();
+        private boolean isLooking;
 
         Observer(Call call) {
             this.call = call;
@@ -79,28 +80,33 @@ final class ElectionService implements FrontEnd.Listener {
 
         @Override
         public void received(LeaderRequest received) {
-            call.hold(received.getName().size());
+            call.holdForWatches(received.getName().size());
             name = Optional.of(Messages.text(received.getName()));
             observers.add(this);
-            look(frontEnd.state());
+            look();
         }
 
-        private void look(State state) {
-            if (last.filter(kv -> state.store().get(kv.key()).equals(kv)).isPresent() || !call.isReady()) {
-                return;
+        private void look() {
+            if (!isLooking
+                    && name.isPresent()
+                    && last.filter(kv -> frontEnd.state().store().get(kv.key()).equals(kv))
+                            .isEmpty()) {
+                isLooking = true;
+                call.attemptInTurn(this::tell);
             }
-            Optional<KeyValue> leader = LockRecipe.owner(state, name.orElseThrow());
-            if (leader.isPresent()) {
-                call.send(response(leader.get()));
+        }
+
+        private void tell() {
+            isLooking = false;
+            if (call.isReady()) {
+                last = LockRecipe.owner(frontEnd.state(), name.orElseThrow());
+                last.ifPresent(leader -> call.send(response(leader)));
             }
-            last = leader;
         }
 
         @Override
         public void ready() {
-            if (name.isPresent()) {
-                look(frontEnd.state());
-            }
+            look();
         }
 
         @Override
@@ -111,8 +117,8 @@ final class ElectionService implements FrontEnd.Listener {
 
     @Override
     public void reached(State state) {
-        // An observer may have seen a later state than this one. To send, a call may close another.
-        List.copyOf(observers).forEach(observer -> observer.look(frontEnd.state()));
+        // To send, a call may close another.
+        List.copyOf(observers).forEach(Observer::look);
     }
 
     private LeaderResponse response(KeyValue leader) {

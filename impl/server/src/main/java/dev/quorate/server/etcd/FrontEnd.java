@@ -120,7 +120,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         void end(Runnable answer) {
             if (waiting.remove(this)) {
                 pending = pending.minus(cost);
-                call.attempt(answer);
+                call.attemptInTurn(answer);
             }
         }
     }

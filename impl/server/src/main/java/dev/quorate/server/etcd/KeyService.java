@@ -105,6 +105,9 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
 
     /** Executes an operation only for its answer. */
     private void answer(State state, Operation operation, AnswerBudget budget, Call call) {
+        if (call.hasEnded()) {
+            return;
+        }
         Supplier<MessageLite> response = () -> response(budget.checked(
                 operation instanceof Request.Range range
                         ? pages.range(state, range)

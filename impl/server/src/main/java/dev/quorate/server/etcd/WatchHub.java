@@ -116,6 +116,7 @@ final class WatchHub implements FrontEnd.Listener {
     }
 
     void remove(ClientWatch watch) {
+        next.remove(watch);
         if (behind.remove(watch) == null) {
             current = current.remove(watch);
         }

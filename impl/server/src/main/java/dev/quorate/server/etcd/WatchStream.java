@@ -64,7 +64,7 @@ final class WatchStream implements Receiver<WatchRequest> {
         } else {
             ClientWatch watch = new ClientWatch(this, wanted == 0 ? newId() : wanted, request);
             try {
-                call.hold(watch.memory);
+                call.holdForWatches(watch.memory);
             } catch (StatusException full) {
                 refuse(full.getMessage());
                 return;
@@ -95,7 +95,7 @@ final class WatchStream implements Receiver<WatchRequest> {
         ClientWatch watch = watches.remove(id);
         if (watch != null) {
             hub.remove(watch);
-            call.hold(-watch.memory);
+            call.holdForWatches(-watch.memory);
             call.send(response(id).setCanceled(true).build());
         }
     }
@@ -188,7 +188,7 @@ final class WatchStream implements Receiver<WatchRequest> {
     /** The events for a watch are gone. The client must read the keys again. */
     void compacted(ClientWatch watch, long revision) {
         watches.remove(watch.id);
-        call.hold(-watch.memory);
+        call.holdForWatches(-watch.memory);
         call.send(response(watch.id)
                 .setCanceled(true)
                 .setCompactRevision(revision)

@@ -33,6 +33,9 @@ public interface Call {
      */
     default void hold(long bytes) {}
 
+    /** The same for watches. They have a share of their own, so that a client with many can still make requests. */
+    default void holdForWatches(long bytes) {}
+
     /** How much memory an answer may take. Sending it takes as much again. */
     default long maxAnswerBytes() {
         return Runtime.getRuntime().maxMemory() / 8;
@@ -45,6 +48,11 @@ public interface Call {
         } catch (StatusException e) {
             fail(e);
         }
+    }
+
+    /** The same for a step that may be expensive. It waits if the call's connection has taken much time, and runs even if the call has ended. */
+    default void attemptInTurn(Runnable step) {
+        attempt(step);
     }
 
     /** A header of the client's request, by its name in lower case. */

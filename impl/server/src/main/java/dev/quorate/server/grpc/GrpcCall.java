@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.netty.channel.Channel;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Optional;
 
 /** A call that has come by gRPC. */
@@ -43,7 +44,10 @@ final class GrpcCall implements Call {
     private Method<?> method;
     private Channel connection;
 
-    private SharedMemory.Account memory;
+    private ConnectionTurns turns;
+    private SharedMemory.Account ofCall;
+    private SharedMemory.Account ofRequests;
+    private SharedMemory.Account ofWatches;
     private int queue = SHORT_QUEUE;
 
     /** The size of a request until it is answered. In a stream, until it is complete. */
@@ -62,7 +66,10 @@ final class GrpcCall implements Call {
         method = called;
         call = begun;
         connection = on;
-        memory = server.memory.open(on);
+        turns = ConnectionTurns.of(on);
+        ofCall = (called.isStream() ? server.streams : server.requests).open(on);
+        ofRequests = server.requests.open(on);
+        ofWatches = server.watches.open(on);
         if (called.isStream() && server.queueBytes >= LONG_QUEUE_BYTES) {
             queue = LONG_QUEUE;
             server.queueBytes -= LONG_QUEUE_BYTES;
@@ -70,10 +77,11 @@ final class GrpcCall implements Call {
         call.setOnReadyThreshold(queue);
         Events<Q> events = new Events<>(called);
         attempt(() -> {
-            hold(bytes(headers));
+            server.hold(ofCall, bytes(headers));
             events.receiver = called.begin().apply(this);
         });
-        call.request(Integer.MAX_VALUE);
+        // A stream gets its next message when the last has had its turn. In another call, a second one is an error.
+        call.request(called.isStream() ? 1 : 2);
         return events;
     }
 
@@ -98,7 +106,14 @@ final class GrpcCall implements Call {
     @Override
     public void hold(long bytes) {
         if (!hasEnded) {
-            server.hold(memory, bytes);
+            server.hold(ofRequests, bytes);
+        }
+    }
+
+    @Override
+    public void holdForWatches(long bytes) {
+        if (!hasEnded) {
+            server.hold(ofWatches, bytes);
         }
     }
 
@@ -112,7 +127,7 @@ final class GrpcCall implements Call {
         }
 
         private void unlessEnded(Runnable step) {
-            if (!hasEnded) {
+            if (!hasEnded()) {
                 attempt(step);
             }
         }
@@ -124,15 +139,21 @@ final class GrpcCall implements Call {
                     hold(bytes);
                     requestBytes += bytes;
                 });
-                if (called.isStream()) {
-                    hold(-requestBytes);
-                    requestBytes = 0;
-                } else if (hasMessage) {
+                if (hasMessage && !called.isStream()) {
                     throw new StatusException(Code.INTERNAL, "expected one message, found more");
                 }
                 hasMessage = true;
-                receiver.received(request);
+                turns.run(() -> unlessEnded(() -> deliver(request)));
             });
+        }
+
+        private void deliver(Q request) {
+            receiver.received(request);
+            if (called.isStream()) {
+                hold(-requestBytes);
+                requestBytes = 0;
+                call.request(1);
+            }
         }
 
         @Override
@@ -141,7 +162,7 @@ final class GrpcCall implements Call {
                 if (!hasMessage && !called.isStream()) {
                     throw new StatusException(Code.INTERNAL, "expected one message, found none");
                 }
-                receiver.finished();
+                turns.run(() -> unlessEnded(receiver::finished));
             });
         }
 
@@ -161,7 +182,8 @@ final class GrpcCall implements Call {
         @Override
         public void onComplete() {
             hasEnded = true;
-            memory.clear();
+            // Steps that wait for their turn still hold their requests.
+            turns.run(() -> List.of(ofCall, ofRequests, ofWatches).forEach(SharedMemory.Account::clear));
             // A request that waits for the cluster still refers to its call.
             headers = new Metadata();
             server.queueBytes += queue == LONG_QUEUE ? LONG_QUEUE_BYTES : 0;
@@ -186,19 +208,25 @@ final class GrpcCall implements Call {
     }
 
     @Override
+    public void attemptInTurn(Runnable step) {
+        turns.run(() -> attempt(step));
+    }
+
+    /** The library reports a closed connection only later. */
+    @Override
     public boolean hasEnded() {
-        return hasEnded;
+        return hasEnded || !connection.isActive();
     }
 
     @Override
     public boolean isReady() {
-        return !hasEnded && call.isReady();
+        return !hasEnded() && call.isReady();
     }
 
     @Override
     public void send(MessageLite message) {
         long bytes = message.getSerializedSize();
-        if (hasEnded || !server.unread.admits(this, bytes)) {
+        if (hasEnded() || !server.unread.admits(this, bytes)) {
             return;
         } else if (!hasSentHeaders) {
             hasSentHeaders = true;

@@ -54,7 +54,7 @@ public final class GrpcServer implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 10_000;
     private static final int MAX_CALLS = 100_000;
     private static final int HANDSHAKE_SECONDS = 10;
-    /** The memory for open calls, with their requests and watches. */
+    /** The memory for open requests. Streams and watches each have as much again. */
     static final long MAX_HELD = Runtime.getRuntime().maxMemory() / 8;
 
     /** Clients cancel calls by these frames, for example thousands of watches at once. */
@@ -68,7 +68,9 @@ public final class GrpcServer implements AutoCloseable {
     final RateLimitedLog log = new RateLimitedLog(LOG, System::nanoTime);
     final UnreadAnswers unread = new UnreadAnswers(Runtime.getRuntime().maxMemory() / 4, System::nanoTime, log);
 
-    final SharedMemory memory = new SharedMemory(MAX_HELD);
+    final SharedMemory requests = new SharedMemory(MAX_HELD);
+    final SharedMemory streams = new SharedMemory(MAX_HELD);
+    final SharedMemory watches = new SharedMemory(MAX_HELD);
 
     /** The memory that is left for the long queues of streams. */
     long queueBytes = Runtime.getRuntime().maxMemory() / 8;
@@ -154,7 +156,7 @@ public final class GrpcServer implements AutoCloseable {
     private <Q, R> ServerCall.Listener<Q> beginStandard(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> service) {
         Channel connection = call.getAttributes().get(CONNECTION);
-        SharedMemory.Account account = memory.open(connection);
+        SharedMemory.Account account = streams.open(connection);
         if (!account.add(GrpcCall.bytes(headers))) {
             call.close(Status.RESOURCE_EXHAUSTED, new Metadata());
             return new ServerCall.Listener<>() {};

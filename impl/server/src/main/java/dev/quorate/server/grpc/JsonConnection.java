@@ -57,7 +57,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     JsonConnection(Methods methods, GrpcServer server, Channel connection) {
         this.methods = methods;
         this.server = server;
-        incomplete = server.memory.open(connection);
+        incomplete = server.requests.open(connection);
     }
 
     /** Gathers the parts of each request for this handler. It disconnects a client whose request finds no memory. */
@@ -193,7 +193,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             this.method = method;
             this.messages = messages;
             headers = request.headers();
-            memory = server.memory.open(context.channel());
+            memory = server.requests.open(context.channel());
             keepAlive = HttpUtil.isKeepAlive(request);
         }
 
@@ -214,6 +214,12 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             if (!hasEnded) {
                 server.hold(memory, bytes);
             }
+        }
+
+        /** This connection makes no other request while it watches. */
+        @Override
+        public void holdForWatches(long bytes) {
+            hold(bytes);
         }
 
         void closed() {
