@@ -167,13 +167,13 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
                 .orElse(module.toString());
     }
 
-    /** Whether a model may use a module of this name that is not in the folder of its own spec. */
+    /** Whether a spec may use a module of this name that is not in its own folder. */
     private boolean isBorrowed(Path module) {
         String name = module.getFileName().toString().replace(".tla", "");
         ModuleWords words = new ModuleWords(library());
-        return models.stream()
-                .map(Model::module)
-                .distinct()
+        return ownFolders()
+                .flatMap(folder -> list(folder).stream())
+                .filter(file -> file.toString().endsWith(".tla"))
                 .anyMatch(user -> !modulesAround(user).containsKey(name) && words.has(name, user));
     }
 
