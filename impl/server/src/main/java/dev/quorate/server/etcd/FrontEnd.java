@@ -1,5 +1,7 @@
 package dev.quorate.server.etcd;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.protobuf.MessageLite;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.ErrorCode;
@@ -77,6 +79,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** The state that this server has reached. Other threads write it. */
     private volatile State latest;
 
+    /** The last state that the listeners were shown. */
+    private State shown;
+
     /** The state that the last queued task will show; null if it has done so. Only the replica's thread replaces this holder. */
     private AtomicReference<State> unshown = new AtomicReference<>();
 
@@ -94,12 +99,20 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     private RequestCost pending = RequestCost.NONE;
 
     /** The calls whose answers the helper has yet to compute. */
-    private final Map<Call, Supplier<MessageLite>> asides = new LinkedHashMap<>();
+    private final Map<Call, Aside> asides = new LinkedHashMap<>();
 
     private boolean isComputing;
 
+    /** How many bytes all compactions have freed. */
+    private long compactedBytes;
+
+    /** The lengths of the long values that the waiting requests write, by key. */
+    private final ListMultimap<String, Integer> longValues = ArrayListMultimap.create();
+
+    private record Aside(Supplier<MessageLite> answer, long compactedBefore) {}
+
     /** Reads that do not wait for the leader yet, because others may come at the same time. */
-    private List<Consumer<State>> reads = new ArrayList<>();
+    private List<Runnable> reads = new ArrayList<>();
 
     /** Requests from a time without a leader. */
     private List<Postponed> postponed = new ArrayList<>();
@@ -108,18 +121,22 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     private final class Waiting {
         private final Call call;
         private final RequestCost cost;
+        private final List<Request.Put> longPuts;
 
-        Waiting(Call call, RequestCost cost) {
+        Waiting(Call call, RequestCost cost, List<Request.Put> longPuts) {
+            this.longPuts = longPuts;
             this.call = call;
             this.cost = cost;
             pending = pending.plus(cost);
             waiting.add(this);
+            longPuts.forEach(put -> longValues.put(put.key(), put.value().length()));
         }
 
         /** Continues the call, unless an interruption has failed it. */
         void end(Runnable answer) {
             if (waiting.remove(this)) {
                 pending = pending.minus(cost);
+                longPuts.forEach(put -> longValues.remove(put.key(), put.value().length()));
                 call.attemptInTurn(answer);
             }
         }
@@ -186,6 +203,8 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             // Watches whose streams have room must see the events that are gone now. So the state before is not
             // skipped.
             unshown = new AtomicReference<>();
+            long freed = latest.summary().bytes() - state.summary().bytes();
+            replica.afterTurn(() -> compacted(freed));
             if (submission.connection() != 0
                     && compact.revision() <= state.store().compacted()) {
                 replica.afterTurn(() -> listeners.forEach(listener -> listener.compactedByClient(compact.revision())));
@@ -204,6 +223,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     }
 
     private void show(State state) {
+        shown = state;
         listeners.forEach(listener -> listener.reached(state));
     }
 
@@ -220,6 +240,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             connection = Optional.empty();
             List<Waiting> all = List.copyOf(waiting);
             waiting.clear();
+            longValues.clear();
             all.forEach(one -> pending = pending.minus(one.cost));
             reads.clear();
             all.forEach(one -> one.call.fail(Errors.unknownOutcome()));
@@ -277,7 +298,8 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     void submit(Request request, Call call, Consumer<Answer> answered) {
         RequestChecks.checkWrite(request, isFull());
         whenServing(call, RequestCost.inMemory(request), () -> {
-            Waiting one = new Waiting(call, RequestCost.inLog(request, state().store()));
+            Waiting one = new Waiting(
+                    call, RequestCost.inLog(request, state().store(), longValues), RequestCost.longPuts(request));
             submitted++;
             Submission submission = new Submission(connection.orElseThrow(), submitted, request);
             replica.request(() -> service.submit(
@@ -303,8 +325,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** The same for a request that may be large. */
     void read(Call call, RequestCost cost, Consumer<State> read) {
         whenServing(call, cost, () -> {
-            Waiting one = new Waiting(call, cost);
-            reads.add(state -> one.end(() -> read.accept(state)));
+            Waiting one = new Waiting(call, cost, List.of());
+            // A read that waits for its turn must not keep an old state in memory.
+            reads.add(() -> one.end(() -> read.accept(shown)));
             if (reads.size() == 1) {
                 thread.execute(this::sync);
             }
@@ -313,12 +336,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** All reads that came in at the same time wait together. */
     private void sync() {
-        List<Consumer<State>> together = reads;
+        List<Runnable> together = reads;
         reads = new ArrayList<>();
-        service.sync(() -> {
-            State state = latest;
-            replica.afterTurn(() -> together.forEach(read -> read.accept(state)));
-        });
+        service.sync(() -> replica.afterTurn(() -> together.forEach(Runnable::run)));
     }
 
     private void whenServing(Call call, RequestCost cost, Runnable request) {
@@ -365,7 +385,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** Answers a call with what takes long to compute. The other clients do not wait for it. */
     void aside(Call call, Supplier<MessageLite> answer) {
-        asides.put(call, answer);
+        asides.put(call, new Aside(answer, compactedBytes));
         computeNext();
     }
 
@@ -377,7 +397,8 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         }
         isComputing = true;
         Call call = asides.keySet().iterator().next();
-        CompletableFuture<MessageLite> computing = CompletableFuture.supplyAsync(asides.remove(call), helper);
+        CompletableFuture<MessageLite> computing =
+                CompletableFuture.supplyAsync(asides.remove(call).answer(), helper);
         await(computing, call, () -> call.reply(computing.join()));
         var unused = computing.whenCompleteAsync(
                 (answer, failure) -> {
@@ -385,6 +406,17 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
                     computeNext();
                 },
                 thread);
+    }
+
+    /** An answer that waits keeps its state in memory, with all that was compacted since. */
+    private void compacted(long bytes) {
+        compactedBytes += bytes;
+        Map.copyOf(asides).forEach((call, aside) -> {
+            if (compactedBytes - aside.compactedBefore() > call.maxAnswerBytes()) {
+                asides.remove(call);
+                call.fail(Errors.of(Code.UNAVAILABLE, "request timed out"));
+            }
+        });
     }
 
     /** Does something after a delay. Even without one, the thread first reads its sockets. */

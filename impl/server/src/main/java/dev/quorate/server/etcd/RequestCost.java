@@ -1,5 +1,6 @@
 package dev.quorate.server.etcd;
 
+import com.google.common.collect.Multimap;
 import dev.quorate.etcd.Compare;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request;
@@ -40,10 +41,25 @@ record RequestCost(long bytes, long comparisons) {
         return new RequestCost(memory(request), 0);
     }
 
-    /** The cost of a write. Fails the call if its conditions would take too long. */
-    static RequestCost inLog(Request request, Store store) {
+    /** The puts of a request whose values would be expensive to keep. */
+    static List<Request.Put> longPuts(Request request) {
+        if (request instanceof Request.Txn txn) {
+            return txn.allOperations()
+                    .filter(Request.Put.class::isInstance)
+                    .flatMap(put -> longPuts(put).stream())
+                    .toList();
+        }
+        return request instanceof Request.Put put && put.value().length() > 4 * PART_BYTES ? List.of(put) : List.of();
+    }
+
+    /**
+     * The cost of a write. Fails the call if its conditions would take too long.
+     *
+     * @param coming the lengths of values that keys may have by then
+     */
+    static RequestCost inLog(Request request, Store store, Multimap<String, Integer> coming) {
         return new RequestCost(
-                Math.max(memory(request), growth(request, store)),
+                Math.max(memory(request), growth(request, store, coming)),
                 request instanceof Request.Txn txn ? checkConditions(txn, store) : 0);
     }
 
@@ -105,17 +121,19 @@ record RequestCost(long bytes, long comparisons) {
     }
 
     /** By how many bytes a request can let this store grow. A value that is kept counts again, as it does in a snapshot. */
-    private static long growth(Request request, Store store) {
+    private static long growth(Request request, Store store, Multimap<String, Integer> coming) {
         if (request instanceof Request.Put put) {
-            return Store.growth(
-                    put.key(), put.keepsValue() ? store.get(put.key()).value() : put.value());
+            return put.keepsValue()
+                    ? Store.growth(put.key(), store.get(put.key()).value())
+                            + coming.get(put.key()).stream().reduce(0, Math::max)
+                    : Store.growth(put.key(), put.value());
         } else if (request instanceof Request.Txn txn) {
-            return Math.max(growth(txn.success(), store), growth(txn.failure(), store));
+            return Math.max(growth(txn.success(), store, coming), growth(txn.failure(), store, coming));
         }
         return 0;
     }
 
-    private static long growth(List<Request.Operation> operations, Store store) {
-        return operations.stream().mapToLong(one -> growth(one, store)).sum();
+    private static long growth(List<Request.Operation> operations, Store store, Multimap<String, Integer> coming) {
+        return operations.stream().mapToLong(one -> growth(one, store, coming)).sum();
     }
 }

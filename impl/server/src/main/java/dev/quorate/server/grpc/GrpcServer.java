@@ -52,7 +52,11 @@ import org.slf4j.LoggerFactory;
 public final class GrpcServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcServer.class);
     private static final int MAX_CONNECTIONS = 10_000;
-    private static final int MAX_CALLS = 100_000;
+
+    /** For each connection. Even a refused call takes up to 12 kB, until its client reads the refusal. */
+    private static final int MAX_CALLS =
+            (int) Math.min(100_000, Runtime.getRuntime().maxMemory() / 4 / (12 << 10));
+
     private static final int HANDSHAKE_SECONDS = 10;
     /** The memory for open requests. Streams and watches each have as much again. */
     static final long MAX_HELD = Runtime.getRuntime().maxMemory() / 8;

@@ -101,6 +101,7 @@ class WatchHubTest {
     @Test
     void eachEventArrivesOnceHoweverFarTheReplicaIsAheadOfThePort() {
         frontEnd.addListeners(List.of(hub));
+        frontEnd.applied(new Submission(0, 0, new Request.NoOp()), null, state);
         for (int schedule = 0; schedule < 3 * 3 * 3 * 3 * 3; schedule++) {
             for (char step : Integer.toString(schedule, 3).toCharArray()) {
                 if (step == '0') {
