@@ -60,6 +60,7 @@ final class ClaimsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         json.check();
+        UnusedOptions.refuse(command, "on claims; name the library in quorate.yaml", "--library");
         List<Claim> claims = Claims.read(home.claims()).select(names);
         // Reports bad input before the long work starts.
         claims.forEach(this::decider);

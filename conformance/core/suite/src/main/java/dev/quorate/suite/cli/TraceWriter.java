@@ -92,7 +92,8 @@ final class TraceWriter {
                     inputs.checks(catalog).withOneWorker().steps(model, SpecSteps.Kind.PROTOCOL, console::progress);
             if (search.steps().isEmpty()) {
                 return unexpected(model, search.result());
-            } else if (!StepChecker.of(model).conforms(search.steps().get())) {
+            } else if (model.conformable()
+                    && !StepChecker.of(model).conforms(search.steps().get())) {
                 // The traces are chosen by the branches of the code. The one that shows its bug could be dropped.
                 console.line(
                         "%1$s: the code differs from the spec, so the traces are kept; run `quorate conform %1$s`",
