@@ -23,7 +23,7 @@ public record Acl(int permissions, Identity identity) {
     public static final List<Acl> OPEN = List.of(new Acl(READ | WRITE | CREATE | DELETE | ADMIN, Identity.ANYONE));
 
     /** No request has a longer list. But each {@code auth} in it stands for many identities. */
-    static final int MAX_CHARACTERS = 1 << 20;
+    private static final int MAX_CHARACTERS = 1 << 20;
 
     /** Everybody may read. */
     public static final List<Acl> READ_ONLY = List.of(new Acl(READ, Identity.ANYONE));

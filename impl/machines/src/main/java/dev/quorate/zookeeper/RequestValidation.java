@@ -7,18 +7,11 @@ import dev.quorate.zookeeper.Operation.SetAcl;
 import dev.quorate.zookeeper.Operation.SetData;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds operations that fail with the same error, whatever the tree is. */
 public final class RequestValidation {
     /** The longest time to live that ZooKeeper can store: 40 bits. */
     private static final long MAX_TIME_TO_LIVE = (1L << 40) - 1;
-
-    /** Each later request to a znode reads its list, and each write hashes it. This is enough for 200 passwords. */
-    private static final int MAX_LIST_CHARACTERS = 8 << 10;
-
-    /** Each write copies the znodes above its own. */
-    private static final int MAX_DEPTH = 128;
 
     private RequestValidation() {}
 
@@ -40,34 +33,6 @@ public final class RequestValidation {
             return arguments(Path.isValid(set.path())).or(() -> acl(set.acl(), client));
         }
         return arguments(!(operation instanceof Check check) || Path.isValid(check.path()));
-    }
-
-    /** Whether a list of an operation is too long, or all together are. Only a server asks this, before the log. */
-    public static boolean hasTooManyAcls(Operation operation, List<Identity> client) {
-        return aclCharacters(operation, client) > Acl.MAX_CHARACTERS
-                || acls(operation).anyMatch(list -> Acl.characters(list, client) > MAX_LIST_CHARACTERS);
-    }
-
-    /** Whether an operation creates a znode too far below the root. Only a server asks this, before the log. */
-    public static boolean isTooDeep(Operation operation) {
-        return operation instanceof Operation.Multi multi
-                ? multi.operations().stream().anyMatch(RequestValidation::isTooDeep)
-                : operation instanceof Create create
-                        && create.path().chars().filter(c -> c == '/').count() > MAX_DEPTH;
-    }
-
-    /** The length of all lists that an operation can add to the tree. It may be far more than that of its request. */
-    public static long aclCharacters(Operation operation, List<Identity> client) {
-        return acls(operation).mapToLong(list -> Acl.characters(list, client)).sum();
-    }
-
-    private static Stream<List<Acl>> acls(Operation operation) {
-        if (operation instanceof Operation.Multi multi) {
-            return multi.operations().stream().flatMap(RequestValidation::acls);
-        } else if (operation instanceof Create create) {
-            return Stream.of(create.acl());
-        }
-        return operation instanceof SetAcl set ? Stream.of(set.acl()) : Stream.empty();
     }
 
     /** Whether an operation may make the tree larger. */

@@ -14,6 +14,7 @@ final class ReplyQueue {
     private LongConsumer counted;
     private final Deque<Place> places = new ArrayDeque<>();
     private long bytes;
+    private int lists;
 
     /** @param counted is told each change of {@link #bytes} */
     ReplyQueue(PortStatistics statistics, LongConsumer counted) {
@@ -24,6 +25,7 @@ final class ReplyQueue {
     /** The place of one request. */
     final class Place {
         private long requestBytes;
+        private boolean isList;
         private final long start = System.nanoTime();
         private Optional<Runnable> reply = Optional.empty();
 
@@ -35,6 +37,11 @@ final class ReplyQueue {
         void grow(long more) {
             requestBytes += more;
             count(more);
+        }
+
+        void markAsList() {
+            isList = true;
+            lists++;
         }
 
         /** Runs this when all earlier requests have been answered. */
@@ -56,6 +63,7 @@ final class ReplyQueue {
         while (!places.isEmpty() && places.getFirst().reply.isPresent()) {
             Place first = places.removeFirst();
             count(-first.requestBytes);
+            lists -= first.isList ? 1 : 0;
             first.reply.get().run();
             statistics.nanos.accept(System.nanoTime() - first.start);
         }
@@ -75,6 +83,11 @@ final class ReplyQueue {
     /** The number of requests that have no reply yet. */
     int size() {
         return places.size();
+    }
+
+    /** How many of them ask for a list, which may be long. */
+    int lists() {
+        return lists;
     }
 
     /** The size of these requests. */

@@ -8,6 +8,7 @@ import dev.quorate.zookeeper.ErrorCode;
 import dev.quorate.zookeeper.Identity;
 import dev.quorate.zookeeper.RequestValidation;
 import dev.quorate.zookeeper.Transaction;
+import dev.quorate.zookeeper.WriteCost;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.List;
@@ -168,6 +169,10 @@ final class SessionClient {
                         Packets.read(packet, new ReconfigRequest()), identities, body -> reply(place, header, body));
             case ADD_WATCH, CHECK_WATCHES, REMOVE_WATCHES, SET_WATCHES, SET_WATCHES2 ->
                 reply(place, header, watches.read(code, packet));
+            case GET_CHILDREN, GET_CHILDREN2, GET_EPHEMERALS, MULTI_READ -> {
+                place.markAsList();
+                reply(place, header, reads.read(code, packet));
+            }
             default -> reply(place, header, reads.read(code, packet));
         }
     }
@@ -242,8 +247,8 @@ final class SessionClient {
                 identities,
                 write.operation());
         // First, because even the validation of a long list is expensive.
-        if (RequestValidation.hasTooManyAcls(write.operation(), identities)
-                || RequestValidation.isTooDeep(write.operation())) {
+        long cost = WriteCost.of(write.operation(), identities);
+        if (cost > WriteCost.MAX) {
             throw new RequestException(ErrorCode.BAD_ARGUMENTS);
         }
         Optional<ErrorCode> invalid = RequestValidation.error(write.operation(), identities);
@@ -253,7 +258,7 @@ final class SessionClient {
             throw new RequestException(ErrorCode.QUOTA_EXCEEDED);
         }
         writes++;
-        place.grow(RequestValidation.aclCharacters(write.operation(), identities));
+        place.grow(cost);
         frontEnd.submit(transaction, answer -> {
             if (answer instanceof Answer.Ignored || answer.equals(new Answer.Failed(ErrorCode.SESSION_MOVED))) {
                 connection.close();

@@ -9,7 +9,7 @@ import dev.quorate.zookeeper.Acl;
 import dev.quorate.zookeeper.ErrorCode;
 import dev.quorate.zookeeper.Identity;
 import dev.quorate.zookeeper.Operation;
-import dev.quorate.zookeeper.RequestValidation;
+import dev.quorate.zookeeper.WriteCost;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -165,8 +165,8 @@ class ClientPortTest {
         List<Identity> client = List.of(new Identity("digest", "a:" + "b".repeat(4000)));
         Operation part =
                 new Operation.SetAcl("/a", Collections.nCopies(2, new Acl(Acl.READ, new Identity("auth", ""))), -1);
-        assertFalse(RequestValidation.hasTooManyAcls(new Operation.Multi(List.of(part)), client));
-        assertTrue(RequestValidation.hasTooManyAcls(new Operation.Multi(Collections.nCopies(200, part)), client));
+        assertTrue(WriteCost.of(new Operation.Multi(List.of(part)), client) <= WriteCost.MAX);
+        assertTrue(WriteCost.of(new Operation.Multi(Collections.nCopies(400, part)), client) > WriteCost.MAX);
     }
 
     @Test

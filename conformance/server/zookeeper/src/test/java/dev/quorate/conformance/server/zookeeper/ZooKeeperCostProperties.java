@@ -73,7 +73,7 @@ class ZooKeeperCostProperties {
     @Example
     void listsThatGrowAreBounded() throws Exception {
         aServerSurvives(
-                List.of(new Attack(Part.CREATE_FOR_AUTH, 1, 900, 1), new Attack(Part.CREATE_FOR_AUTH, 128, 900, 1)));
+                List.of(new Attack(Part.CREATE_FOR_AUTH, 1, 900, 1), new Attack(Part.CREATE_FOR_AUTH, 256, 900, 1)));
     }
 
     @Tag("soak")

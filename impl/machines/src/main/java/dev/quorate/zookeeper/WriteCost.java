@@ -1,0 +1,73 @@
+package dev.quorate.zookeeper;
+
+import dev.quorate.zookeeper.Operation.Check;
+import dev.quorate.zookeeper.Operation.Create;
+import dev.quorate.zookeeper.Operation.Delete;
+import dev.quorate.zookeeper.Operation.Multi;
+import dev.quorate.zookeeper.Operation.SetAcl;
+import dev.quorate.zookeeper.Operation.SetData;
+import java.util.List;
+
+/**
+ * Bounds what a write costs each replica beyond its length, whatever the tree is by then. The unit is what one byte of a usual
+ * request costs: a tenth of a microsecond, or ten bytes of memory. Only a server asks this, before the log.
+ */
+public final class WriteCost {
+    /** A server refuses a write that costs more. */
+    public static final long MAX = 4 << 20;
+
+    private static final long REFUSED = MAX + 1;
+
+    /** Each later operation on a znode reads or hashes its access control list, at about one unit for each entry. */
+    private static final int MAX_ENTRIES = 128;
+
+    private static final int MAX_LIST_CHARACTERS = 8 << 10;
+
+    /** The memory of an entry, besides its characters. */
+    private static final int PER_ENTRY = 16;
+
+    /** Each operation copies the znodes above its own. */
+    private static final int PER_LEVEL = 16;
+
+    private static final int MAX_DEPTH = 128;
+
+    /** With a new list, the data is hashed again. It may have a megabyte. */
+    private static final int PER_NEW_LIST = 16 << 10;
+
+    private WriteCost() {}
+
+    /** The cost of an operation of a client with these identities; more than {@link #MAX} if it must be refused. */
+    public static long of(Operation operation, List<Identity> client) {
+        if (operation instanceof Multi multi) {
+            return multi.operations().stream()
+                    .mapToLong(part -> of(part, client))
+                    .sum();
+        } else if (operation instanceof Create create) {
+            return depth(create.path()) > MAX_DEPTH ? REFUSED : ofPath(create.path()) + ofList(create.acl(), client);
+        } else if (operation instanceof SetAcl set) {
+            return ofPath(set.path()) + ofList(set.acl(), client) + PER_NEW_LIST;
+        } else if (operation instanceof SetData set) {
+            return ofPath(set.path());
+        }
+        return ofPath(operation instanceof Delete delete ? delete.path() : ((Check) operation).path());
+    }
+
+    private static long ofPath(String path) {
+        return MAX_ENTRIES + PER_LEVEL * depth(path);
+    }
+
+    private static long depth(String path) {
+        return path.chars().filter(character -> character == '/').count();
+    }
+
+    /** Each {@code auth} stands for all identities of the client. */
+    private static long ofList(List<Acl> list, List<Identity> client) {
+        long entries = list.stream()
+                .mapToLong(entry -> entry.identity().scheme().equals("auth") ? client.size() : 1)
+                .sum();
+        long characters = Acl.characters(list, client);
+        return entries > MAX_ENTRIES || characters > MAX_LIST_CHARACTERS
+                ? REFUSED
+                : PER_ENTRY * entries + characters / 4;
+    }
+}
