@@ -91,8 +91,8 @@ final class SnapshotCommand {
         return attempt(() -> {
             checkOutside(from, file);
             if (Files.isDirectory(from) && Files.exists(file)) {
-                throw new UsageException(
-                        "cannot write " + file + ": it exists, and may have more than " + from + "; name a new file");
+                throw new UsageException("cannot write " + file + ": it exists, and may contain newer data than " + from
+                        + "; name a new file");
             }
             Salvage found = read(from);
             write(file, found.backup()::write);

@@ -48,6 +48,8 @@ public final class Compaction {
     /** The weight of the applied entries at the first of the present failures. */
     private long failedAt;
 
+    private boolean hasFailedAgain;
+
     private int timeout;
     private long replaceAt = Long.MIN_VALUE;
 
@@ -91,8 +93,11 @@ public final class Compaction {
             LOG.warn("{}: could not write a snapshot, will try again later: {}", node, e.getMessage());
             // A full disk has an alarm of its own, which ends as soon as there is space.
             if (!(e instanceof DiskFullException || e.getCause() instanceof NoSpaceException)) {
-                failedAt = failure.isPresent() ? failedAt : machine.weight();
+                hasFailedAgain = hasFailed();
+                failedAt = hasFailed() ? failedAt : machine.weight();
                 failure = Optional.of(e.getMessage());
+            } else {
+                failure = Optional.empty();
             }
         }
     }
@@ -104,6 +109,7 @@ public final class Compaction {
     /** Whether the log must not grow any further, because no snapshot can be written. It would fill the heap. */
     boolean failsTooLong() {
         return hasFailed()
+                && hasFailedAgain
                 && machine.weight() - failedAt
                         >= Math.max(options.compactEvery() / 2, machine.stateWeight() / STATE_TO_LOG);
     }
@@ -161,7 +167,7 @@ public final class Compaction {
         } else if (now >= replaceAt) {
             replaceAt = now + REPLACE_MICROS;
             // An attempt that fills the disk would stop the log, too.
-            if (hasSpace(0)) {
+            if (hasFailed() || hasSpace(0)) {
                 write();
             }
         }

@@ -29,6 +29,9 @@ public final class DiskHealth {
     /** How often a replica looks at the clock while it waits for its log. */
     private static final long LOOK_MICROS = 100_000;
 
+    /** A checkpoint without progress for this long is worth an alarm. At its end, it syncs and deletes large files. */
+    private static final long CHECKPOINT_MICROS = 30_000_000;
+
     private final NodeId self;
     private final Persistence<?, ?, ?> disk;
     private final Runnable resumed;
@@ -125,7 +128,7 @@ public final class DiskHealth {
 
     /** Nobody waits for a checkpoint, but without one, the disk fills up. */
     Optional<String> checkpointAlarm() {
-        return checkpoints.hangs()
+        return checkpoints.waited() > CHECKPOINT_MICROS
                 ? Optional.of("the disk has not finished a write of a checkpoint for seconds")
                 : Optional.empty();
     }

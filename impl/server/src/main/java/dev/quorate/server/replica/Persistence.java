@@ -30,7 +30,7 @@ final class Persistence<S, E, M> {
     /** The pause after a checkpoint could not even begin, in microseconds. */
     private static final long RETRY_MICROS = 1_000_000;
 
-    /** The pause after one could not be finished. It is long, because each attempt may fill the disk. */
+    /** The pause after one has run out of space. It is long, because each attempt may fill the disk again. */
     private static final long REWRITE_MICROS = 60_000_000;
 
     private final NodeId node;
