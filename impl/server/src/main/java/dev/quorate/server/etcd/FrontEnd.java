@@ -48,6 +48,8 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** How long a request waits while there is no leader. */
     private static final long TIMEOUT_SECONDS = 5;
 
+    private static final int LITTLE_WORK = 1000;
+
     /** Hears what happens to the state, on the front end's thread. */
     interface Listener {
         /** The server has reached this state. It may have skipped others, but none before a compaction. */
@@ -200,7 +202,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     @Override
     public void applied(Submission submission, Answer answer, State state) {
         if (submission.request() instanceof Request.Compact compact) {
-            // Watches whose streams have room must see the events that are gone now. So the state before is not
+            // Watches that are not behind must see the events that are gone now. So the state before is not
             // skipped.
             unshown = new AtomicReference<>();
             long freed = latest.summary().bytes() - state.summary().bytes();
@@ -381,6 +383,15 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             }
             then.run();
         })));
+    }
+
+    /** Answers a call with what looks at this many keys, events or leases. */
+    void answer(Call call, long work, Supplier<MessageLite> answer) {
+        if (work > LITTLE_WORK) {
+            aside(call, answer);
+        } else if (!call.hasEnded()) {
+            call.reply(answer.get());
+        }
     }
 
     /** Answers a call with what takes long to compute. The other clients do not wait for it. */

@@ -25,8 +25,6 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
     /** Maximum size of a request, as in etcd. */
     static final int MAX_BYTES = 3 << 19;
 
-    private static final int MANY_KEYS = 1000;
-
     void addTo(Methods methods) {
         methods.add("etcdserverpb.KV/Range", RangeRequest.getDefaultInstance(), this::range)
                 .add("etcdserverpb.KV/Put", PutRequest.getDefaultInstance(), this::put)
@@ -105,20 +103,13 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
 
     /** Executes an operation only for its answer. */
     private void answer(State state, Operation operation, AnswerBudget budget, Call call) {
-        if (call.hasEnded()) {
-            return;
-        }
         Supplier<MessageLite> response = () -> response(budget.checked(
                 operation instanceof Request.Range range
                         ? pages.range(state, range)
                         : new Transaction(state, budget::read)
                                 .execute(operation)
                                 .answer()));
-        if (work(operation, state.store()) > MANY_KEYS) {
-            frontEnd.aside(call, response);
-        } else {
-            call.reply(response.get());
-        }
+        frontEnd.answer(call, work(operation, state.store()), response);
     }
 
     /** About how many keys and events an operation looks at. */

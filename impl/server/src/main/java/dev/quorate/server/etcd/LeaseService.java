@@ -116,7 +116,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
             Optional<Lease> lease = state.leases().get(id);
             lease.ifPresent(found -> response.setGrantedTTL(found.ttl()).setTTL(seconds));
             if (wantsKeys && lease.isPresent()) {
-                frontEnd.aside(call, () -> {
+                frontEnd.answer(call, lease.get().keys().size(), () -> {
                     new AnswerBudget(call.maxAnswerBytes(), false)
                             .checkKeys(lease.get().keys());
                     lease.get().keys().forEach(key -> response.addKeys(Messages.bytes(key)));
@@ -131,8 +131,9 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
     private void list(Call call) {
         frontEnd.read(
                 call,
-                state -> frontEnd.aside(
+                state -> frontEnd.answer(
                         call,
+                        state.leases().byId().size(),
                         () -> LeaseRevokeResponse.newBuilder()
                                 .setHeader(frontEnd.header(state.revision()))
                                 .setUnknownFields(leases(state))

@@ -17,19 +17,16 @@ import java.util.Optional;
 /** A call that has come by gRPC. */
 final class GrpcCall implements Call {
     /** A call is not {@link #isReady ready} while this much waits for the client. */
-    private static final int LONG_QUEUE = 64 << 10;
-
-    /** The same if there are so many streams that long queues would take too much memory. */
-    private static final int SHORT_QUEUE = 256;
+    private static final int QUEUED_BYTES = 512 << 10;
 
     /** The memory of a queued message, besides its bytes. */
     private static final int MESSAGE_BYTES = 512;
 
-    /** The memory of a long queue that is full of the shortest messages. */
-    private static final int LONG_QUEUE_BYTES = 8 * LONG_QUEUE;
-
-    /** The memory of a call itself, with a short queue. */
+    /** The memory of a call itself. */
     private static final int CALL_BYTES = 4 << 10;
+
+    /** A call may always hold this much for requests, and for answers. So an open stream can keep a lease alive. */
+    private static final int FEW_BYTES = 2 << 10;
 
     /** The requests of the library's own services only name a service. */
     private static final int LIBRARY_BYTES = 1 << 10;
@@ -45,12 +42,17 @@ final class GrpcCall implements Call {
     private Channel connection;
 
     private ConnectionTurns turns;
-    private SharedMemory.Account ofCall;
-    private SharedMemory.Account ofRequests;
+    private SharedMemory.Account memory;
     private SharedMemory.Account ofWatches;
-    private int queue = SHORT_QUEUE;
+    private long held;
 
-    /** The size of a request until it is answered. In a stream, until it is complete. */
+    /** The memory of the messages that were sent since the client has last had all of them. */
+    private long queued;
+
+    /** Whether somebody was told that the call is not ready. */
+    private boolean isAwaited;
+
+    /** The memory of the request that is arriving. */
     private long requestBytes;
 
     private boolean hasSentHeaders;
@@ -67,21 +69,16 @@ final class GrpcCall implements Call {
         call = begun;
         connection = on;
         turns = ConnectionTurns.of(on);
-        ofCall = (called.isStream() ? server.streams : server.requests).open(on);
-        ofRequests = server.requests.open(on);
+        memory = (called.isLasting() ? server.streams : server.requests).open(on);
         ofWatches = server.watches.open(on);
-        if (called.isStream() && server.queueBytes >= LONG_QUEUE_BYTES) {
-            queue = LONG_QUEUE;
-            server.queueBytes -= LONG_QUEUE_BYTES;
-        }
-        call.setOnReadyThreshold(queue);
+        // The library does not say when a message leaves. With this threshold, it says when all have left.
+        call.setOnReadyThreshold(1);
         Events<Q> events = new Events<>(called);
         attempt(() -> {
-            server.hold(ofCall, bytes(headers));
+            server.hold(memory, bytes(headers));
             events.receiver = called.begin().apply(this);
         });
-        // A stream gets its next message when the last has had its turn. In another call, a second one is an error.
-        call.request(called.isStream() ? 1 : 2);
+        call.request(Integer.MAX_VALUE);
         return events;
     }
 
@@ -106,7 +103,8 @@ final class GrpcCall implements Call {
     @Override
     public void hold(long bytes) {
         if (!hasEnded) {
-            server.hold(ofRequests, bytes);
+            server.hold(memory, Math.max(FEW_BYTES, held + bytes) - Math.max(FEW_BYTES, held));
+            held += bytes;
         }
     }
 
@@ -136,24 +134,21 @@ final class GrpcCall implements Call {
         public void onMessage(InputStream message) {
             unlessEnded(() -> {
                 Q request = Marshalling.parse(message, called, bytes -> {
-                    hold(bytes);
-                    requestBytes += bytes;
+                    hold(bytes + MESSAGE_BYTES);
+                    requestBytes += bytes + MESSAGE_BYTES;
                 });
                 if (hasMessage && !called.isStream()) {
                     throw new StatusException(Code.INTERNAL, "expected one message, found more");
                 }
                 hasMessage = true;
-                turns.run(() -> unlessEnded(() -> deliver(request)));
-            });
-        }
-
-        private void deliver(Q request) {
-            receiver.received(request);
-            if (called.isStream()) {
-                hold(-requestBytes);
+                // In other calls, a request counts until it is answered.
+                long freed = called.isStream() ? requestBytes : 0;
                 requestBytes = 0;
-                call.request(1);
-            }
+                turns.run(() -> unlessEnded(() -> {
+                    hold(-freed);
+                    receiver.received(request);
+                }));
+            });
         }
 
         @Override
@@ -168,10 +163,14 @@ final class GrpcCall implements Call {
 
         @Override
         public void onReady() {
-            if (isReady()) {
+            if (!hasEnded && call.isReady()) {
+                queued = 0;
                 server.unread.release(GrpcCall.this);
             }
-            unlessEnded(receiver::ready);
+            if (isAwaited && isReady()) {
+                isAwaited = false;
+                unlessEnded(receiver::ready);
+            }
         }
 
         @Override
@@ -183,10 +182,9 @@ final class GrpcCall implements Call {
         public void onComplete() {
             hasEnded = true;
             // Steps that wait for their turn still hold their requests.
-            turns.run(() -> List.of(ofCall, ofRequests, ofWatches).forEach(SharedMemory.Account::clear));
+            turns.run(() -> List.of(memory, ofWatches).forEach(SharedMemory.Account::clear));
             // A request that waits for the cluster still refers to its call.
             headers = new Metadata();
-            server.queueBytes += queue == LONG_QUEUE ? LONG_QUEUE_BYTES : 0;
             server.unread.release(GrpcCall.this);
             receiver.closed();
         }
@@ -220,7 +218,9 @@ final class GrpcCall implements Call {
 
     @Override
     public boolean isReady() {
-        return !hasEnded() && call.isReady();
+        boolean isReady = !hasEnded() && queued < (server.unread.isFull() ? FEW_BYTES : QUEUED_BYTES);
+        isAwaited |= !isReady;
+        return isReady;
     }
 
     @Override
@@ -234,7 +234,7 @@ final class GrpcCall implements Call {
         }
         call.sendMessage(message);
         if (!hasEnded && (method.isStream() ? !call.isReady() : bytes > UnreadAnswers.FEW_BYTES)) {
-            // The library does not say when a stream's messages leave. So they count only while the stream is full.
+            queued += bytes + MESSAGE_BYTES;
             server.unread.add(this, connection, bytes + MESSAGE_BYTES);
         }
     }

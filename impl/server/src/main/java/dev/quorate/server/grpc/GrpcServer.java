@@ -76,9 +76,6 @@ public final class GrpcServer implements AutoCloseable {
     final SharedMemory streams = new SharedMemory(MAX_HELD);
     final SharedMemory watches = new SharedMemory(MAX_HELD);
 
-    /** The memory that is left for the long queues of streams. */
-    long queueBytes = Runtime.getRuntime().maxMemory() / 8;
-
     /** The library listens here, where there is no socket, and takes what arrives for an accepted connection. */
     private final LocalServerChannel entrance = new LocalServerChannel();
 

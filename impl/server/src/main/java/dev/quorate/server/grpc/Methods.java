@@ -36,8 +36,10 @@ public final class Methods {
      * @param path service and method, such as {@code etcdserverpb.KV/Put}
      * @param request an empty message from a client
      * @param isStream whether clients may send several messages
+     * @param isLasting whether a call may stay open for as long as its client likes
      */
-    record Method<Q extends Message>(String path, Q request, boolean isStream, Function<Call, Receiver<Q>> begin) {
+    record Method<Q extends Message>(
+            String path, Q request, boolean isStream, boolean isLasting, Function<Call, Receiver<Q>> begin) {
         @SuppressWarnings("unchecked")
         Parser<Q> parser() {
             return (Parser<Q>) request.getParserForType();
@@ -51,22 +53,22 @@ public final class Methods {
      * @param request an empty message
      */
     public <Q extends Message> Methods add(String path, Q request, BiConsumer<Q, Call> method) {
-        return addWaiting(path, request, call -> message -> method.accept(message, call));
+        return put(path, request, false, false, call -> message -> method.accept(message, call));
     }
 
     /** Adds a method that takes one message, and must know when the client does not wait for the answer any more. */
     public <Q extends Message> Methods addWaiting(String path, Q request, Function<Call, Receiver<Q>> method) {
-        return put(path, request, false, method);
+        return put(path, request, false, true, method);
     }
 
     /** Adds a method that takes a stream of messages. */
     public <Q extends Message> Methods addStream(String path, Q request, Function<Call, Receiver<Q>> method) {
-        return put(path, request, true, method);
+        return put(path, request, true, true, method);
     }
 
     private <Q extends Message> Methods put(
-            String path, Q request, boolean isStream, Function<Call, Receiver<Q>> method) {
-        byPath.put(path, new Method<>(path, request, isStream, call -> {
+            String path, Q request, boolean isStream, boolean isLasting, Function<Call, Receiver<Q>> method) {
+        byPath.put(path, new Method<>(path, request, isStream, isLasting, call -> {
             guards.forEach(guard -> guard.check(path, isStream, call));
             return method.apply(call);
         }));

@@ -43,6 +43,10 @@ final class UnreadAnswers {
                 (old, more) -> new Unread(connection, old.since(), old.bytes() + bytes));
     }
 
+    boolean isFull() {
+        return total >= maxBytes;
+    }
+
     void release(Object owner) {
         Unread gone = all.isEmpty() ? null : all.remove(owner);
         total -= gone == null ? 0 : gone.bytes();
@@ -53,11 +57,11 @@ final class UnreadAnswers {
      * effect, and a watch can be continued.
      */
     boolean admits(Call call, long bytes) {
-        if (total < maxBytes || (bytes <= FEW_BYTES && call.isReady())) {
+        if (!isFull() || (bytes <= FEW_BYTES && call.isReady())) {
             return true;
         }
         log.warn("unread", "clients have not read " + (total >> 20) + " MB of answers, so calls fail");
-        while (total >= maxBytes) {
+        while (isFull()) {
             Map.Entry<Object, Unread> oldest = all.entrySet().iterator().next();
             Unread unread = oldest.getValue();
             if (nanos.getAsLong() - unread.since() < PATIENCE_NANOS) {

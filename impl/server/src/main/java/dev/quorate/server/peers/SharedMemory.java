@@ -10,7 +10,7 @@ import java.util.Map;
  * queue length thresholds for shared-memory packet switches", 1998. Only for the port's thread.
  */
 public final class SharedMemory {
-    /** A connection may always hold this much, so that its client can keep a lease alive. */
+    /** A connection may always hold this much, however much the others have. */
     private static final int FEW_BYTES = 12 << 10;
 
     private final Map<Channel, Long> byConnection = new HashMap<>();

@@ -160,7 +160,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** Counts more memory of the client's watches, or less. ZooKeeper has no way to refuse the watches of a client that returns. */
     void holdForWatches(long bytes) {
         if (isOpen() && !watchMemory.add(bytes)) {
-            fail(new IOException("its watches take too much memory"));
+            port.log.warn("watches", "closed the connection of " + address() + ": its watches need a larger heap");
+            close();
         }
     }
 

@@ -42,7 +42,7 @@ public final class ClientPort implements AutoCloseable {
     private static final int MAX_UNREAD = 500_000;
 
     /**
-     * While the open requests of all clients are this long, further ones wait. The quota sees a write only when it is applied,
+     * While the open requests of all clients are this long, with the cost of writes, further ones wait. The quota sees a write only when it is applied,
      * and a request can add about ten times its length.
      */
     private static final long MAX_REQUEST_BYTES = 4L << 20;
@@ -90,7 +90,7 @@ public final class ClientPort implements AutoCloseable {
     final FrontEnd frontEnd;
     final Reconfiguration reconfiguration;
     final PortStatistics statistics = new PortStatistics();
-    private final RateLimitedLog log = new RateLimitedLog(LOG, System::nanoTime);
+    final RateLimitedLog log = new RateLimitedLog(LOG, System::nanoTime);
     final Set<ClientConnection> connections = new LinkedHashSet<>();
     private Optional<Port> socket = Optional.empty();
     private int unread;

@@ -90,7 +90,7 @@ final class ReplyQueue {
         return lists;
     }
 
-    /** The size of these requests. */
+    /** The length of these requests, with the further cost of writes. */
     long bytes() {
         return bytes;
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.server.service.OneServer;
 import dev.quorate.zookeeper.Acl;
+import dev.quorate.zookeeper.CreateMode;
 import dev.quorate.zookeeper.ErrorCode;
 import dev.quorate.zookeeper.Identity;
 import dev.quorate.zookeeper.Operation;
@@ -43,6 +44,7 @@ import org.apache.zookeeper.proto.WatcherEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ClientPortTest {
     private static final List<ACL> OPEN = List.of(new ACL(31, new Id("world", "anyone")));
@@ -131,6 +133,7 @@ class ClientPortTest {
     }
 
     @Test
+    @Timeout(60)
     void aReadBehindAWriteSetsNoWatchAfterItsClientHasLeft() throws IOException {
         try (RawClient other = client()) {
             service.loseForwards(any -> true);
@@ -163,10 +166,14 @@ class ClientPortTest {
     @Test
     void theListsOfAMultiAreLimitedTogether() {
         List<Identity> client = List.of(new Identity("digest", "a:" + "b".repeat(4000)));
-        Operation part =
-                new Operation.SetAcl("/a", Collections.nCopies(2, new Acl(Acl.READ, new Identity("auth", ""))), -1);
+        Operation part = new Operation.Create(
+                "/a",
+                Optional.empty(),
+                Collections.nCopies(2, new Acl(Acl.READ, new Identity("auth", ""))),
+                CreateMode.PERSISTENT,
+                -1);
         assertTrue(WriteCost.of(new Operation.Multi(List.of(part)), client) <= WriteCost.MAX);
-        assertTrue(WriteCost.of(new Operation.Multi(Collections.nCopies(400, part)), client) > WriteCost.MAX);
+        assertTrue(WriteCost.of(new Operation.Multi(Collections.nCopies(3000, part)), client) > WriteCost.MAX);
     }
 
     @Test
