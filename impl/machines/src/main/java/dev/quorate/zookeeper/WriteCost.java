@@ -31,8 +31,8 @@ public final class WriteCost {
 
     private static final int MAX_DEPTH = 128;
 
-    /** With a new list, the data is hashed again. It may have a megabyte. */
-    private static final int PER_NEW_LIST = 16 << 10;
+    /** With a new list, the data is hashed again. It may have a megabyte, and the JVM may not have compiled that code yet. */
+    private static final int PER_NEW_LIST = 256 << 10;
 
     private WriteCost() {}
 

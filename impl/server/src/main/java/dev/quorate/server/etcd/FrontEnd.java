@@ -421,13 +421,14 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** An answer that waits keeps its state in memory, with all that was compacted since. */
     private void compacted(long bytes) {
-        compactedBytes += bytes;
         Map.copyOf(asides).forEach((call, aside) -> {
             if (compactedBytes - aside.compactedBefore() > call.maxAnswerBytes()) {
                 asides.remove(call);
                 call.fail(Errors.of(Code.UNAVAILABLE, "request timed out"));
             }
         });
+        // Only now, or one large compaction would fail even the answers that have just begun to wait.
+        compactedBytes += bytes;
     }
 
     /** Does something after a delay. Even without one, the thread first reads its sockets. */

@@ -43,6 +43,7 @@ final class NameClaims implements FrontEnd.Listener {
         private final Call call;
         private final Consumer<KeyValue> owned;
         private long written;
+        private boolean isLooking;
         private Optional<KeyValue> predecessor = Optional.empty();
 
         private Claim(LockRecipe recipe, Call call, Consumer<KeyValue> owned) {
@@ -55,6 +56,16 @@ final class NameClaims implements FrontEnd.Listener {
             written = revision;
             waiting.add(this);
             look(frontEnd.state());
+        }
+
+        private void lookInTurn() {
+            isLooking = true;
+            call.attemptInTurn(() -> {
+                isLooking = false;
+                if (waiting.contains(this)) {
+                    look(frontEnd.state());
+                }
+            });
         }
 
         private void look(State state) {
@@ -165,9 +176,10 @@ final class NameClaims implements FrontEnd.Listener {
 
     @Override
     public void reached(State state) {
-        List<Claim> changed =
-                waiting.stream().filter(claim -> claim.hasNews(state)).toList();
-        changed.forEach(claim -> claim.call.attempt(() -> claim.look(state)));
+        List<Claim> changed = waiting.stream()
+                .filter(claim -> !claim.isLooking && claim.hasNews(state))
+                .toList();
+        changed.forEach(Claim::lookInTurn);
     }
 
     @Override

@@ -33,6 +33,8 @@ public final class ClientRequests<S, E> {
     /** Whether the core has ignored a command in this turn, as a leader does while it hands over. */
     private boolean ignored;
 
+    private boolean isOverworked;
+
     ClientRequests(
             NodeId self,
             ProtocolAdapter<S, E, ?> adapter,
@@ -106,6 +108,7 @@ public final class ClientRequests<S, E> {
         return commands.hasNext()
                 && driver.canWrite(options.turnBytes())
                 && !ignored
+                && (!isOverworked || commands.hurries())
                 && leads()
                 && driver.status().term() == reign
                 && adapter.log().hasRoom(driver.state(), commands.next())
@@ -139,6 +142,14 @@ public final class ClientRequests<S, E> {
                 .configuration(driver.state())
                 .map(now -> now.voters().contains(node))
                 .orElse(true);
+    }
+
+    /**
+     * Says whether applying has run out of time in this turn. Then the clients' commands wait. Otherwise the replica could stay
+     * behind for ever, and confirm neither a read nor another server's contact.
+     */
+    void overworked(boolean isSo) {
+        isOverworked = isSo;
     }
 
     void applied(Command command) {

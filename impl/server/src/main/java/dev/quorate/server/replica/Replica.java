@@ -581,6 +581,7 @@ public final class Replica<S, E, M> implements Turns {
                 command.ifPresent(requests::applied);
             }
             again |= isBehind();
+            requests.overworked(isBehind() && machine.weight() - start < options.applied());
         }
         transfers.cancelIf(snapshot -> machine.hasPassed(snapshot) && !held.needs(snapshot, driver.state()));
         cleanUp();
