@@ -129,7 +129,7 @@ public final class Spec {
 
     /**
      * Uses another configuration file of TLC. The default is {@code TwoPhase.cfg} or {@code MCTwoPhase.cfg}, beside the
-     * spec. A module with the name of that file is used only if it extends the spec, or has an INSTANCE of it without a name.
+     * spec. Its module is found as by {@code quorate check}. That must extend the spec, or else not mention it.
      *
      * @param configuration the file, relative to the folder of the spec
      */
@@ -292,6 +292,11 @@ public final class Spec {
             if (isRefinement) {
                 audit(setting, coverage);
                 refuseIdle(setting, coverage.neverDone(leftOut), report);
+            }
+            if (report.steps() + report.refused() == 0) {
+                throw new BadInputException(
+                        "no method was called, because the model has no steps; look at the constants in "
+                                + files.configuration().getFileName());
             }
             String threads = usesThreads ? "\n" + callFromThreads(setting, coverage) : "";
             // These come last, because a failure tells more.

@@ -1,6 +1,8 @@
 package dev.quorate.toolkit.driver;
 
+import dev.quorate.checker.folder.FolderChecks;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.ModuleWords;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.source.ModuleTexts;
 import java.io.IOException;
@@ -17,8 +19,8 @@ import java.util.stream.Stream;
 /**
  * The files of a spec.
  *
- * @param module the root module. If there is a module with the name of the configuration, such as {@code MCTwoPhase},
- *     and it extends the spec, it is that one
+ * @param module the root module. It is the one that {@code quorate check} takes for the configuration, such as
+ *     {@code MCTwoPhase}, unless that has nothing to do with the spec
  * @param configuration TLC's configuration file
  */
 record SpecFiles(Path module, Path configuration) {
@@ -48,9 +50,19 @@ record SpecFiles(Path module, Path configuration) {
                 .findFirst()
                 .orElseThrow(() -> new BadInputException(
                         model.isPresent() ? candidates.get(0) + ": no such file" : missing(spec, candidates.get(0))));
-        Path own = configuration.resolveSibling(
-                configuration.getFileName().toString().replaceFirst("\\.cfg$", "") + ".tla");
-        return new SpecFiles(Files.isRegularFile(own) && uses(own, spec, library) ? own : spec, configuration);
+        Path own = FolderChecks.moduleOf(configuration).orElse(spec);
+        if (!Files.isRegularFile(own)) {
+            throw new BadInputException(own + ": no such file");
+        } else if (uses(own, spec, library)) {
+            return new SpecFiles(own, configuration);
+        } else if (new ModuleWords(library).has(name, own)) {
+            // Without it, the results that it defines would not be compared.
+            throw new BadInputException(
+                    ("%s is a model of %s, which does not extend %s as it is now. Extend it, update its copy, or name"
+                                    + " its folder as a library; or give the spec a configuration of its own")
+                            .formatted(configuration.getFileName(), own, spec));
+        }
+        return new SpecFiles(spec, configuration);
     }
 
     /** A copy of the spec counts, too: the TLA+ Toolbox puts one beside each model. */

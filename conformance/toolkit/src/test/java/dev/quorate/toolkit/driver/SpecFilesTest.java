@@ -2,6 +2,7 @@ package dev.quorate.toolkit.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.quorate.checker.model.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,20 +18,18 @@ class SpecFilesTest {
         "EXTENDS New, Other.tla",
         "INSTANCE New, Other.tla",
         "EXTENDS Naturals, New.tla",
-        "N == INSTANCE New, New.tla"
+        "N == INSTANCE New, refused"
     })
     void theModuleOfAConfigurationCountsOnlyIfItUsesTheSpec(String line, String root, @TempDir Path folder)
             throws IOException {
         Path spec = Files.writeString(folder.resolve("New.tla"), "---- MODULE New ----\n====\n");
         Files.writeString(folder.resolve("Other.tla"), "---- MODULE Other ----\n" + line + "\n====\n");
-        Files.createFile(folder.resolve("Other.cfg"));
-        assertEquals(
-                folder.resolve(root),
-                SpecFiles.find(spec, Optional.of("Other.cfg"), List.of()).module());
+        Files.createFile(folder.resolve("Other_large.cfg"));
+        assertEquals(root, rootOf(spec, "Other_large.cfg"));
     }
 
     @ParameterizedTest
-    @CsvSource({"Max == 2, MC.tla", "Max == 3, New.tla"})
+    @CsvSource({"Max == 2, MC.tla", "Max == 3, refused"})
     void aCopyOfTheSpecCountsOnlyIfAllItsModulesAreUpToDate(String copied, String root, @TempDir Path folder)
             throws IOException {
         Path copy = Files.createDirectory(folder.resolve("copy"));
@@ -40,10 +39,17 @@ class SpecFilesTest {
         Files.writeString(copy.resolve("Base.tla"), "---- MODULE Base ----\n" + copied + "\n====\n");
         Files.writeString(copy.resolve("MC.tla"), "---- MODULE MC ----\nEXTENDS New\n====\n");
         Files.createFile(copy.resolve("MC.cfg"));
-        assertEquals(
-                Path.of(root),
-                SpecFiles.find(spec, Optional.of("copy/MC.cfg"), List.of())
-                        .module()
-                        .getFileName());
+        assertEquals(root, rootOf(spec, "copy/MC.cfg"));
+    }
+
+    private static String rootOf(Path spec, String model) {
+        try {
+            return SpecFiles.find(spec, Optional.of(model), List.of())
+                    .module()
+                    .getFileName()
+                    .toString();
+        } catch (BadInputException e) {
+            return "refused";
+        }
     }
 }

@@ -138,6 +138,11 @@ public final class FolderChecks {
         }
     }
 
+    /** The module that a configuration is checked with, if it is clear. It may not exist. */
+    public static Optional<Path> moduleOf(Path configuration) {
+        return new SpecFolder.Configuration("", configuration.toAbsolutePath()).module();
+    }
+
     /** A path as a user would write it: relative to the current folder, if it is in there. */
     static Path relative(Path path) {
         Path here = Path.of("").toAbsolutePath();
