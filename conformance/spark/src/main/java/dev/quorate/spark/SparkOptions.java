@@ -6,6 +6,7 @@ import dev.quorate.checker.engine.StepEngine;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.suite.cli.Distributor;
+import dev.quorate.suite.cli.Inputs;
 import dev.quorate.suite.cli.UnusedOptions;
 import java.nio.file.Path;
 import java.util.Map;
@@ -55,6 +56,11 @@ final class SparkOptions implements Distributor {
     public void check(CommandSpec command) {
         if (isGiven()) {
             UnusedOptions.refuse(command, "with --spark", "--engine", "--workers", "--tla2tools", "--write-traces");
+            if (checkpoints != null && !checkpoints.contains("://")) {
+                int depth =
+                        command.commandLine().getParseResult().hasMatchedOption("--recursive") ? Integer.MAX_VALUE : 1;
+                Inputs.checkOutputFolder("--checkpoints", Path.of(checkpoints), Inputs.SPECS, depth);
+            }
         } else {
             UnusedOptions.refuse(command, "without --spark", "--spark-conf", "--checkpoints");
         }

@@ -100,7 +100,7 @@ final class SpecFolder {
                 .map(Library::absolute)
                 .filter(path -> isModule(path) && !Files.isDirectory(path))
                 .flatMap(path -> Stream.concat(
-                                inFolder(path.getParent(), recursive).stream(), below(path.getParent(), 1))
+                                inFolder(path.getParent(), recursive).stream(), below(path.getParent(), 2))
                         .filter(each -> !each.mayBelongTo(path) && each.mentions(stem(path))));
     }
 

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 /** The options of every command that checks models: which models to check, and how to run TLC. */
 public final class Inputs {
     /** The names by which a folder of specs is recognized. */
-    static final String SPECS = ".*\\.(tla|cfg)";
+    public static final String SPECS = ".*\\.(tla|cfg)";
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -125,7 +125,7 @@ public final class Inputs {
      * @param inputs matches their names
      * @param depth 1 to look only into the folder itself
      */
-    static void checkOutputFolder(String option, Path folder, String inputs, int depth) {
+    public static void checkOutputFolder(String option, Path folder, String inputs, int depth) {
         if (folder == null || !Files.exists(folder)) {
             return;
         } else if (!Files.isDirectory(folder)) {
