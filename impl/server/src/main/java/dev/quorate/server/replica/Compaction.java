@@ -35,6 +35,9 @@ public final class Compaction {
     /** The pause before another attempt to replace a damaged snapshot. The disk may be full. */
     private static final long REPLACE_MICROS = 2_000_000;
 
+    /** With little space, only one in this many retries is made. A snapshot may be much smaller than its state. */
+    private static final int RARE_RETRIES = 30;
+
     private final NodeId node;
     private final AppliedState<?, ?> machine;
     private final SnapshotStore snapshots;
@@ -48,7 +51,10 @@ public final class Compaction {
     /** The weight of the applied entries at the first of the present failures. */
     private long failedAt;
 
-    private boolean hasFailedAgain;
+    private boolean lacksSpace;
+
+    /** How often a snapshot was due again since the last success. */
+    private int retries;
 
     private int timeout;
     private long replaceAt = Long.MIN_VALUE;
@@ -88,17 +94,13 @@ public final class Compaction {
             writing.poll().ifPresent(done -> {
                 written = Optional.of(done);
                 failure = Optional.empty();
+                retries = 0;
             });
         } catch (DiskException | DiskFullException | UncheckedIOException e) {
             LOG.warn("{}: could not write a snapshot, will try again later: {}", node, e.getMessage());
-            // A full disk has an alarm of its own, which ends as soon as there is space.
-            if (!(e instanceof DiskFullException || e.getCause() instanceof NoSpaceException)) {
-                hasFailedAgain = hasFailed();
-                failedAt = hasFailed() ? failedAt : machine.weight();
-                failure = Optional.of(e.getMessage());
-            } else {
-                failure = Optional.empty();
-            }
+            lacksSpace = e instanceof DiskFullException || e.getCause() instanceof NoSpaceException;
+            failedAt = hasFailed() ? failedAt : machine.weight();
+            failure = Optional.of(e.getMessage());
         }
     }
 
@@ -109,7 +111,7 @@ public final class Compaction {
     /** Whether the log must not grow any further, because no snapshot can be written. It would fill the heap. */
     boolean failsTooLong() {
         return hasFailed()
-                && hasFailedAgain
+                && retries > 1
                 && machine.weight() - failedAt
                         >= Math.max(options.compactEvery() / 2, machine.stateWeight() / STATE_TO_LOG);
     }
@@ -166,8 +168,9 @@ public final class Compaction {
             replaceAt = now + REPLACE_MICROS;
         } else if (now >= replaceAt) {
             replaceAt = now + REPLACE_MICROS;
+            retries++;
             // An attempt that fills the disk would stop the log, too.
-            if (hasFailed() || hasSpace(0)) {
+            if (hasSpace(0) || (hasFailed() && (!lacksSpace || retries % RARE_RETRIES == 0))) {
                 write();
             }
         }

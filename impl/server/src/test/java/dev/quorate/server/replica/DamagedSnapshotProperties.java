@@ -75,11 +75,13 @@ class DamagedSnapshotProperties {
     }
 
     @Property(tries = 6)
-    void aLeaderThatCannotWriteOneStopsItsLogUntilItCan(@ForAll TestAdapters protocol, @ForAll long seed) {
+    void aLeaderThatCannotWriteOneStopsItsLogUntilItCan(
+            @ForAll TestAdapters protocol, @ForAll boolean lacksSpace, @ForAll long seed) {
         try (Replicas cluster = new Replicas(protocol, options(2), seed)) {
             Replicas.Running sick = cluster.leader();
             MemoryDisk disk = cluster.disks.get(cluster.id(sick));
-            disk.refusesSnapshots = true;
+            disk.refusesSnapshots = !lacksSpace;
+            disk.nearlyFull = lacksSpace;
             for (int i = 0; i < 200; i++) {
                 cluster.apply(cluster.put("k", "v" + i));
                 cluster.pass(SECOND / 10);
@@ -88,6 +90,7 @@ class DamagedSnapshotProperties {
             assertTrue(sick.replica.status().alarms().toString().contains("takes no snapshot"));
 
             disk.refusesSnapshots = false;
+            disk.nearlyFull = false;
             assertTrue(cluster.until(() -> sick.value("k").equals(Optional.of("v199")), 20 * SECOND));
             assertEquals(List.of(), sick.replica.status().alarms());
         }
