@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,10 +34,18 @@ import org.slf4j.LoggerFactory;
  * leader can make it.
  *
  * @param background runs changes, which take long
+ * @param operations limits them, because each takes a thread and connections of its own
  */
 record ClusterView(
-        ServerConfig config, Membership membership, Turns replica, ClientAddresses clients, Executor background)
+        ServerConfig config,
+        Membership membership,
+        Turns replica,
+        ClientAddresses clients,
+        Executor background,
+        Semaphore operations)
         implements ServerView {
+    static final int MAX_OPERATIONS = 8;
+
     private static final Logger LOG = LoggerFactory.getLogger(ClusterView.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -118,6 +128,14 @@ record ClusterView(
     }
 
     private CompletableFuture<?> asOperator(Consumer<AdminClient> action) {
+        if (!operations.tryAcquire()) {
+            return CompletableFuture.failedFuture(new CompletionException(
+                    new UsageException("too many changes of the cluster are under way at this server")));
+        }
+        return run(action).whenComplete((done, failure) -> operations.release());
+    }
+
+    private CompletableFuture<?> run(Consumer<AdminClient> action) {
         return CompletableFuture.runAsync(
                 () -> {
                     var servers = members().stream()

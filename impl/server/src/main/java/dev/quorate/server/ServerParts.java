@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -300,7 +301,13 @@ public final class ServerParts {
     }
 
     ServerView view() {
-        return new ClusterView(config, membership, participant, addresses, host.background());
+        return new ClusterView(
+                config,
+                membership,
+                participant,
+                addresses,
+                host.background(),
+                new Semaphore(ClusterView.MAX_OPERATIONS));
     }
 
     static String version() {

@@ -25,8 +25,8 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
     /** Shorter leases could end while the cluster elects a leader. */
     private static final long MIN_TTL = 2;
 
-    /** The memory of a renewal that waits for the leader. */
-    private static final int RENEWAL_BYTES = 512;
+    /** How many renewals of one stream may wait for the leader. That leaves room for the requests of others. */
+    private static final int MAX_RENEWALS = 25_000;
 
     void addTo(Methods methods) {
         methods.add("etcdserverpb.Lease/LeaseGrant", LeaseGrantRequest.getDefaultInstance(), this::grant)
@@ -77,10 +77,11 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         public void received(LeaseKeepAliveRequest request) {
             // Not the whole request, which may be long, and would outlive its call.
             long id = request.getID();
-            call.hold(RENEWAL_BYTES);
+            if (unanswered >= MAX_RENEWALS) {
+                throw Errors.tooManyRequests();
+            }
             unanswered++;
             renewals.renew(id, call, ttl -> {
-                call.hold(-RENEWAL_BYTES);
                 unanswered--;
                 call.send(LeaseKeepAliveResponse.newBuilder()
                         .setHeader(frontEnd.header())

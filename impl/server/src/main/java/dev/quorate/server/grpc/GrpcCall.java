@@ -13,6 +13,7 @@ import io.netty.channel.Channel;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** A call that has come by gRPC. */
 final class GrpcCall implements Call {
@@ -28,6 +29,11 @@ final class GrpcCall implements Call {
     /** A call may always hold this much for requests, and for answers. So an open stream can keep a lease alive. */
     private static final int FEW_BYTES = 2 << 10;
 
+    /** Each further piece of a request keeps a buffer of the socket in memory, however short it is. */
+    private static final int PIECE_BYTES = 16 << 10;
+
+    private static final int RETRY_MILLIS = 50;
+
     /** The requests of the library's own services only name a service. */
     private static final int LIBRARY_BYTES = 1 << 10;
 
@@ -39,6 +45,7 @@ final class GrpcCall implements Call {
     private ServerCall<?, MessageLite> call;
 
     private Method<?> method;
+    private Events<?> listener;
     private Channel connection;
 
     private ConnectionTurns turns;
@@ -51,6 +58,8 @@ final class GrpcCall implements Call {
 
     /** Whether somebody was told that the call is not ready. */
     private boolean isAwaited;
+
+    private boolean isRetrying;
 
     /** The memory of the request that is arriving. */
     private long requestBytes;
@@ -74,6 +83,7 @@ final class GrpcCall implements Call {
         // The library does not say when a message leaves. With this threshold, it says when all have left.
         call.setOnReadyThreshold(1);
         Events<Q> events = new Events<>(called);
+        listener = events;
         attempt(() -> {
             server.hold(memory, bytes(headers));
             events.receiver = called.begin().apply(this);
@@ -89,14 +99,16 @@ final class GrpcCall implements Call {
 
     /** A part of a request has arrived. */
     void arrived(long bytes) {
-        if (call == null && bytes > LIBRARY_BYTES - requestBytes) {
+        long counted = requestBytes == 0 || call == null ? bytes : Math.max(bytes, PIECE_BYTES);
+        // The end of a call may wait behind unread answers, while the library goes on gathering a request.
+        if ((call == null || (hasEnded && queued > 0)) && counted > LIBRARY_BYTES - requestBytes) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription("the request is too large")
                     .asRuntimeException();
         }
-        requestBytes += bytes;
+        requestBytes += counted;
         if (call != null) {
-            attempt(() -> hold(bytes));
+            attempt(() -> hold(counted));
         }
     }
 
@@ -218,15 +230,28 @@ final class GrpcCall implements Call {
 
     @Override
     public boolean isReady() {
-        boolean isReady = !hasEnded() && queued < (server.unread.isFull() ? FEW_BYTES : QUEUED_BYTES);
-        isAwaited |= !isReady;
-        return isReady;
+        boolean keepsUp = !hasEnded() && queued < (server.unread.isTight() ? FEW_BYTES : QUEUED_BYTES);
+        if (keepsUp && !server.unread.stopsStreams()) {
+            return true;
+        } else if (keepsUp && !isRetrying) {
+            // It waits for other calls, so the library will not wake it.
+            isRetrying = true;
+            var unused = connection.eventLoop().schedule(this::retry, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        }
+        isAwaited = true;
+        return false;
+    }
+
+    private void retry() {
+        isRetrying = false;
+        server.unread.makeRoomForStreams();
+        listener.onReady();
     }
 
     @Override
     public void send(MessageLite message) {
         long bytes = message.getSerializedSize();
-        if (hasEnded() || !server.unread.admits(this, bytes)) {
+        if (hasEnded() || !server.unread.admits(this, bytes, queued < FEW_BYTES)) {
             return;
         } else if (!hasSentHeaders) {
             hasSentHeaders = true;

@@ -108,7 +108,10 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             JsonCall<?> call =
                     new JsonCall<>(context, methods.find(path).orElseThrow(), new JsonMessages(method.get()), request);
             current = Optional.of(call);
-            call.attempt(() -> call.begin(request.content().toString(StandardCharsets.UTF_8)));
+            String body = request.content().toString(StandardCharsets.UTF_8);
+            // Suppose that it were answered at once. Thousands of pipelined requests would then pass, and hold the
+            // thread.
+            context.executor().execute(() -> call.attempt(() -> call.begin(body)));
         }
     }
 
@@ -198,6 +201,9 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
 
         void begin(String body) {
+            if (hasEnded) {
+                return;
+            }
             hold(body.length());
             List<Q> requests = messages.requests(body, method.parser());
             receiver = Optional.of(method.begin().apply(this));
@@ -232,7 +238,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
         @Override
         public void send(MessageLite message) {
-            if (hasEnded || !server.unread.admits(this, message.getSerializedSize())) {
+            if (hasEnded || !server.unread.admits(this, message.getSerializedSize(), isReady())) {
                 return;
             }
             String json = messages.response(message);

@@ -43,8 +43,19 @@ final class UnreadAnswers {
                 (old, more) -> new Unread(connection, old.since(), old.bytes() + bytes));
     }
 
-    boolean isFull() {
-        return total >= maxBytes;
+    /** Whether streams must keep their queues short. */
+    boolean isTight() {
+        return total >= maxBytes / 4;
+    }
+
+    /** Whether streams must wait. The rest of the memory is for the answers that cannot. */
+    boolean stopsStreams() {
+        return total >= maxBytes / 4 * 3;
+    }
+
+    /** Disconnects the clients that keep streams waiting for too long. */
+    void makeRoomForStreams() {
+        var unused = freeUntilBelow(maxBytes / 4 * 3);
     }
 
     void release(Object owner) {
@@ -55,17 +66,22 @@ final class UnreadAnswers {
     /**
      * Whether a call may send this many bytes. If not, it is failed as if its connection had broken: a write may have taken
      * effect, and a watch can be continued.
+     *
+     * @param keepsUp whether little waits for this call's client
      */
-    boolean admits(Call call, long bytes) {
-        if (!isFull() || (bytes <= FEW_BYTES && call.isReady())) {
-            return true;
+    boolean admits(Call call, long bytes, boolean keepsUp) {
+        if (total >= maxBytes && !(bytes <= FEW_BYTES && keepsUp) && !freeUntilBelow(maxBytes)) {
+            call.fail(new StatusException(Code.UNAVAILABLE, "etcdserver: too many answers are unread"));
         }
-        log.warn("unread", "clients have not read " + (total >> 20) + " MB of answers, so calls fail");
-        while (isFull()) {
+        return !call.hasEnded();
+    }
+
+    private boolean freeUntilBelow(long limit) {
+        while (total >= limit) {
+            log.warn("unread", "clients have not read " + (total >> 20) + " MB of answers, so calls wait or fail");
             Map.Entry<Object, Unread> oldest = all.entrySet().iterator().next();
             Unread unread = oldest.getValue();
             if (nanos.getAsLong() - unread.since() < PATIENCE_NANOS) {
-                call.fail(new StatusException(Code.UNAVAILABLE, "etcdserver: too many answers are unread"));
                 return false;
             }
             release(oldest.getKey());
@@ -74,6 +90,6 @@ final class UnreadAnswers {
                 NettyChannels.close(unread.connection().pipeline().firstContext());
             }
         }
-        return !call.hasEnded();
+        return true;
     }
 }
