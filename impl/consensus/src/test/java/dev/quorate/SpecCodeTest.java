@@ -108,6 +108,7 @@ class SpecCodeTest {
                                 "hasStamp",
                                 "isAnySilent",
                                 "persistent",
+                                "sorted",
                                 "union",
                                 "leading")));
     }

@@ -138,7 +138,8 @@ class GrpcPortTest {
         Arrays.fill(request, (byte) 16);
         assertEquals(Code.OK, echo(request));
 
-        leaveRoomFor(10 * request.length);
+        // That is enough for the longer request below, in however many frames the client sends it.
+        leaveRoomFor(50 * request.length);
         assertEquals(Code.RESOURCE_EXHAUSTED, echo(request));
         assertEquals(Code.OK, echo(PART.toByteArray()));
     }
