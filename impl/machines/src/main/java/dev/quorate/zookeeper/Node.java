@@ -9,12 +9,19 @@ import org.pcollections.TreePMap;
 /**
  * A znode and everything below it.
  *
+ * @param contentDigest is kept, because a short request must not have long data hashed again
  * @param created the number of children ever created. It is the number of the next sequential child
  * @param pzxid the zxid that last created or deleted a child
  * @param children the children by name
  * @param summary sums over this znode and everything below it
  */
-public record Node(Content content, int created, long pzxid, PSortedMap<String, Node> children, Summary summary) {
+public record Node(
+        Content content,
+        long contentDigest,
+        int created,
+        long pzxid,
+        PSortedMap<String, Node> children,
+        Summary summary) {
     /** A new znode. */
     static Node leaf(Content content) {
         return of(content, 0, content.czxid(), TreePMap.empty());
@@ -22,11 +29,12 @@ public record Node(Content content, int created, long pzxid, PSortedMap<String, 
 
     /** A znode with children that exist already. */
     public static Node of(Content content, int created, long pzxid, PSortedMap<String, Node> children) {
-        Summary summary = Summary.of(content).plus(Summary.of(created, pzxid));
+        long digest = Summary.digest(content);
+        Summary summary = Summary.of(content, digest).plus(Summary.of(created, pzxid));
         for (Map.Entry<String, Node> child : children.entrySet()) {
             summary = summary.plus(child.getValue().summary.named(child.getKey()));
         }
-        return new Node(content, created, pzxid, children, summary);
+        return new Node(content, digest, created, pzxid, children, summary);
     }
 
     Optional<Node> child(String name) {
@@ -34,21 +42,22 @@ public record Node(Content content, int created, long pzxid, PSortedMap<String, 
     }
 
     Node withContent(Content changed) {
-        Summary sum = summary.minus(Summary.of(content)).plus(Summary.of(changed));
-        return new Node(changed, created, pzxid, children, sum);
+        long digest = Summary.digest(changed);
+        Summary sum = summary.minus(Summary.of(content, contentDigest)).plus(Summary.of(changed, digest));
+        return new Node(changed, digest, created, pzxid, children, sum);
     }
 
     /** This znode after a new child was created. */
     Node create(String name, Node child, long zxid) {
         Summary sum = withoutCounts().plus(Summary.of(created + 1, zxid)).plus(child.summary.named(name));
-        return new Node(content, created + 1, zxid, children.plus(name, child), sum);
+        return new Node(content, contentDigest, created + 1, zxid, children.plus(name, child), sum);
     }
 
     /** This znode after a child was deleted. */
     Node delete(String name, long zxid) {
         Node child = children.get(name);
         Summary sum = withoutCounts().plus(Summary.of(created, zxid)).minus(child.summary.named(name));
-        return new Node(content, created, zxid, children.minus(name), sum);
+        return new Node(content, contentDigest, created, zxid, children.minus(name), sum);
     }
 
     private Summary withoutCounts() {
@@ -58,7 +67,7 @@ public record Node(Content content, int created, long pzxid, PSortedMap<String, 
     /** This znode after something has changed in a child or below it. */
     Node replace(String name, Node before, Node child) {
         Summary sum = summary.minus(before.summary.named(name)).plus(child.summary.named(name));
-        return new Node(content, created, pzxid, children.plus(name, child), sum);
+        return new Node(content, contentDigest, created, pzxid, children.plus(name, child), sum);
     }
 
     Stat stat() {

@@ -28,7 +28,7 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
     static final List<String> SPECIAL = List.of("/", "/zookeeper", "/zookeeper/quota", CONFIGURATION);
 
     /** Memory of a znode besides its name and its data. */
-    private static final long OVERHEAD = 288;
+    private static final long OVERHEAD = 296;
 
     /** Memory of a path in an index, besides its characters. */
     private static final long INDEX_OVERHEAD = 96;

@@ -23,8 +23,7 @@ record Summary(int znodes, long names, long data, long acls, int indexed, long p
     /** The bytes that the objects of an ACL entry take beside its text. */
     private static final long ACL_OVERHEAD = 128;
 
-    /** A znode without its children. */
-    static Summary of(Content content) {
+    static long digest(Content content) {
         Hash hash = new Hash(CONTENT).add(content.czxid()).add(content.ctime());
         hash.add(content.mzxid()).add(content.mtime()).add(content.version()).add(content.aversion());
         hash.add(content.lifetime().code());
@@ -33,8 +32,13 @@ record Summary(int znodes, long names, long data, long acls, int indexed, long p
                         .add(acl.identity().scheme())
                         .add(acl.identity().id()));
         content.data().ifPresent(hash::add);
+        return hash.end();
+    }
+
+    /** A znode without its children. */
+    static Summary of(Content content, long digest) {
         int indexed = content.lifetime() instanceof Lifetime.Persistent ? 0 : 1;
-        return new Summary(1, 0, content.length(), bytes(content.acl()), indexed, 0, hash.end());
+        return new Summary(1, 0, content.length(), bytes(content.acl()), indexed, 0, digest);
     }
 
     /** All znodes with the usual ACL share one list. */

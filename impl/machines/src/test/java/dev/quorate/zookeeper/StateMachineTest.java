@@ -21,8 +21,10 @@ import dev.quorate.zookeeper.Transaction.CloseSession;
 import dev.quorate.zookeeper.Transaction.MoveSession;
 import dev.quorate.zookeeper.Transaction.OpenSession;
 import dev.quorate.zookeeper.Transaction.Write;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +71,33 @@ class StateMachineTest {
                                 new Change(Kind.CHILDREN_CHANGED, "/", Acl.OPEN))),
                 write(create("/a", CreateMode.PERSISTENT)));
         assertEquals(new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 2, 2), stat("/"));
+    }
+
+    /** A multi that fails changes nothing, so a client can repeat it for ever. Once, that stopped all servers. */
+    @Test
+    void theCostOfAFailingMultiDoesNotDependOnTheStoredData() {
+        write(create("/short", CreateMode.PERSISTENT));
+        write(new Create("/long", Optional.of("x".repeat(16 << 20)), Acl.OPEN, CreateMode.PERSISTENT, -1));
+        List<Function<String, Operation>> parts = List.of(
+                path -> new SetData(path, Optional.empty(), 0),
+                path -> new Delete(path, 0),
+                path -> new Operation.Check(path, 0),
+                path -> create(path + "/child", CreateMode.PERSISTENT));
+        for (Function<String, Operation> part : parts) {
+            Operation onLong = part.apply("/long");
+            assertTrue(10 * cpuNanosToFailAfter(part.apply("/short")) >= cpuNanosToFailAfter(onLong), onLong::toString);
+        }
+    }
+
+    /** The least of many tries, so that other work on the machine does not matter. */
+    private long cpuNanosToFailAfter(Operation part) {
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 50; i++) {
+            long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+            write(new Multi(List.of(part, new Delete("/missing", 0))));
+            least = Math.min(least, ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start);
+        }
+        return least;
     }
 
     @Test
