@@ -202,9 +202,10 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     @Override
     public void applied(Submission submission, Answer answer, State state) {
         if (submission.request() instanceof Request.Compact compact) {
-            // Watches that are not behind must see the events that are gone now. So the state before is not
-            // skipped.
-            unshown = new AtomicReference<>();
+            if (state.store().compacted() > latest.store().compacted()) {
+                // Watches that are not behind must see the events that are gone now, in the state before.
+                unshown = new AtomicReference<>();
+            }
             long freed = latest.summary().bytes() - state.summary().bytes();
             replica.afterTurn(() -> compacted(freed));
             if (submission.connection() != 0

@@ -31,7 +31,7 @@ record RequestCost(long bytes, long comparisons) {
     private static final long FREE_COMPARISONS = 1_000_000;
 
     /** While the open requests of a server have this many, further ones with conditions on ranges are refused. */
-    private static final long OPEN_COMPARISONS = 10 * FREE_COMPARISONS;
+    private static final long OPEN_COMPARISONS = 2 * FREE_COMPARISONS;
 
     /** Comparing this many bytes takes about as long as the step to the next key. */
     private static final int BYTES_PER_COMPARISON = 256;

@@ -5,9 +5,12 @@ import dev.quorate.etcd.State;
 import dev.quorate.etcd.Watch;
 import dev.quorate.etcd.Watches;
 import io.etcd.jetcd.api.Event.EventType;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +31,7 @@ final class WatchHub implements FrontEnd.Listener {
     /** So many watches take their turns before the thread reads its sockets again. */
     private static final int WATCHES_PER_TURN = 32;
 
-    /** The watches advance together only if they have at most this many events to look at, in all. */
+    /** The watches that advance together look at about this many events, in all, before the thread reads its sockets again. */
     private static final long MAX_TOGETHER = 4_000_000;
 
     private final FrontEnd frontEnd;
@@ -36,10 +39,13 @@ final class WatchHub implements FrontEnd.Listener {
     private Watches<ClientWatch> current;
     private final Map<ClientWatch, Watch> behind = new HashMap<>();
 
-    /** The watches that are behind and whose clients are ready. */
-    private final Set<ClientWatch> next = new LinkedHashSet<>();
+    /** The watches that are behind and whose clients are ready. The streams take turns, and so do the watches of each. */
+    private final Map<WatchStream, Set<ClientWatch>> next = new LinkedHashMap<>();
 
     private boolean isScheduled;
+
+    /** What is left of {@link #MAX_TOGETHER}. */
+    private long budget = MAX_TOGETHER;
 
     /** The clients that wait for a notification of their progress. */
     private final Set<WatchStream> owed = new LinkedHashSet<>();
@@ -66,17 +72,28 @@ final class WatchHub implements FrontEnd.Listener {
             return;
         }
         // A snapshot that has replaced the state may not contain all events since the last one.
-        if (current.revision() + 1 < reached.store().compacted() || eventsToLookAt(reached) > MAX_TOGETHER) {
-            for (ClientWatch watch : List.copyOf(current.byId().keySet())) {
-                fallBehind(watch);
-            }
+        if (current.revision() + 1 < reached.store().compacted()) {
+            current.byId().keySet().forEach(this::fallBehind);
         }
+        keepToBudget(reached);
         Watches.Advanced<ClientWatch> advanced = current.advance(reached);
         current = advanced.watches();
         advanced.events().forEach(this::send);
         messages.clear();
         notifyProgress();
         schedule();
+    }
+
+    /** Lets the clients with the most watches fall behind, until the others can advance. Little work is free. */
+    private void keepToBudget(State reached) {
+        long work = eventsToLookAt(reached);
+        while (work > Math.max(TURN, budget)) {
+            List<ClientWatch> all = new ArrayList<>(current.byId().keySet());
+            all.sort(Comparator.comparingInt(watch -> watch.stream.size()));
+            all.subList(all.size() / 2, all.size()).forEach(this::fallBehind);
+            work = eventsToLookAt(reached);
+        }
+        budget -= work > TURN ? work : 0;
     }
 
     private long eventsToLookAt(State reached) {
@@ -116,7 +133,7 @@ final class WatchHub implements FrontEnd.Listener {
     }
 
     void remove(ClientWatch watch) {
-        next.remove(watch);
+        next.computeIfPresent(watch.stream, (same, own) -> own.remove(watch) && own.isEmpty() ? null : own);
         if (behind.remove(watch) == null) {
             current = current.remove(watch);
         }
@@ -125,23 +142,35 @@ final class WatchHub implements FrontEnd.Listener {
     /** The client of a watch is ready. */
     void resume(ClientWatch watch) {
         if (behind.containsKey(watch) && watch.stream.isReady()) {
-            next.add(watch);
+            next.computeIfAbsent(watch.stream, none -> new LinkedHashSet<>()).add(watch);
             schedule();
         }
     }
 
     private void schedule() {
-        if (!isScheduled && !next.isEmpty()) {
+        if (!isScheduled && (!next.isEmpty() || budget < MAX_TOGETHER)) {
             isScheduled = true;
             frontEnd.later(0, () -> {
                 isScheduled = false;
-                for (ClientWatch watch : next.stream().limit(WATCHES_PER_TURN).toList()) {
-                    next.remove(watch);
-                    catchUp(watch);
-                }
+                budget = MAX_TOGETHER;
+                takeNext().forEach(this::catchUp);
                 schedule();
             });
         }
+    }
+
+    private List<ClientWatch> takeNext() {
+        List<ClientWatch> taken = new ArrayList<>();
+        while (!next.isEmpty() && taken.size() < WATCHES_PER_TURN) {
+            Set<ClientWatch> own = next.remove(next.keySet().iterator().next());
+            ClientWatch first = own.iterator().next();
+            taken.add(first);
+            own.remove(first);
+            if (!own.isEmpty()) {
+                next.put(first.stream, own);
+            }
+        }
+        return taken;
     }
 
     private void catchUp(ClientWatch watch) {

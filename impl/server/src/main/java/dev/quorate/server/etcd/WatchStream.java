@@ -108,6 +108,11 @@ final class WatchStream implements Receiver<WatchRequest> {
         return WatchResponse.newBuilder().setHeader(frontEnd.header(revision)).setWatchId(watch);
     }
 
+    /** The number of its watches. */
+    int size() {
+        return watches.size();
+    }
+
     boolean isReady() {
         return call.isReady();
     }

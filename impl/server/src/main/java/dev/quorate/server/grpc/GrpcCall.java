@@ -34,7 +34,7 @@ final class GrpcCall implements Call {
 
     private static final int RETRY_MILLIS = 50;
 
-    /** The requests of the library's own services only name a service. */
+    /** The requests of the library's own services only name a service, in a few pieces at most. */
     private static final int LIBRARY_BYTES = 1 << 10;
 
     private final GrpcServer server;
@@ -99,7 +99,7 @@ final class GrpcCall implements Call {
 
     /** A part of a request has arrived. */
     void arrived(long bytes) {
-        long counted = requestBytes == 0 || call == null ? bytes : Math.max(bytes, PIECE_BYTES);
+        long counted = requestBytes == 0 ? bytes : Math.max(bytes, call == null ? LIBRARY_BYTES / 4 : PIECE_BYTES);
         // The end of a call may wait behind unread answers, while the library goes on gathering a request.
         if ((call == null || (hasEnded && queued > 0)) && counted > LIBRARY_BYTES - requestBytes) {
             throw Status.RESOURCE_EXHAUSTED

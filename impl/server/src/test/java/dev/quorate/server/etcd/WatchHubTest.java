@@ -1,6 +1,7 @@
 package dev.quorate.server.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
@@ -19,6 +20,7 @@ import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,6 +117,52 @@ class WatchHubTest {
         }
         thread.runPendingTasks();
         assertEquals(LongStream.rangeClosed(2, state.revision()).boxed().toList(), revisions());
+    }
+
+    /** Opens another stream, with 4,000 watches of all keys. */
+    private SlowCall greedyClient(long fromRevision) {
+        SlowCall greedy = new SlowCall();
+        WatchStream other = new WatchStream(hub, frontEnd, greedy);
+        WatchRequest create = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setRangeEnd(ByteString.copyFrom(new byte[1]))
+                        .setStartRevision(fromRevision))
+                .build();
+        Collections.nCopies(4_000, create).forEach(other::received);
+        while (fromRevision == 0 && thread.runScheduledPendingTasks() >= 0) {
+            thread.runPendingTasks();
+        }
+        greedy.sent.clear();
+        return greedy;
+    }
+
+    /** Each compaction lets the watches advance once more, before the thread reads its sockets again. */
+    @Test
+    void theWorkOfOneTurnIsBoundedAndOnlyTheGreedyClientWaits() {
+        SlowCall greedy = greedyClient(0);
+        for (int i = 1; i <= 2_000; i++) {
+            apply(Put.of("a", "next"));
+            if (i % 50 == 0) {
+                hub.reached(state);
+            }
+        }
+        assertEquals(2_000, revisions().size());
+        long events =
+                greedy.sent.stream().mapToLong(WatchResponse::getEventsCount).sum();
+        assertTrue(events > 0 && events < 4_100_000, events + " of 8,000,000 events");
+    }
+
+    @Test
+    void clientsThatAreBehindTakeTurns() {
+        call.isReady = false;
+        apply(Put.of("a", "first"));
+        reach();
+        SlowCall greedy = greedyClient(1);
+        call.isReady = true;
+        stream.ready();
+        thread.runScheduledPendingTasks();
+        assertEquals(List.of(2L), revisions());
+        assertTrue(greedy.sent.size() < 4_000);
     }
 
     @Test
