@@ -98,6 +98,10 @@ public final class ClientRequests<S, E> {
         }
     }
 
+    boolean hasCommandsToSubmit() {
+        return leads() && commands.hasNext();
+    }
+
     /** When the next turn is due. */
     long next(long now) {
         return canSubmit() ? now : announcements.next();

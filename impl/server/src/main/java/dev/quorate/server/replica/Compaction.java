@@ -62,7 +62,10 @@ public final class Compaction {
     /** The weight of the applied entries that this replica's own snapshots have replaced. */
     private long replaced;
 
-    /** The count of streamed bytes that commands have used up; see {@link #admits}. */
+    /** The count of streamed bytes when the last snapshot began. */
+    private long streamedBefore;
+
+    /** How many bytes of that snapshot the commands have used up; see {@link #admits}. */
     private long spent;
 
     /** A snapshot on disk that covers the log up to an index. */
@@ -108,8 +111,15 @@ public final class Compaction {
         return failure.isPresent();
     }
 
-    /** Whether the log must not grow any further, because no snapshot can be written. It would fill the heap. */
-    boolean failsTooLong() {
+    /**
+     * Whether the log must not grow any further before a snapshot is written. It would fill the heap. A leader keeps its log
+     * shorter than this, but a follower cannot slow the clients down.
+     */
+    boolean isLogTooLong() {
+        return failsTooLong() || (isWriting() && machine.sinceMark() >= 2 * limit() && !hasMemory());
+    }
+
+    private boolean failsTooLong() {
         return hasFailed()
                 && retries > 1
                 && machine.weight() - failedAt
@@ -125,8 +135,15 @@ public final class Compaction {
      * quota, no memory is known to be free.
      */
     boolean canWait() {
-        long logBytes = (machine.weight() - replaced) * AppliedState.CHARACTERS;
-        return options.quota() < Long.MAX_VALUE && logBytes < options.quota() - machine.bytes() && hasSpace(logBytes);
+        return options.quota() < Long.MAX_VALUE && hasMemory() && hasSpace(logBytes());
+    }
+
+    private boolean hasMemory() {
+        return logBytes() < options.quota() - machine.bytes();
+    }
+
+    private long logBytes() {
+        return (machine.weight() - replaced) * AppliedState.CHARACTERS;
     }
 
     /**
@@ -181,7 +198,8 @@ public final class Compaction {
         SnapshotReference reference = mark.reference();
         last = Optional.of(reference);
         chooseTimeout();
-        spent = snapshots.streamed();
+        streamedBefore = snapshots.streamed();
+        spent = 0;
         writing.start(() -> {
             mark.save(snapshots);
             LOG.info("{}: wrote the snapshot {}", node, reference.applied());
@@ -206,8 +224,12 @@ public final class Compaction {
         return !isOverdue() || keepsPace();
     }
 
+    /**
+     * Progress counts in steps of a few megabytes. So a disk that only crawls stops the commands for seconds, and {@link
+     * StalledLeaderCheck} looks for a better leader.
+     */
     private boolean keepsPace() {
-        return spent < snapshots.streamed();
+        return spent < (snapshots.streamed() - streamedBefore) / options.turnBytes() * options.turnBytes();
     }
 
     void admitted(Command command) {

@@ -425,8 +425,10 @@ public final class Replica<S, E, M> implements Turns {
                 && held.snapshot().isEmpty()
                 && !isBehind()
                 && !impaired
+                && !compaction.isOverdue()
                 && voters().contains(self);
-        stalls.lookAsLeader(now, status.commitIndex(), log.awaitsQuorum(self, state), log.rounds(state));
+        boolean writesWait = log.awaitsQuorum(self, state) || writesWaitForSnapshot();
+        stalls.lookAsLeader(now, status.commitIndex(), writesWait, log.rounds(state));
         stalls.lookAsFollower(now, log.catchUpIndex(self, state), canHelp);
         boolean isInterrupted =
                 canHelp && !stalls.abstains() && services.stream().anyMatch(Service::lacksALeader);
@@ -436,10 +438,14 @@ public final class Replica<S, E, M> implements Turns {
         if (stalls.leadsTooLongWithoutState(now, leads, mustLoad())) {
             resign("it is still loading a snapshot");
         } else if (stalls.mustResign()) {
-            resign("writes or reads stalled, and a majority of the others is ready; check its links");
+            resign("writes or reads stalled, and a majority of the others is ready; check its links and disk");
         } else if (leads && complaints.mustResign()) {
             resign("a majority of the servers gets its answers too late; check its links, disk and load");
         }
+    }
+
+    private boolean writesWaitForSnapshot() {
+        return needsSnapshotDisk() && requests.hasCommandsToSubmit();
     }
 
     private void resign(String why) {
@@ -529,10 +535,10 @@ public final class Replica<S, E, M> implements Turns {
             driver.takeBack();
             giveUp(DiskHealth.FULL, e.getMessage());
         }
-        if (compaction.failsTooLong() && health.isSilent()) {
+        if (compaction.isLogTooLong() && health.isSilent()) {
             health.staySilent(now);
-        } else if (compaction.failsTooLong()) {
-            giveUp("takes no snapshot", "the log is too long");
+        } else if (compaction.isLogTooLong()) {
+            giveUp("completes no snapshot", "the log is too long");
         }
         health.look(now, needsSnapshotDisk(), transfers.isReading())
                 .ifPresent(hang -> giveUp(hang, "no progress for seconds"));
@@ -629,6 +635,9 @@ public final class Replica<S, E, M> implements Turns {
         health.alarm().ifPresent(all::add);
         if (all.isEmpty() && stuckAt == machine.applied()) {
             all.add("the disk had no space for the snapshot that it needs");
+        }
+        if (stalls.isStalled() && writesWaitForSnapshot()) {
+            all.add("writes wait for a snapshot, because the disk is slow");
         }
         if (hasDamagedSnapshot(driver.released())) {
             all.add("its snapshot is damaged; do not stop it before it has written a new one");

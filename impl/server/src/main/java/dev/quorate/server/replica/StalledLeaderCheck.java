@@ -82,11 +82,11 @@ public final class StalledLeaderCheck implements Service {
     /**
      * Called in each turn. Begins a probe if one is due.
      *
-     * @param awaitsQuorum whether the replica leads, and has something to commit
+     * @param writesWait whether the replica leads, and has something to commit
      * @param reads its rounds. If these stall, servers send their clients away, so there may be nothing to commit
      */
-    void lookAsLeader(long micros, long commitIndex, boolean awaitsQuorum, Rounds reads) {
-        boolean waits = awaitsQuorum || (reads.confirmed() == confirmed && confirmed < reads.begun());
+    void lookAsLeader(long micros, long commitIndex, boolean writesWait, Rounds reads) {
+        boolean waits = writesWait || (reads.confirmed() == confirmed && confirmed < reads.begun());
         waited = waits ? waited + Math.min(micros - now, HangDetector.LONGEST_STEP) : 0;
         now = micros;
         confirmed = reads.confirmed();
@@ -130,6 +130,11 @@ public final class StalledLeaderCheck implements Service {
     /** Whether this follower could help another leader, and has made no progress for a while. */
     boolean isReady() {
         return isReady;
+    }
+
+    /** Whether writes or reads have waited for seconds at this leader. */
+    boolean isStalled() {
+        return waited >= PATIENCE;
     }
 
     boolean mustResign() {

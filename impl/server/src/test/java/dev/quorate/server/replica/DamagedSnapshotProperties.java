@@ -87,7 +87,7 @@ class DamagedSnapshotProperties {
                 cluster.pass(SECOND / 10);
             }
             assertTrue(sick.replica.status().lastIndex() < 100);
-            assertTrue(sick.replica.status().alarms().toString().contains("takes no snapshot"));
+            assertTrue(sick.replica.status().alarms().toString().contains("completes no snapshot"));
 
             disk.refusesSnapshots = false;
             disk.nearlyFull = false;

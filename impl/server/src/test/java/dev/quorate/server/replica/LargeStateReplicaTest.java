@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
+import dev.quorate.etcd.KeyRange;
+import dev.quorate.etcd.Request;
 import dev.quorate.server.wire.Encoder;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -156,10 +158,8 @@ class LargeStateReplicaTest {
     @Test
     void writesKeepPaceWithASlowSnapshot() {
         int keys = 4_000;
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, OPTIONS, 1)) {
-            for (int i = 0; i < keys; i++) {
-                cluster.apply(cluster.put("k" + i, VALUE));
-            }
+        Replica.Options shortTurns = new Replica.Options(64, 1 << 16, 100, 100, 20, PIECE);
+        try (Replicas cluster = withKeys(TestAdapters.RAFT, shortTurns, keys)) {
             Replicas.Running leader = cluster.leader();
             IntSupplier burst = () -> {
                 int writes = 0;
@@ -178,6 +178,79 @@ class LargeStateReplicaTest {
 
             assertTrue(bursts.stream().filter(writes -> writes > 0).count() > bursts.size() / 2, bursts::toString);
             assertTrue(bursts.stream().mapToInt(writes -> writes).sum() <= keys / 8, bursts::toString);
+        }
+    }
+
+    private static Replicas withKeys(TestAdapters engines, Replica.Options options, int keys) {
+        Replicas cluster = new Replicas(engines, options, 1);
+        for (int i = 0; i < keys; i++) {
+            cluster.apply(cluster.put("k" + i, VALUE));
+        }
+        return cluster;
+    }
+
+    /** Once, it let a few writes through with each piece, and so stayed in office for hours. */
+    @ParameterizedTest
+    @EnumSource
+    void aLeaderWhoseSnapshotCrawlsResigns(TestAdapters engines) {
+        try (Replicas cluster = withKeys(engines, OPTIONS, 2_000)) {
+            assertFalse(letTheLeaderCrawl(cluster).get(6).leads());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void ifTheOthersNeedThatLeaderItStaysAndRaisesAnAlarm(TestAdapters engines) {
+        try (Replicas cluster = withKeys(engines, OPTIONS, 2_000)) {
+            cluster.stop(follower(cluster));
+            List<ReplicaStatus> seen = letTheLeaderCrawl(cluster);
+            assertTrue(seen.stream().allMatch(ReplicaStatus::leads));
+            assertEquals(
+                    List.of("writes wait for a snapshot, because the disk is slow"),
+                    seen.get(6).alarms());
+        }
+    }
+
+    /** Lets each piece of its snapshot take a second, while clients write. Returns its status after each. */
+    private static List<ReplicaStatus> letTheLeaderCrawl(Replicas cluster) {
+        Replicas.Running leader = cluster.leader();
+        List<Runnable> tasks = new ArrayList<>();
+        leader.background = tasks::add;
+        Runnable writeUntilItWaits = () -> {
+            for (int i = 0; cluster.ask(leader, cluster.put("k", VALUE), Replicas.SECOND); i++) {
+                assertTrue(i < 10_000, "the log grows without a limit");
+            }
+        };
+        writeUntilItWaits.run();
+        List<ReplicaStatus> seen = new ArrayList<>();
+        leader.beforePiece = () -> {
+            writeUntilItWaits.run();
+            seen.add(leader.replica.status());
+        };
+        List.copyOf(tasks).forEach(Runnable::run);
+        return seen;
+    }
+
+    /** Once, it ran out of heap. Only a leader can slow the clients down. */
+    @ParameterizedTest
+    @EnumSource
+    void theLogOfAFollowerDoesNotOutgrowItsSnapshot(TestAdapters engines) {
+        int room = 50;
+        String key = VALUE.repeat(20);
+        try (Replicas cluster = new Replicas(engines, OPTIONS.withQuota((long) room * key.length()), 1)) {
+            Replicas.Running slow = cluster.at(follower(cluster));
+            List<Runnable> tasks = new ArrayList<>();
+            slow.background = tasks::add;
+            for (int i = 0; i < 2 * room; i++) {
+                cluster.apply(cluster.command(new Request.DeleteRange(new KeyRange(key, ""), false)));
+            }
+            assertTrue(slow.replica.status().lastIndex() < room * 1.1, slow.replica.status()::toString);
+            assertTrue(slow.replica.status().alarms().toString().contains("completes no snapshot"));
+
+            slow.background = Runnable::run;
+            tasks.forEach(Runnable::run);
+            cluster.apply(cluster.put("last", "v"));
+            assertTrue(cluster.until(() -> slow.value("last").isPresent(), 20 * Replicas.SECOND));
         }
     }
 
