@@ -116,10 +116,10 @@ public final class ProgressBugs {
     }
 
     @Bug(
-            value = "A leader with a long log takes no commands until its slow snapshot is complete.",
-            in = Compaction.class,
-            method = "keepsPace",
-            simulate = "raft slow")
+            value = "A leader whose snapshot only crawls takes almost no commands, and stays in office.",
+            in = Replica.class,
+            method = "writesWaitForSnapshot",
+            simulate = "raft slow slow-disks=2")
     public static boolean slowSnapshot() {
         return false;
     }

@@ -52,7 +52,7 @@ final class ReplicaSimulations {
             throw new BadInputException("--log " + logs.get() + ": expected a folder, for one file per replica");
         } else if (options.profile().get(ServerSettings.SLOW_DISKS) > 0
                 && options.profile().get(ServerSettings.SICK) != 1) {
-            throw new BadInputException("slow-disks=1 needs sick=1; --profile slow has both");
+            throw new BadInputException("slow-disks needs sick=1; --profile slow has both");
         } else if (options.profile().get(ServerSettings.SMALL_DISKS) > 0
                 && options.profile().get(ServerSettings.SICK) != 1) {
             throw new BadInputException("small-disks=1 needs sick=1, or --profile sick");

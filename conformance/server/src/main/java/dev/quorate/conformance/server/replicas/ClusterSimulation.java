@@ -232,6 +232,7 @@ public final class ClusterSimulation {
         // The faults may have left thousands of writes waiting. Over slow links, they alone would take all the time.
         demandAWrite();
         servers.storeLargeState();
+        servers.letTheLeaderCrawl();
         progress = ProgressCheck.check(servers, environment, random.split());
     }
 

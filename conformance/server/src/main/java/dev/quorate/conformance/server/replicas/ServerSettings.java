@@ -39,7 +39,7 @@ public final class ServerSettings {
     public static final Setting RESIZE =
             new Setting("resize", 0, 1, "1 if some servers of Raft found the cluster, which then grows and shrinks");
     public static final Setting SLOW_DISKS = new Setting(
-            "slow-disks", 0, 1, "with sick=1: 1 if the state is large, and the minority is slow or far behind");
+            "slow-disks", 0, 2, "with sick=1: 1 for a large state and a slow minority; 2 if first a leader crawls");
     public static final Setting SMALL_DISKS = new Setting(
             "small-disks", 0, 1, "with sick=1, compact-every=1 to 2000: 1 if clients write more than a disk holds");
     public static final Setting LOCKERS = new Setting(

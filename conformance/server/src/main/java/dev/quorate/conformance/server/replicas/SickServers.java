@@ -47,6 +47,18 @@ record SickServers(
         }
     }
 
+    /** Its snapshots do not hang, but take a minute each. The clients write enough for several. */
+    void letTheLeaderCrawl() {
+        if (cluster.environment.settings.get(ServerSettings.SLOW_DISKS) > 1 && size() > 2) {
+            SimulatedServer slow = cluster.leader().orElseThrow();
+            tell("a leader's snapshots crawl", slow.id.name() + " leads, and its snapshots crawl");
+            slow.life().orElseThrow().background.limitTo(STATE_BYTES / 64);
+            long enough = loadDone() + 2 * STATE_BYTES / VALUE_BYTES;
+            writeValuesUntil(key -> "load", leader -> loadDone() >= enough);
+            slow.repair();
+        }
+    }
+
     private void writeValuesUntil(IntFunction<String> keys, Predicate<SimulatedServer.Life> isEnough) {
         BooleanSupplier holds = () ->
                 cluster.leader().flatMap(SimulatedServer::life).filter(isEnough).isPresent();

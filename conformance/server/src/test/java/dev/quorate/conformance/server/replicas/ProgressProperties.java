@@ -40,6 +40,7 @@ class ProgressProperties {
             search(protocol, ServerProfiles.SWARM, first, FULL ? 200 : 8);
             search(protocol, ServerProfiles.SICK, first, FULL ? 100 : 2);
             search(protocol, ServerProfiles.SLOW, first, FULL ? 30 : 1);
+            search(protocol, ServerProfiles.SLOW.with(ServerSettings.SLOW_DISKS, 2), first, FULL ? 3 : 0);
         }
     }
 
