@@ -112,11 +112,15 @@ public final class Compaction {
     }
 
     /**
-     * Whether the log must not grow any further before a snapshot is written. It would fill the heap. A leader keeps its log
-     * shorter than this, but a follower cannot slow the clients down.
+     * Whether the log must not grow any further before a snapshot is written or loaded. It would fill the heap. A leader keeps
+     * its log shorter than this, but a follower cannot slow the clients down.
+     *
+     * @param unappliedBytes how much of the log waits until a snapshot is loaded
      */
-    boolean isLogTooLong() {
-        return failsTooLong() || (isWriting() && machine.sinceMark() >= 2 * limit() && !hasMemory());
+    boolean isLogTooLong(long unappliedBytes) {
+        return failsTooLong()
+                || unappliedBytes > Math.max(options.quota(), 2 * limit() * AppliedState.CHARACTERS)
+                || (isWriting() && machine.sinceMark() >= 2 * limit() && !hasMemory());
     }
 
     private boolean failsTooLong() {

@@ -44,6 +44,7 @@ final class Persistence<S, E, M> {
 
     private List<byte[]> pending = new ArrayList<>();
     private int pendingBytes;
+    private long recordedBytes;
     private long position;
     private long synced;
 
@@ -145,6 +146,7 @@ final class Persistence<S, E, M> {
         byte[] record = encoder.toBytes();
         pending.add(record);
         pendingBytes += record.length;
+        recordedBytes += record.length;
         position++;
         return true;
     }
@@ -288,6 +290,11 @@ final class Persistence<S, E, M> {
             rewriteAt = now + REWRITE_MICROS;
             return false;
         }
+    }
+
+    /** The length of all records since the process has started. */
+    long recordedBytes() {
+        return recordedBytes;
     }
 
     /** The number of bytes that wait for {@link #sync}. */

@@ -161,6 +161,9 @@ public final class Replica<S, E, M> implements Turns {
     /** What was applied when the disk last refused a snapshot. Until that grows, nobody can count on this replica. */
     private long stuckAt = -1;
 
+    /** {@link Persistence#recordedBytes} when the replica last had a state to which it could apply its log. */
+    private long recordedBeforeLoad;
+
     private volatile ReplicaStatus status;
     private volatile Optional<Configuration> configuration;
     private volatile boolean impaired;
@@ -535,9 +538,11 @@ public final class Replica<S, E, M> implements Turns {
             driver.takeBack();
             giveUp(DiskHealth.FULL, e.getMessage());
         }
-        if (compaction.isLogTooLong() && health.isSilent()) {
+        recordedBeforeLoad = mustLoad() ? recordedBeforeLoad : disk.recordedBytes();
+        boolean isLogTooLong = compaction.isLogTooLong(disk.recordedBytes() - recordedBeforeLoad);
+        if (isLogTooLong && health.isSilent()) {
             health.staySilent(now);
-        } else if (compaction.isLogTooLong()) {
+        } else if (isLogTooLong) {
             giveUp("completes no snapshot", "the log is too long");
         }
         health.look(now, needsSnapshotDisk(), transfers.isReading())

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A large state must not block a replica, nor make its messages long. Without threads, sockets or disks. */
 class LargeStateReplicaTest {
     private static final int PIECE = 4_000;
+    private static final int QUOTA = 1_000_000;
 
     /** Logs are compacted after 50 to 100 entries, or when they have a quarter of the size of the state. */
     private static final Replica.Options OPTIONS = new Replica.Options(64, 4 << 20, 100, 100, 20, PIECE);
@@ -135,7 +136,7 @@ class LargeStateReplicaTest {
 
     private static void whileAFollowerBuildsItsState(
             TestAdapters engines, BiConsumer<Replicas, Replicas.Running> meanwhile) {
-        try (Replicas cluster = new Replicas(engines, OPTIONS, 1)) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS.withQuota(QUOTA), 1)) {
             NodeId late = follower(cluster);
             cluster.stop(late);
             while (cluster.leader().replica.status().snapshotIndex() < 1000) {
@@ -151,6 +152,8 @@ class LargeStateReplicaTest {
                 tasks.remove(0).run();
                 cluster.pass(Replicas.SECOND / 10);
             }
+            follower.afterLastByte = () -> {};
+            assertCatchesUp(cluster, follower, tasks);
         }
     }
 
@@ -234,24 +237,41 @@ class LargeStateReplicaTest {
     /** Once, it ran out of heap. Only a leader can slow the clients down. */
     @ParameterizedTest
     @EnumSource
-    void theLogOfAFollowerDoesNotOutgrowItsSnapshot(TestAdapters engines) {
-        int room = 50;
-        String key = VALUE.repeat(20);
-        try (Replicas cluster = new Replicas(engines, OPTIONS.withQuota((long) room * key.length()), 1)) {
+    void theLogOfAFollowerStaysShortWhileItWritesASnapshot(TestAdapters engines) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS.withQuota(QUOTA), 1)) {
             Replicas.Running slow = cluster.at(follower(cluster));
             List<Runnable> tasks = new ArrayList<>();
             slow.background = tasks::add;
-            for (int i = 0; i < 2 * room; i++) {
-                cluster.apply(cluster.command(new Request.DeleteRange(new KeyRange(key, ""), false)));
-            }
-            assertTrue(slow.replica.status().lastIndex() < room * 1.1, slow.replica.status()::toString);
-            assertTrue(slow.replica.status().alarms().toString().contains("completes no snapshot"));
-
-            slow.background = Runnable::run;
-            tasks.forEach(Runnable::run);
-            cluster.apply(cluster.put("last", "v"));
-            assertTrue(cluster.until(() -> slow.value("last").isPresent(), 20 * Replicas.SECOND));
+            assertLogKeepsToQuota(cluster, slow);
+            assertCatchesUp(cluster, slow, tasks);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theLogOfAFollowerStaysShortWhileItLoadsASnapshot(TestAdapters engines) {
+        whileAFollowerBuildsItsState(engines, LargeStateReplicaTest::assertLogKeepsToQuota);
+    }
+
+    /** These commands are long, but add nothing to the state. */
+    private static void assertLogKeepsToQuota(Replicas cluster, Replicas.Running slow) {
+        int room = 50;
+        KeyRange key = new KeyRange("k".repeat(QUOTA / room), "");
+        long start = cluster.leader().replica.status().lastIndex();
+        assertTrue(cluster.until(() -> slow.replica.status().lastIndex() >= start, 5 * Replicas.SECOND));
+        for (int i = 0; i < 2 * room; i++) {
+            cluster.apply(cluster.command(new Request.DeleteRange(key, false)));
+        }
+        ReplicaStatus status = slow.replica.status();
+        assertTrue(status.lastIndex() - start < room * 1.1, status::toString);
+        assertTrue(status.alarms().toString().contains("completes no snapshot"), status::toString);
+    }
+
+    private static void assertCatchesUp(Replicas cluster, Replicas.Running slow, List<Runnable> tasks) {
+        slow.background = Runnable::run;
+        tasks.forEach(Runnable::run);
+        cluster.apply(cluster.put("last", "v"));
+        assertTrue(cluster.until(() -> slow.value("last").isPresent(), 20 * Replicas.SECOND));
     }
 
     /** Once, JSON took 80 times as long as plain words. */
