@@ -4,6 +4,7 @@ import dev.quorate.zookeeper.Change.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -12,6 +13,7 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
 import org.pcollections.PSet;
+import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
@@ -26,7 +28,7 @@ import org.pcollections.TreePSet;
  * @param byPath the watches of a path. Paths are sorted, because a client could choose many with one hash code
  * @param byConnection the paths that a connection watches
  */
-public record Watches<C>(PMap<String, PSet<Watches.Watch<C>>> byPath, PMap<C, PSet<String>> byConnection) {
+public record Watches<C>(PSortedMap<String, PSet<Watches.Watch<C>>> byPath, PMap<C, PSet<String>> byConnection) {
     /** The kinds of changes that a watch reports. */
     public enum Type {
         /** Once: the znode is created, deleted, or has new data. */
@@ -121,7 +123,7 @@ public record Watches<C>(PMap<String, PSet<Watches.Watch<C>>> byPath, PMap<C, PS
         }
         if (change.kind() != Kind.CHILDREN_CHANGED && !byPath.isEmpty()) {
             for (String path = change.path(); !path.equals(Path.ROOT); ) {
-                path = Path.parent(path);
+                path = nextToLookAt(path);
                 watches(path).stream()
                         .filter(watch -> watch.type() == Type.RECURSIVE)
                         .forEach(watch -> connections.add(watch.connection()));
@@ -132,6 +134,20 @@ public record Watches<C>(PMap<String, PSet<Watches.Watch<C>>> byPath, PMap<C, PS
                 connections.stream()
                         .map(connection -> new Event<>(connection, change))
                         .toList());
+    }
+
+    /**
+     * The nearest ancestor that may be watched. A copy of each one would cost depth times length. A watched ancestor is also a
+     * prefix of the watched path that is sorted right before this one.
+     */
+    private String nextToLookAt(String path) {
+        String before = Objects.requireNonNullElse(byPath.lowerKey(path), "");
+        int common = 0;
+        while (common < before.length() && before.charAt(common) == path.charAt(common)) {
+            common++;
+        }
+        int slash = path.lastIndexOf('/', common);
+        return slash > 0 ? path.substring(0, slash) : Path.ROOT;
     }
 
     /**

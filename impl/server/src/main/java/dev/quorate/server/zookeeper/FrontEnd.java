@@ -5,6 +5,7 @@ import dev.quorate.server.service.FrontEndThread;
 import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Change;
+import dev.quorate.zookeeper.Operation;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.State;
 import dev.quorate.zookeeper.Transaction;
@@ -35,6 +36,9 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     /** The most states that may wait for this thread. If it falls further behind, the clients with watches are disconnected. */
     private static final long MAX_BEHIND = 50_000;
+
+    /** A long write counts once more for every so many characters. All together can have an eighth of the heap. */
+    private static final long CHARACTERS = Runtime.getRuntime().maxMemory() / 8 / MAX_BEHIND;
 
     private final ReplicatedService<Transaction, Outcome, State> service;
     private final FrontEndHost host;
@@ -77,8 +81,26 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     @Override
     public void applied(Transaction transaction, Outcome outcome, State applied) {
-        behind.incrementAndGet();
-        thread.afterTurn(() -> show(transaction, outcome, applied));
+        long weight = 1 + (transaction instanceof Transaction.Write write ? length(write.operation()) / CHARACTERS : 0);
+        behind.addAndGet(weight);
+        thread.afterTurn(() -> {
+            behind.addAndGet(-weight);
+            show(transaction, outcome, applied);
+        });
+    }
+
+    private static long length(Operation operation) {
+        if (operation instanceof Operation.Multi multi) {
+            return multi.operations().stream().mapToLong(FrontEnd::length).sum();
+        } else if (operation instanceof Operation.Create create) {
+            return (long) create.path().length() + create.data().orElse("").length();
+        } else if (operation instanceof Operation.SetData set) {
+            return (long) set.path().length() + set.data().orElse("").length();
+        } else if (operation instanceof Operation.SetAcl set) {
+            return set.path().length();
+        }
+        return (operation instanceof Operation.Delete delete ? delete.path() : ((Operation.Check) operation).path())
+                .length();
     }
 
     @Override
@@ -113,7 +135,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     private void show(Transaction transaction, Outcome outcome, State applied) {
         state = Optional.of(applied);
-        if (behind.decrementAndGet() > MAX_BEHIND && !watches.byConnection().isEmpty()) {
+        if (behind.get() > MAX_BEHIND && !watches.byConnection().isEmpty()) {
             LOG.warn("closed the connections with watches, because their events come faster than they can be sent");
             watches.byConnection().keySet().forEach(SessionClient::disconnect);
             watches = Watches.none();
