@@ -28,11 +28,19 @@ final class WatchHub implements FrontEnd.Listener {
     /** About how many events a watch looks at before it is the turn of others. */
     private static final int TURN = 1000;
 
-    /** So many watches take their turns before the thread reads its sockets again. */
+    /** So many watches take their turns before the thread reads its sockets again; fewer if that takes long. */
     private static final int WATCHES_PER_TURN = 32;
 
+    private static final long TURN_NANOS = 10_000_000;
+
     /** The watches that advance together look at about this many events, in all, before the thread reads its sockets again. */
-    private static final long MAX_TOGETHER = 4_000_000;
+    private static final long MAX_TOGETHER = 500_000;
+
+    /** They may always look at this many, so that one client cannot make all others fall behind. */
+    private static final long FEW_EVENTS = 100;
+
+    /** An event counts once more for every so many characters of its key. */
+    private static final int KEY_CHARACTERS = 1024;
 
     private final FrontEnd frontEnd;
     private Optional<State> state = Optional.empty();
@@ -80,31 +88,38 @@ final class WatchHub implements FrontEnd.Listener {
         current = advanced.watches();
         advanced.events().forEach(this::send);
         messages.clear();
-        notifyProgress();
-        schedule();
-    }
-
-    /** Lets the clients with the most watches fall behind, until the others can advance. Little work is free. */
-    private void keepToBudget(State reached) {
-        long work = eventsToLookAt(reached);
-        while (work > Math.max(TURN, budget)) {
-            List<ClientWatch> all = new ArrayList<>(current.byId().keySet());
-            all.sort(Comparator.comparingInt(watch -> watch.stream.size()));
-            all.subList(all.size() / 2, all.size()).forEach(this::fallBehind);
-            work = eventsToLookAt(reached);
+        if (!owed.isEmpty() || budget < MAX_TOGETHER / 2) {
+            schedule();
         }
-        budget -= work > TURN ? work : 0;
     }
 
-    private long eventsToLookAt(State reached) {
-        return current.byId().isEmpty()
-                ? 0
-                : reached.store().eventsSince(current.revision() + 1).stream()
-                        .mapToLong(event -> current.ranges().size()
-                                + current.byKey()
-                                        .getOrDefault(event.key(), Empty.set())
-                                        .size())
-                        .sum();
+    /** Lets the clients with the most watches fall behind, until the others can advance. */
+    private void keepToBudget(State reached) {
+        if (current.byId().isEmpty()) {
+            return;
+        }
+        List<Event> events = reached.store().eventsSince(current.revision() + 1);
+        long work = work(events);
+        while (work > Math.max(FEW_EVENTS, budget)) {
+            List<ClientWatch> busy = new ArrayList<>(current.ranges());
+            events.stream().map(Event::key).distinct().map(this::watchesOf).forEach(busy::addAll);
+            busy.sort(Comparator.comparingInt(watch -> watch.stream.size()));
+            busy.subList(busy.size() / 2, busy.size()).forEach(this::fallBehind);
+            work = work(events);
+        }
+        budget -= work;
+    }
+
+    private long work(List<Event> events) {
+        return events.stream()
+                .map(Event::key)
+                .mapToLong(key -> (1L + key.length() / KEY_CHARACTERS)
+                        * (current.ranges().size() + watchesOf(key).size()))
+                .sum();
+    }
+
+    private Set<ClientWatch> watchesOf(String key) {
+        return current.byKey().getOrDefault(key, Empty.set());
     }
 
     private void send(ClientWatch watch, List<Event> events) {
@@ -121,14 +136,15 @@ final class WatchHub implements FrontEnd.Listener {
     }
 
     private void fallBehind(ClientWatch watch) {
-        behind.put(watch, current.get(watch));
+        Watch progress = current.get(watch);
         current = current.remove(watch);
-        resume(watch);
+        add(watch, progress);
     }
 
     /** Adds a watch that begins at a revision, or with the next one if that is 0. */
     void add(ClientWatch watch, Watch begun) {
         behind.put(watch, begun);
+        watch.stream.doubt(watch);
         resume(watch);
     }
 
@@ -148,29 +164,35 @@ final class WatchHub implements FrontEnd.Listener {
     }
 
     private void schedule() {
-        if (!isScheduled && (!next.isEmpty() || budget < MAX_TOGETHER)) {
+        if (!isScheduled) {
             isScheduled = true;
-            frontEnd.later(0, () -> {
-                isScheduled = false;
-                budget = MAX_TOGETHER;
-                takeNext().forEach(this::catchUp);
-                schedule();
-            });
+            frontEnd.later(0, this::turn);
         }
     }
 
-    private List<ClientWatch> takeNext() {
-        List<ClientWatch> taken = new ArrayList<>();
-        while (!next.isEmpty() && taken.size() < WATCHES_PER_TURN) {
-            Set<ClientWatch> own = next.remove(next.keySet().iterator().next());
-            ClientWatch first = own.iterator().next();
-            taken.add(first);
-            own.remove(first);
-            if (!own.isEmpty()) {
-                next.put(first.stream, own);
+    private void turn() {
+        isScheduled = false;
+        budget = MAX_TOGETHER;
+        long start = frontEnd.nanos();
+        for (int taken = 1; !next.isEmpty(); taken++) {
+            catchUp(takeNext());
+            if (taken == WATCHES_PER_TURN || frontEnd.nanos() - start > TURN_NANOS) {
+                schedule();
+                break;
             }
         }
-        return taken;
+        // To send, a stream may close another.
+        List.copyOf(owed).stream().filter(WatchStream::notifyProgress).forEach(owed::remove);
+    }
+
+    private ClientWatch takeNext() {
+        Set<ClientWatch> own = next.remove(next.keySet().iterator().next());
+        ClientWatch first = own.iterator().next();
+        own.remove(first);
+        if (!own.isEmpty()) {
+            next.put(first.stream, own);
+        }
+        return first;
     }
 
     private void catchUp(ClientWatch watch) {
@@ -198,23 +220,16 @@ final class WatchHub implements FrontEnd.Listener {
         // In this turn, because another write may come before each next one.
         if (behind.containsKey(watch) && !behind.get(watch).isBehind(now)) {
             current = current.add(watch, behind.remove(watch));
-            notifyProgress();
         }
         resume(watch);
     }
 
     /** Notifies a client of its progress as soon as all of its watches are up to date. */
     void oweProgress(WatchStream stream) {
-        owed.add(stream);
-        notifyProgress();
-    }
-
-    private void notifyProgress() {
-        // To send, a stream may close another.
-        for (WatchStream stream : List.copyOf(owed)) {
-            if (stream.notifyProgress()) {
-                owed.remove(stream);
-            }
+        if (stream.notifyProgress()) {
+            owed.remove(stream);
+        } else {
+            owed.add(stream);
         }
     }
 

@@ -11,10 +11,13 @@ import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** A stream of events to a client, for any number of its watches. */
 final class WatchStream implements Receiver<WatchRequest> {
@@ -33,6 +36,10 @@ final class WatchStream implements Receiver<WatchRequest> {
     private final FrontEnd frontEnd;
     private final Call call;
     private final Map<Long, ClientWatch> watches = new LinkedHashMap<>();
+
+    /** The watches that may not be up to date. A request for progress is too cheap to look at all. */
+    private final Set<ClientWatch> doubtful = new LinkedHashSet<>();
+
     private long nextId;
     private boolean isFinished;
 
@@ -95,6 +102,7 @@ final class WatchStream implements Receiver<WatchRequest> {
         ClientWatch watch = watches.remove(id);
         if (watch != null) {
             hub.remove(watch);
+            doubtful.remove(watch);
             call.holdForWatches(-watch.memory);
             call.send(response(id).setCanceled(true).build());
         }
@@ -106,6 +114,11 @@ final class WatchStream implements Receiver<WatchRequest> {
 
     private WatchResponse.Builder response(long watch, long revision) {
         return WatchResponse.newBuilder().setHeader(frontEnd.header(revision)).setWatchId(watch);
+    }
+
+    /** A watch is new, or has fallen behind. */
+    void doubt(ClientWatch watch) {
+        doubtful.add(watch);
     }
 
     /** The number of its watches. */
@@ -193,6 +206,7 @@ final class WatchStream implements Receiver<WatchRequest> {
     /** The events for a watch are gone. The client must read the keys again. */
     void compacted(ClientWatch watch, long revision) {
         watches.remove(watch.id);
+        doubtful.remove(watch);
         call.holdForWatches(-watch.memory);
         call.send(response(watch.id)
                 .setCanceled(true)
@@ -212,7 +226,11 @@ final class WatchStream implements Receiver<WatchRequest> {
      * @return whether it was sent
      */
     boolean notifyProgress() {
-        OptionalLong revision = hub.progress(watches.values());
+        Iterator<ClientWatch> each = doubtful.iterator();
+        while (each.hasNext() && hub.progress(List.of(each.next())).isPresent()) {
+            each.remove();
+        }
+        OptionalLong revision = hub.progress(doubtful);
         revision.ifPresent(reached -> notifyProgress(NO_WATCH, reached));
         return revision.isPresent();
     }
@@ -240,5 +258,6 @@ final class WatchStream implements Receiver<WatchRequest> {
         watches.values().forEach(hub::remove);
         hub.forget(this);
         watches.clear();
+        doubtful.clear();
     }
 }

@@ -16,6 +16,7 @@ import dev.quorate.server.grpc.StatusException;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
 import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchProgressRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -140,16 +141,16 @@ class WatchHubTest {
     @Test
     void theWorkOfOneTurnIsBoundedAndOnlyTheGreedyClientWaits() {
         SlowCall greedy = greedyClient(0);
-        for (int i = 1; i <= 2_000; i++) {
+        for (int i = 1; i <= 500; i++) {
             apply(Put.of("a", "next"));
             if (i % 50 == 0) {
                 hub.reached(state);
             }
         }
-        assertEquals(2_000, revisions().size());
+        assertEquals(500, revisions().size());
         long events =
                 greedy.sent.stream().mapToLong(WatchResponse::getEventsCount).sum();
-        assertTrue(events > 0 && events < 4_100_000, events + " of 8,000,000 events");
+        assertTrue(events > 0 && events < 510_000, events + " of 2,000,000 events");
     }
 
     @Test
@@ -161,8 +162,27 @@ class WatchHubTest {
         call.isReady = true;
         stream.ready();
         thread.runScheduledPendingTasks();
+        thread.runScheduledPendingTasks();
         assertEquals(List.of(2L), revisions());
         assertTrue(greedy.sent.size() < 4_000);
+    }
+
+    @Test
+    void progressWaitsForAWatchThatHasFallenBehindAgain() {
+        WatchRequest progress = WatchRequest.newBuilder()
+                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                .build();
+        stream.received(progress);
+        call.isReady = false;
+        apply(Put.of("a", "first"));
+        reach();
+        stream.received(progress);
+        call.isReady = true;
+        stream.ready();
+        thread.runPendingTasks();
+        assertEquals(
+                List.of(0, 1, 0),
+                call.sent.stream().map(WatchResponse::getEventsCount).toList());
     }
 
     @Test
