@@ -112,15 +112,16 @@ public final class Compaction {
     }
 
     /**
-     * Whether the log must not grow any further before a snapshot is written or loaded. It would fill the heap. A leader keeps
-     * its log shorter than this, but a follower cannot slow the clients down.
+     * Whether the log must not grow any further before a snapshot is written or loaded. It would fill the heap. A leader slows
+     * the clients down long before, but a follower cannot. This is the last resort: unless snapshots fail, the clients must
+     * have written more than the whole state meanwhile.
      *
      * @param unappliedBytes how much of the log waits until a snapshot is loaded
      */
     boolean isLogTooLong(long unappliedBytes) {
-        return failsTooLong()
-                || unappliedBytes > Math.max(options.quota(), 2 * limit() * AppliedState.CHARACTERS)
-                || (isWriting() && machine.sinceMark() >= 2 * limit() && !hasMemory());
+        long grown = unappliedBytes / AppliedState.CHARACTERS + (isWriting() ? machine.sinceMark() : 0);
+        long usual = Math.max(options.compactEvery(), limit());
+        return failsTooLong() || grown > Math.max(options.quota() / AppliedState.CHARACTERS, usual + usual / 2);
     }
 
     private boolean failsTooLong() {
@@ -139,15 +140,8 @@ public final class Compaction {
      * quota, no memory is known to be free.
      */
     boolean canWait() {
-        return options.quota() < Long.MAX_VALUE && hasMemory() && hasSpace(logBytes());
-    }
-
-    private boolean hasMemory() {
-        return logBytes() < options.quota() - machine.bytes();
-    }
-
-    private long logBytes() {
-        return (machine.weight() - replaced) * AppliedState.CHARACTERS;
+        long logBytes = (machine.weight() - replaced) * AppliedState.CHARACTERS;
+        return options.quota() < Long.MAX_VALUE && logBytes < options.quota() - machine.bytes() && hasSpace(logBytes);
     }
 
     /**

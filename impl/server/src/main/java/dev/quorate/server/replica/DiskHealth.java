@@ -100,8 +100,9 @@ public final class DiskHealth {
         sickAt = now;
     }
 
+    /** Lets the silence last until the next look, at least. */
     void staySilent(long now) {
-        sickAt = now;
+        sickAt = Math.max(sickAt, now + LOOK_MICROS - SILENT_MICROS);
     }
 
     private void resume() {
