@@ -2,6 +2,7 @@ package dev.quorate.toolkit.driver;
 
 import dev.quorate.checker.folder.FolderChecks;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.ModuleWords;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.source.ModuleTexts;
@@ -41,7 +42,7 @@ record SpecFiles(Path module, Path configuration) {
             throw new BadInputException(spec.toAbsolutePath().normalize() + ": no such file");
         }
         Path folder = spec.toAbsolutePath().getParent();
-        String name = spec.getFileName().toString().replaceFirst("\\.tla$", "");
+        String name = nameOf(spec);
         List<Path> candidates = model.map(
                         file -> List.of(folder.resolve(file), Path.of(file).toAbsolutePath()))
                 .orElse(List.of(folder.resolve(name + ".cfg"), folder.resolve("MC" + name + ".cfg")));
@@ -50,11 +51,16 @@ record SpecFiles(Path module, Path configuration) {
                 .findFirst()
                 .orElseThrow(() -> new BadInputException(
                         model.isPresent() ? candidates.get(0) + ": no such file" : missing(spec, candidates.get(0))));
-        Path own = FolderChecks.moduleOf(configuration).orElse(spec);
+        Path own = FolderChecks.moduleOf(configuration).orElseGet(() -> unlessExtended(spec, configuration, library));
         if (!Files.isRegularFile(own)) {
             throw new BadInputException(own + ": no such file");
-        } else if (uses(own, spec, library)) {
+        }
+        ModuleTexts modules = texts(own, library);
+        // A copy of the spec counts, too: the TLA+ Toolbox puts one beside each model.
+        if (modules.includes(texts(spec, library))) {
             return new SpecFiles(own, configuration);
+        } else if (modules.missing().isPresent()) {
+            throw new BadInputException(own + ": " + modules.missing().get());
         } else if (new ModuleWords(library).has(name, own)) {
             // Without it, the results that it defines would not be compared.
             throw new BadInputException(
@@ -65,10 +71,27 @@ record SpecFiles(Path module, Path configuration) {
         return new SpecFiles(spec, configuration);
     }
 
-    /** A copy of the spec counts, too: the TLA+ Toolbox puts one beside each model. */
-    private static boolean uses(Path module, Path spec, List<Path> library) {
-        return new ModuleTexts(module, Project.libraryInThisJvm(module, library))
-                .includes(new ModuleTexts(spec, Project.libraryInThisJvm(spec, library)));
+    private static ModuleTexts texts(Path module, List<Path> library) {
+        return new ModuleTexts(module, Project.libraryInThisJvm(module, library));
+    }
+
+    /** A configuration whose name fits no module is one of the spec itself, unless another module nearby could be meant. */
+    private static Path unlessExtended(Path spec, Path configuration, List<Path> library) {
+        Optional<Path> rival = Stream.of(spec.toAbsolutePath(), configuration)
+                .flatMap(file -> Catalog.list(file.getParent()).stream())
+                .filter(file ->
+                        file.toString().endsWith(".tla") && Files.isRegularFile(file) && !Catalog.isSame(file, spec))
+                .filter(other -> nameOf(other).startsWith("MC") || new ModuleWords(library).has(nameOf(spec), other))
+                .findFirst();
+        if (rival.isPresent()) {
+            throw new BadInputException("%s could be a model of %s or of %s; add the line  \\* @module NAME"
+                    .formatted(configuration, nameOf(spec), nameOf(rival.get())));
+        }
+        return spec;
+    }
+
+    private static String nameOf(Path module) {
+        return module.getFileName().toString().replaceFirst("\\.tla$", "");
     }
 
     /** Says what the configuration file needs. */

@@ -18,6 +18,7 @@ class SpecFilesTest {
         "EXTENDS New, Other.tla",
         "INSTANCE New, Other.tla",
         "EXTENDS Naturals, New.tla",
+        "EXTENDS Neww, refused",
         "N == INSTANCE New, refused"
     })
     void theModuleOfAConfigurationCountsOnlyIfItUsesTheSpec(String line, String root, @TempDir Path folder)
@@ -40,6 +41,17 @@ class SpecFilesTest {
         Files.writeString(copy.resolve("MC.tla"), "---- MODULE MC ----\nEXTENDS New\n====\n");
         Files.createFile(copy.resolve("MC.cfg"));
         assertEquals(root, rootOf(spec, "copy/MC.cfg"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EXTENDS New, '', refused", "EXTENDS New, \\* @module Other, Other.tla", "EXTENDS Naturals, '', New.tla"
+    })
+    void aConfigurationThatCouldBeOneOfTwoModulesMustNameIt(String line, String tag, String root, @TempDir Path folder)
+            throws IOException {
+        Path spec = Files.writeString(folder.resolve("New.tla"), "---- MODULE New ----\n====\n");
+        Files.writeString(folder.resolve("Other.tla"), "---- MODULE Other ----\n" + line + "\n====\n");
+        Files.writeString(folder.resolve("Large.cfg"), tag);
+        assertEquals(root, rootOf(spec, "Large.cfg"));
     }
 
     private static String rootOf(Path spec, String model) {
