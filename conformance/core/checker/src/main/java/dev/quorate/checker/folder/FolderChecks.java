@@ -5,6 +5,7 @@ import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.check.ResultCache;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Expectation;
+import dev.quorate.checker.model.FaultsFile;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.Project;
@@ -13,6 +14,7 @@ import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.verdict.Status;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -103,8 +105,30 @@ public final class FolderChecks {
         SpecFolder.below(given)
                 .filter(file -> !selected.contains(file))
                 .forEach(file -> skipped.put(relative(file.getParent()) + "/", "its models need --recursive"));
+        selected.stream()
+                .filter(file -> given.stream().anyMatch(Files::isDirectory))
+                .map(file -> file.resolveSibling(FaultsFile.NAME))
+                .filter(Files::exists)
+                .forEach(file -> skipped.put(relative(file).toString(), "its models need --home"));
         if (models.isEmpty()) {
             throw new BadInputException(given.get(0) + ": every model has the tag @skip, so nothing would be checked");
+        } else if (recording) {
+            requireOwnFiles();
+        }
+    }
+
+    private void requireOwnFiles() {
+        Map<Path, Path> names = new HashMap<>();
+        for (Model model : models) {
+            try {
+                Path other = names.put(model.file().toRealPath(), model.file());
+                if (other != null) {
+                    throw new BadInputException("--record: " + other + " and " + model.file()
+                            + " are one file, which cannot hold two results; replace the link by a copy");
+                }
+            } catch (IOException e) {
+                throw new BadInputException(model.file() + ": cannot read this file", e);
+            }
         }
     }
 

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 public record Catalog(Path root, List<Model> models, List<Path> added) {
     private static final String MODELS = "models";
 
+    /** How deep to look for misplaced files. Links may run in a circle. */
+    private static final int MAX_DEPTH = 8;
+
     /** Models that need no library. */
     public Catalog(Path root, List<Model> models) {
         this(root, models, List.of());
@@ -55,10 +58,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         ModuleWords modules = new ModuleWords(added);
         for (Path folder : folders(root)) {
             Path files = folder.resolve(MODELS);
-            refuseMisplacedIn(folder);
             if (Files.isDirectory(files)) {
-                refuseProjectIn(files);
-                folders(files).forEach(Catalog::refuseMisplacedIn);
                 List<Model> plain = list(files).stream()
                         .filter(Catalog::isModel)
                         .map(file -> ModelFile.read(file, modules))
@@ -73,6 +73,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
             throw new BadInputException(root + ": there are no models here; a model is a file FOLDER/models/NAME.cfg."
                     + " To check a folder of specs as it is, run  quorate check " + root);
         }
+        refuseUnread(root, root);
         models.sort(Comparator.comparing(Model::spec).thenComparing(Model::size).thenComparing(Model::name));
         Map<String, Model> byId = new LinkedHashMap<>();
         for (Model model : models) {
@@ -87,18 +88,24 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         return catalog;
     }
 
-    private static void refuseProjectIn(Path folder) {
-        Path file = folder.resolve(Project.FILE);
-        if (Files.exists(file)) {
-            throw new BadInputException(
-                    file + " would not be read; these specs share one library, so move it above their folders");
-        }
-    }
-
-    private static void refuseMisplacedIn(Path folder) {
-        refuseProjectIn(folder);
+    /** Refuses each file in or below a folder that looks like an input, and would be dropped in silence. */
+    private static void refuseUnread(Path root, Path folder) {
+        int depth = folder.equals(root) ? 0 : root.relativize(folder).getNameCount();
+        boolean hasModels = depth == 2 && folder.endsWith(MODELS);
         for (Path file : list(folder)) {
-            if (file.toString().endsWith(".cfg")
+            String name = file.getFileName().toString();
+            if (Files.isDirectory(file)) {
+                // Tools keep copies of models in these folders.
+                if (!name.matches("\\..*|target") && depth < MAX_DEPTH) {
+                    refuseUnread(root, file);
+                }
+            } else if (depth > 0 && name.equals(Project.FILE)) {
+                throw new BadInputException(
+                        file + " would not be read; these specs share one library, so move it above their folders");
+            } else if (name.matches("faults\\.ya?ml") && !(hasModels && name.equals(FaultsFile.NAME))) {
+                throw new BadInputException(file + " would not be read; it must be FOLDER/models/" + FaultsFile.NAME);
+            } else if (!hasModels
+                    && name.endsWith(".cfg")
                     && !Files.isSymbolicLink(file)
                     && ModelFile.readModule(file).contains("@expect")) {
                 throw new BadInputException(file + " would not be checked; a model is a file FOLDER/models/NAME.cfg");

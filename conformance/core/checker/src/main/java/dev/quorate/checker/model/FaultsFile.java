@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
  * {@code symmetry}, {@code size}, {@code distinct}, {@code depth} and {@code trace} are the tags of {@link ModelFile}. The
  * first two are inherited.
  */
-final class FaultsFile {
-    static final String NAME = "faults.yaml";
+public final class FaultsFile {
+    public static final String NAME = "faults.yaml";
 
     private static final List<String> TAGS = List.of("size", "distinct", "depth", "trace");
     private static final List<String> FIELDS = List.of(

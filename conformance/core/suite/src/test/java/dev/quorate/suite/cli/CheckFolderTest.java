@@ -109,6 +109,12 @@ class CheckFolderTest {
     }
 
     @Test
+    void oneFileCannotRecordTwoModels() throws IOException {
+        Files.createSymbolicLink(specs.resolve("Clock_again.cfg"), specs.resolve("Clock.cfg"));
+        check("--record").assertEnds(2, "cannot hold two results");
+    }
+
+    @Test
     void eachConfigurationIsCheckedAsPlainTlcWould() throws IOException {
         write("Clock_early.cfg", "CONSTANTS Hours = 12 \\* hours\nSPECIFICATION Spec\nINVARIANTS Early\n");
         write("Clock-noon.cfg", "CONSTANT Hours = 3\nSPECIFICATION Spec\nPROPERTIES Noon Cycles\n");
