@@ -265,6 +265,12 @@ final class ServeCommand implements Callable<Integer> {
         return Math.max(heap / 4, (heap - REST_OF_HEAP) / 2);
     }
 
+    /** Messages and the garbage collector need the rest. */
+    private static long memoryForStateAndLog() {
+        long heap = Runtime.getRuntime().maxMemory();
+        return heap - Math.max(heap / 8, REST_OF_HEAP / 2);
+    }
+
     private int serve(long quotaBytes) {
         if (id == null || cluster == null || data == null || port != null) {
             throw new UsageException("a server needs --id, --cluster and --data, but no --port, for example:"
@@ -342,7 +348,7 @@ final class ServeCommand implements Callable<Integer> {
                 tree,
                 tree.isPresent() ? Optional.empty() : Optional.of(new EtcdPort.Config(clients, files)),
                 pages(),
-                replica().withQuota(quotaBytes),
+                replica().withQuota(quotaBytes).withMemory(memoryForStateAndLog()),
                 trace == null ? Tracing.none() : tracing(members.keySet()));
     }
 

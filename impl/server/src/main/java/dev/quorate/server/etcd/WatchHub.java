@@ -34,9 +34,9 @@ final class WatchHub implements FrontEnd.Listener {
     private static final long TURN_NANOS = 10_000_000;
 
     /** The watches that advance together look at about this many events, in all, before the thread reads its sockets again. */
-    private static final long MAX_TOGETHER = 500_000;
+    private static final long MAX_TOGETHER = 1_000_000;
 
-    /** They may always look at this many, so that one client cannot make all others fall behind. */
+    /** They may always look at this many, even if others have used up the budget. */
     private static final long FEW_EVENTS = 100;
 
     /** An event counts once more for every so many characters of its key. */
@@ -88,7 +88,7 @@ final class WatchHub implements FrontEnd.Listener {
         current = advanced.watches();
         advanced.events().forEach(this::send);
         messages.clear();
-        if (!owed.isEmpty() || budget < MAX_TOGETHER / 2) {
+        if (!owed.isEmpty() || budget < MAX_TOGETHER - MAX_TOGETHER / 100) {
             schedule();
         }
     }
@@ -152,6 +152,9 @@ final class WatchHub implements FrontEnd.Listener {
         next.computeIfPresent(watch.stream, (same, own) -> own.remove(watch) && own.isEmpty() ? null : own);
         if (behind.remove(watch) == null) {
             current = current.remove(watch);
+        }
+        if (owed.contains(watch.stream)) {
+            schedule();
         }
     }
 

@@ -37,7 +37,7 @@ final class WatchStream implements Receiver<WatchRequest> {
     private final Call call;
     private final Map<Long, ClientWatch> watches = new LinkedHashMap<>();
 
-    /** The watches that may not be up to date. A request for progress is too cheap to look at all. */
+    /** The watches that may not be up to date. A request for progress need not look at the others. */
     private final Set<ClientWatch> doubtful = new LinkedHashSet<>();
 
     private long nextId;

@@ -112,19 +112,25 @@ public final class Compaction {
     }
 
     /**
-     * Whether the log must not grow any further before a snapshot is written or loaded. It would fill the heap. A leader slows
-     * the clients down long before, but a follower cannot. This is the last resort: unless snapshots fail, the clients must
-     * have written more than the whole state meanwhile.
+     * Whether the log is about to fill the heap while a snapshot is written or loaded. A leader slows the clients down long
+     * before, but a follower cannot.
      *
      * @param unappliedBytes how much of the log waits until a snapshot is loaded
      */
-    boolean isLogTooLong(long unappliedBytes) {
-        long grown = unappliedBytes / AppliedState.CHARACTERS + (isWriting() ? machine.sinceMark() : 0);
-        long usual = Math.max(options.compactEvery(), limit());
-        return failsTooLong() || grown > Math.max(options.quota() / AppliedState.CHARACTERS, usual + usual / 2);
+    boolean fillsMemory(long unappliedBytes) {
+        long sinceMark = isWriting() ? machine.sinceMark() * AppliedState.CHARACTERS : 0;
+        long replacedValues = Math.min(sinceMark, machine.bytes());
+        long log = unappliedBytes + (isWriting() ? logBytes() : 0);
+        return sinceMark + unappliedBytes > limit() * AppliedState.CHARACTERS
+                && machine.bytes() + replacedValues + log > options.memory();
     }
 
-    private boolean failsTooLong() {
+    private long logBytes() {
+        return (machine.weight() - replaced) * AppliedState.CHARACTERS;
+    }
+
+    /** Whether the log must not grow any further, because no snapshot can be written. It would fill the heap. */
+    boolean failsTooLong() {
         return hasFailed()
                 && retries > 1
                 && machine.weight() - failedAt
@@ -140,7 +146,7 @@ public final class Compaction {
      * quota, no memory is known to be free.
      */
     boolean canWait() {
-        long logBytes = (machine.weight() - replaced) * AppliedState.CHARACTERS;
+        long logBytes = logBytes();
         return options.quota() < Long.MAX_VALUE && logBytes < options.quota() - machine.bytes() && hasSpace(logBytes);
     }
 

@@ -67,6 +67,7 @@ public final class Replica<S, E, M> implements Turns {
      *     than a window, a restarted node of Multi-Paxos may fetch a snapshot although its log is complete
      * @param pieceBytes how many bytes of a snapshot a message to another replica contains
      * @param quota maximum size of the state, as {@link dev.quorate.summary.StateSummary#bytes} counts it
+     * @param memory how many bytes of the heap the state and the log may take together
      * @param applied maximum number of entries that a turn applies, counted like {@code compactEvery}
      * @param headStart for tests: the {@link dev.quorate.core.HeadStart} of a replica whose disk is empty. All replicas of
      *     a cluster need the same one
@@ -79,6 +80,7 @@ public final class Replica<S, E, M> implements Turns {
             int kept,
             int pieceBytes,
             long quota,
+            long memory,
             int applied,
             long headStart) {
         public static final Options DEFAULT = new Options(4096, 4 << 20, 20_000, 250_000, 20_000, 256 << 10);
@@ -105,22 +107,31 @@ public final class Replica<S, E, M> implements Turns {
 
         /** Options without a limit on the state. */
         public Options(int turn, int turnBytes, int waiting, int compactEvery, int kept, int pieceBytes) {
-            this(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, Long.MAX_VALUE, 20_000, 0);
+            this(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, Long.MAX_VALUE, Long.MAX_VALUE, 20_000, 0);
         }
 
         /** A copy with another limit on the state. */
         public Options withQuota(long bytes) {
-            return new Options(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, bytes, applied, headStart);
+            return new Options(
+                    turn, turnBytes, waiting, compactEvery, kept, pieceBytes, bytes, memory, applied, headStart);
+        }
+
+        /** A copy with another limit on state and log together. */
+        public Options withMemory(long bytes) {
+            return new Options(
+                    turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, bytes, applied, headStart);
         }
 
         /** A copy that applies another number of entries in a turn. */
         public Options withApplied(int entries) {
-            return new Options(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, entries, headStart);
+            return new Options(
+                    turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, memory, entries, headStart);
         }
 
         /** A copy with which a new cluster begins at a large index, term and round. No spec explains its logs. */
         public Options withHeadStart(long number) {
-            return new Options(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, applied, number);
+            return new Options(
+                    turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, memory, applied, number);
         }
     }
 
@@ -428,11 +439,10 @@ public final class Replica<S, E, M> implements Turns {
                 && held.snapshot().isEmpty()
                 && !isBehind()
                 && !impaired
-                && !compaction.isOverdue()
                 && voters().contains(self);
         boolean writesWait = log.awaitsQuorum(self, state) || writesWaitForSnapshot();
         stalls.lookAsLeader(now, status.commitIndex(), writesWait, log.rounds(state));
-        stalls.lookAsFollower(now, log.catchUpIndex(self, state), canHelp);
+        stalls.lookAsFollower(now, log.catchUpIndex(self, state), canHelp && !compaction.isOverdue());
         boolean isInterrupted =
                 canHelp && !stalls.abstains() && services.stream().anyMatch(Service::lacksALeader);
         complaints.look(now, status, isInterrupted, stalls.isReady());
@@ -539,7 +549,8 @@ public final class Replica<S, E, M> implements Turns {
             giveUp(DiskHealth.FULL, e.getMessage());
         }
         recordedBeforeLoad = mustLoad() ? recordedBeforeLoad : disk.recordedBytes();
-        boolean isLogTooLong = compaction.isLogTooLong(disk.recordedBytes() - recordedBeforeLoad);
+        boolean isLogTooLong = compaction.failsTooLong()
+                || (!status.leads() && compaction.fillsMemory(disk.recordedBytes() - recordedBeforeLoad));
         if (isLogTooLong && health.isSilent()) {
             health.staySilent(now);
         } else if (isLogTooLong) {

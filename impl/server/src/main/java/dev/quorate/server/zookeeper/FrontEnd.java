@@ -3,6 +3,7 @@ package dev.quorate.server.zookeeper;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.FrontEndThread;
 import dev.quorate.server.service.ReplicatedService;
+import dev.quorate.zookeeper.Acl;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Change;
 import dev.quorate.zookeeper.Operation;
@@ -37,7 +38,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     /** The most states that may wait for this thread. If it falls further behind, the clients with watches are disconnected. */
     private static final long MAX_BEHIND = 50_000;
 
-    /** A long write counts once more for every so many characters. All together can have an eighth of the heap. */
+    /** A long write counts once more for every so many characters. That limits them to about an eighth of the heap. */
     private static final long CHARACTERS = Runtime.getRuntime().maxMemory() / 8 / MAX_BEHIND;
 
     private final ReplicatedService<Transaction, Outcome, State> service;
@@ -89,15 +90,21 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         });
     }
 
+    private static long length(List<Acl> list) {
+        return list.stream().mapToLong(entry -> entry.identity().id().length()).sum();
+    }
+
     private static long length(Operation operation) {
         if (operation instanceof Operation.Multi multi) {
             return multi.operations().stream().mapToLong(FrontEnd::length).sum();
         } else if (operation instanceof Operation.Create create) {
-            return (long) create.path().length() + create.data().orElse("").length();
+            return length(create.acl())
+                    + create.path().length()
+                    + create.data().orElse("").length();
         } else if (operation instanceof Operation.SetData set) {
             return (long) set.path().length() + set.data().orElse("").length();
         } else if (operation instanceof Operation.SetAcl set) {
-            return set.path().length();
+            return length(set.acl()) + set.path().length();
         }
         return (operation instanceof Operation.Delete delete ? delete.path() : ((Operation.Check) operation).path())
                 .length();

@@ -150,7 +150,7 @@ class WatchHubTest {
         assertEquals(500, revisions().size());
         long events =
                 greedy.sent.stream().mapToLong(WatchResponse::getEventsCount).sum();
-        assertTrue(events > 0 && events < 510_000, events + " of 2,000,000 events");
+        assertTrue(events > 0 && events < 1_010_000, events + " of 2,000,000 events");
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A large state must not block a replica, nor make its messages long. Without threads, sockets or disks. */
 class LargeStateReplicaTest {
     private static final int PIECE = 4_000;
-    private static final int QUOTA = 1_000_000;
+    private static final int MEMORY = 1_000_000;
 
     /** Logs are compacted after 50 to 100 entries, or when they have a quarter of the size of the state. */
     private static final Replica.Options OPTIONS = new Replica.Options(64, 4 << 20, 100, 100, 20, PIECE);
@@ -136,7 +136,7 @@ class LargeStateReplicaTest {
 
     private static void whileAFollowerBuildsItsState(
             TestAdapters engines, BiConsumer<Replicas, Replicas.Running> meanwhile) {
-        try (Replicas cluster = new Replicas(engines, OPTIONS.withQuota(QUOTA), 1)) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY), 1)) {
             NodeId late = follower(cluster);
             cluster.stop(late);
             while (cluster.leader().replica.status().snapshotIndex() < 1000) {
@@ -238,11 +238,11 @@ class LargeStateReplicaTest {
     @ParameterizedTest
     @EnumSource
     void theLogOfAFollowerStaysShortWhileItWritesASnapshot(TestAdapters engines) {
-        try (Replicas cluster = new Replicas(engines, OPTIONS.withQuota(QUOTA), 1)) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY), 1)) {
             Replicas.Running slow = cluster.at(follower(cluster));
             List<Runnable> tasks = new ArrayList<>();
             slow.background = tasks::add;
-            assertLogKeepsToQuota(cluster, slow);
+            assertLogFitsIntoMemory(cluster, slow);
             assertCatchesUp(cluster, slow, tasks);
         }
     }
@@ -250,13 +250,13 @@ class LargeStateReplicaTest {
     @ParameterizedTest
     @EnumSource
     void theLogOfAFollowerStaysShortWhileItLoadsASnapshot(TestAdapters engines) {
-        whileAFollowerBuildsItsState(engines, LargeStateReplicaTest::assertLogKeepsToQuota);
+        whileAFollowerBuildsItsState(engines, LargeStateReplicaTest::assertLogFitsIntoMemory);
     }
 
     /** These commands are long, but add nothing to the state. */
-    private static void assertLogKeepsToQuota(Replicas cluster, Replicas.Running slow) {
+    private static void assertLogFitsIntoMemory(Replicas cluster, Replicas.Running slow) {
         int room = 50;
-        KeyRange key = new KeyRange("k".repeat(QUOTA / room), "");
+        KeyRange key = new KeyRange("k".repeat(MEMORY / room), "");
         long start = cluster.leader().replica.status().lastIndex();
         assertTrue(cluster.until(() -> slow.replica.status().lastIndex() >= start, 5 * Replicas.SECOND));
         for (int i = 0; i < 2 * room; i++) {

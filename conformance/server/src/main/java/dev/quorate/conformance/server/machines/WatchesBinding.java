@@ -18,6 +18,7 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
 import org.pcollections.PSet;
+import org.pcollections.TreePMap;
 
 /** Binds {@link Watches} to the steps of a server in {@code MCWatches.tla}. */
 public final class WatchesBinding extends MachineBinding {
@@ -60,7 +61,7 @@ public final class WatchesBinding extends MachineBinding {
             byPath = plus(byPath, path(watch), new Watch<>(client(watch), type(watch)));
             byClient = plus(byClient, client(watch), path(watch));
         }
-        return new Watches<>(byPath, byClient);
+        return new Watches<>(TreePMap.from(byPath), byClient);
     }
 
     private static <T> PMap<String, PSet<T>> plus(PMap<String, PSet<T>> sets, String key, T element) {
