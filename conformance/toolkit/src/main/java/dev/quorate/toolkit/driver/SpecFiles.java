@@ -51,7 +51,9 @@ record SpecFiles(Path module, Path configuration) {
                 .findFirst()
                 .orElseThrow(() -> new BadInputException(
                         model.isPresent() ? candidates.get(0) + ": no such file" : missing(spec, candidates.get(0))));
-        Path own = FolderChecks.moduleOf(configuration).orElseGet(() -> unlessExtended(spec, configuration, library));
+        Path own = FolderChecks.moduleOf(configuration)
+                .map(named -> Files.exists(named) ? named : spec.resolveSibling(named.getFileName()))
+                .orElseGet(() -> unlessExtended(spec, configuration, library));
         if (!Files.isRegularFile(own)) {
             throw new BadInputException(own + ": no such file");
         }
@@ -83,7 +85,7 @@ record SpecFiles(Path module, Path configuration) {
                         file.toString().endsWith(".tla") && Files.isRegularFile(file) && !Catalog.isSame(file, spec))
                 .filter(other -> nameOf(other).startsWith("MC") || new ModuleWords(library).has(nameOf(spec), other))
                 .findFirst();
-        if (rival.isPresent()) {
+        if (rival.isPresent() && !configuration.endsWith(nameOf(spec) + ".cfg")) {
             throw new BadInputException("%s could be a model of %s or of %s; add the line  \\* @module NAME"
                     .formatted(configuration, nameOf(spec), nameOf(rival.get())));
         }

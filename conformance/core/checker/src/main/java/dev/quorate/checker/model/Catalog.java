@@ -29,9 +29,6 @@ import java.util.stream.Stream;
 public record Catalog(Path root, List<Model> models, List<Path> added) {
     private static final String MODELS = "models";
 
-    /** How deep to look for misplaced files. Links may run in a circle. */
-    private static final int MAX_DEPTH = 8;
-
     /** Models that need no library. */
     public Catalog(Path root, List<Model> models) {
         this(root, models, List.of());
@@ -73,7 +70,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
             throw new BadInputException(root + ": there are no models here; a model is a file FOLDER/models/NAME.cfg."
                     + " To check a folder of specs as it is, run  quorate check " + root);
         }
-        refuseUnread(root, root);
+        refuseUnread(root, root, added);
         models.sort(Comparator.comparing(Model::spec).thenComparing(Model::size).thenComparing(Model::name));
         Map<String, Model> byId = new LinkedHashMap<>();
         for (Model model : models) {
@@ -89,15 +86,16 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
     }
 
     /** Refuses each file in or below a folder that looks like an input, and would be dropped in silence. */
-    private static void refuseUnread(Path root, Path folder) {
+    private static void refuseUnread(Path root, Path folder, List<Path> library) {
         int depth = folder.equals(root) ? 0 : root.relativize(folder).getNameCount();
         boolean hasModels = depth == 2 && folder.endsWith(MODELS);
         for (Path file : list(folder)) {
             String name = file.getFileName().toString();
             if (Files.isDirectory(file)) {
-                // Tools keep copies of models in these folders.
-                if (!name.matches("\\..*|target") && depth < MAX_DEPTH) {
-                    refuseUnread(root, file);
+                boolean isRead =
+                        depth == 0 ? Files.isDirectory(file.resolve(MODELS)) : depth == 1 && name.equals(MODELS);
+                if (isRead || !isForeign(file, library)) {
+                    refuseUnread(root, file, library);
                 }
             } else if (depth > 0 && name.equals(Project.FILE)) {
                 throw new BadInputException(
@@ -111,6 +109,14 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
                 throw new BadInputException(file + " would not be checked; a model is a file FOLDER/models/NAME.cfg");
             }
         }
+    }
+
+    /** Whether the models in a folder are copies that a tool has made, or belong somewhere else. */
+    private static boolean isForeign(Path folder, List<Path> library) {
+        return folder.getFileName().toString().matches("\\..*|target|build|out")
+                || Files.isSymbolicLink(folder)
+                || !Files.isReadable(folder)
+                || library.stream().anyMatch(entry -> Library.absolute(entry).startsWith(Library.absolute(folder)));
     }
 
     private static boolean isModel(Path file) {
