@@ -4,7 +4,9 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.source.ModuleTexts;
+import dev.quorate.checker.tlc.ConfigurationSyntax;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -49,6 +51,7 @@ public final class Specs {
      * @throws RuntimeException if TLC rejects them
      */
     public static Tool read(Path root, Path file, List<Path> library) {
+        ConfigurationSyntax.check(file, ModelFile.readModule(file));
         // Keep TLC from printing. The engine reports the results itself.
         ToolIO.setMode(ToolIO.TOOL);
         ToolIO.reset();

@@ -8,6 +8,7 @@ import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.output.TlcOutput;
 import dev.quorate.checker.source.ModuleTexts;
+import dev.quorate.checker.tlc.ConfigurationSyntax;
 import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.tlc.TlcPatches;
@@ -196,6 +197,7 @@ public final class TlcRun {
         OptionalInt workers = workers();
         command.addAll(List.of("-tool", "-metadir", folder.resolve("states").toString(), "-workers"));
         command.add(workers.isPresent() ? Integer.toString(workers.getAsInt()) : "auto");
+        ConfigurationSyntax.check(model.file(), model.text());
         Path configuration = model.configuration().derived().isPresent()
                 ? Files.writeString(folder.resolve(model.name() + ".cfg"), model.text())
                 : model.file();

@@ -109,6 +109,16 @@ class CheckFolderTest {
     }
 
     @Test
+    void aConfigurationThatTlcWouldReadOnlyInPartIsRefused() throws IOException {
+        for (String stray : List.of(";", "\u00a0", "`", " (* (* (*", " \"\\d\"")) {
+            write("Clock.cfg", "CONSTANT Hours = 12\nSPECIFICATION Spec" + stray + "\nINVARIANT Early\n");
+            check().assertEnds(2, "Clock.cfg:2:");
+        }
+        write("Clock.cfg", "CONSTANT Hours = 12 (* (* ; *) \u2014 *)\nSPECIFICATION Spec INVARIANT Early \\* ;");
+        check().assertEnds(1, "violates Early");
+    }
+
+    @Test
     void oneFileCannotRecordTwoModels() throws IOException {
         Files.createSymbolicLink(specs.resolve("Clock_again.cfg"), specs.resolve("Clock.cfg"));
         check("--record").assertEnds(2, "cannot hold two results");
