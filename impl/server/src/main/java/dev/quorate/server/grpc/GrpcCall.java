@@ -153,6 +153,10 @@ final class GrpcCall implements Call {
                     throw new StatusException(Code.INTERNAL, "expected one message, found more");
                 }
                 hasMessage = true;
+                if (called.isStream()) {
+                    // Within days, a stream could use up the number that was requested at first.
+                    call.request(1);
+                }
                 // In other calls, a request counts until it is answered.
                 long freed = called.isStream() ? requestBytes : 0;
                 requestBytes = 0;

@@ -4,10 +4,12 @@ import dev.quorate.server.peers.NettyChannels;
 import dev.quorate.server.peers.RateLimitedLog;
 import io.grpc.Status.Code;
 import io.netty.channel.Channel;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** Bounds the memory of the answers that wait for their clients. Only for the port's thread. */
 final class UnreadAnswers {
@@ -25,6 +27,11 @@ final class UnreadAnswers {
     private final Map<Object, Unread> all = new LinkedHashMap<>();
 
     private long total;
+
+    /** For how long no stream could send, although some have asked again and again. */
+    private long streamsWaited;
+
+    private long askedAt;
 
     private record Unread(Channel connection, long since, long bytes) {}
 
@@ -50,12 +57,23 @@ final class UnreadAnswers {
 
     /** Whether streams must wait. The rest of the memory is for the answers that cannot. */
     boolean stopsStreams() {
-        return total >= maxBytes / 4 * 3;
+        boolean stops = total >= maxBytes / 4 * 3;
+        streamsWaited = stops ? streamsWaited : 0;
+        return stops;
     }
 
-    /** Disconnects the clients that keep streams waiting for too long. */
+    /** Disconnects the clients that keep streams waiting for too long: with old answers, or with ever new ones. */
     void makeRoomForStreams() {
-        var unused = freeUntilBelow(maxBytes / 4 * 3);
+        long now = nanos.getAsLong();
+        streamsWaited = Math.abs(now - askedAt) < PATIENCE_NANOS / 3 ? streamsWaited + now - askedAt : 0;
+        askedAt = now;
+        if (!freeUntilBelow(maxBytes / 4 * 3) && streamsWaited >= PATIENCE_NANOS) {
+            streamsWaited = 0;
+            Map<Channel, Long> byConnection =
+                    all.values().stream().collect(Collectors.toMap(Unread::connection, Unread::bytes, Long::sum));
+            close(Collections.max(byConnection.entrySet(), Map.Entry.comparingByValue())
+                    .getKey());
+        }
     }
 
     void release(Object owner) {
@@ -85,11 +103,15 @@ final class UnreadAnswers {
                 return false;
             }
             release(oldest.getKey());
-            // Past all handlers, which would wait until the client has read everything.
-            if (unread.connection().isOpen()) {
-                NettyChannels.close(unread.connection().pipeline().firstContext());
-            }
+            close(unread.connection());
         }
         return true;
+    }
+
+    /** Past all handlers, which would wait until the client has read everything. */
+    private static void close(Channel connection) {
+        if (connection.isOpen()) {
+            NettyChannels.close(connection.pipeline().firstContext());
+        }
     }
 }

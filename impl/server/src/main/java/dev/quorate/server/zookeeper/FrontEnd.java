@@ -41,6 +41,9 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     /** A long write counts once more for every so many characters. That limits them to about an eighth of the heap. */
     private static final long CHARACTERS = Runtime.getRuntime().maxMemory() / 8 / MAX_BEHIND;
 
+    /** For the result and the changes of each part of a multi. */
+    private static final int PART_CHARACTERS = 256;
+
     private final ReplicatedService<Transaction, Outcome, State> service;
     private final FrontEndHost host;
     private final FrontEndThread thread;
@@ -96,7 +99,9 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     private static long length(Operation operation) {
         if (operation instanceof Operation.Multi multi) {
-            return multi.operations().stream().mapToLong(FrontEnd::length).sum();
+            return multi.operations().stream()
+                    .mapToLong(part -> PART_CHARACTERS + length(part))
+                    .sum();
         } else if (operation instanceof Operation.Create create) {
             return length(create.acl())
                     + create.path().length()

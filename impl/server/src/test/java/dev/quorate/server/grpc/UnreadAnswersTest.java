@@ -1,0 +1,37 @@
+package dev.quorate.server.grpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.server.peers.RateLimitedLog;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.helpers.NOPLogger;
+
+class UnreadAnswersTest {
+    private long nanos;
+    private final UnreadAnswers unread =
+            new UnreadAnswers(100, () -> nanos, new RateLimitedLog(NOPLogger.NOP_LOGGER, () -> nanos));
+
+    /** Each of its calls ends before the answer is old. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClientThatFillsTheMemoryAgainAndAgainStaysOnlyIfStreamsGetTheirTurns(boolean leavesGaps) {
+        Channel greedy = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+        Channel modest = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+        for (; nanos < 4_000_000_000L; nanos += 50_000_000) {
+            unread.add("short", modest, 1);
+            unread.add("long", greedy, 80);
+            unread.makeRoomForStreams();
+            assertTrue(unread.stopsStreams());
+            unread.release("short");
+            unread.release("long");
+            assertTrue(!leavesGaps || !unread.stopsStreams());
+        }
+        assertEquals(leavesGaps, greedy.isOpen());
+        assertTrue(modest.isOpen());
+    }
+}
