@@ -3,6 +3,7 @@ package dev.quorate.suite.cli;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.histories.InvalidHistoryException;
+import java.io.File;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -59,6 +60,13 @@ public final class Quorate {
         if (arguments.length > 0 && RENAMED.containsKey(arguments[0])) {
             System.err.println("`quorate %s` is now `quorate %s`".formatted(arguments[0], RENAMED.get(arguments[0])));
             return Status.BAD_INPUT.exitStatus();
+        }
+        for (String argument : arguments) {
+            // picocli would print a stack trace.
+            if (argument.startsWith("@") && new File(argument.substring(1)).isDirectory()) {
+                System.err.println(argument + ": expected a file with arguments, found a folder");
+                return Status.BAD_INPUT.exitStatus();
+            }
         }
         try {
             return commandLine(List.of(arguments)).execute(arguments.length == 0 ? new String[] {"--help"} : arguments);
