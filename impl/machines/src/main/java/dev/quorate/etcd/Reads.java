@@ -25,7 +25,7 @@ public final class Reads {
             return new Found(s.revision(), List.of(), keys.size(), false);
         }
         long limit = range.limit() <= 0 ? Long.MAX_VALUE : range.limit();
-        List<KeyValue> some = some(range, keys, limit);
+        List<KeyValue> some = some(range, keys);
         boolean more = some.size() > limit;
         Stream<KeyValue> found = some.stream().limit(limit);
         return new Found(
@@ -35,13 +35,18 @@ public final class Reads {
                 more);
     }
 
-    /** The keys that the client wants, sorted. If there are more than the limit, one of the others follows. */
-    private static List<KeyValue> some(Range range, PSortedMap<String, KeyValue> keys, long limit) {
+    /** How many keys of its range a read looks at, at most. */
+    public static long mostKeysRead(Range range) {
         boolean unsorted = range.sorting().order() == Sorting.Order.NONE
                 && range.modRevision().equals(Bounds.NONE)
                 && range.createRevision().equals(Bounds.NONE);
+        return unsorted && range.limit() > 0 && range.limit() < Long.MAX_VALUE ? range.limit() + 1 : Long.MAX_VALUE;
+    }
+
+    /** The keys that the client wants, sorted. If there are more than the limit, one of the others follows. */
+    private static List<KeyValue> some(Range range, PSortedMap<String, KeyValue> keys) {
         Stream<KeyValue> found = keys.values().stream()
-                .limit(unsorted && limit < Long.MAX_VALUE ? limit + 1 : Long.MAX_VALUE)
+                .limit(mostKeysRead(range))
                 .filter(kv -> range.modRevision().contain(kv.modRevision())
                         && range.createRevision().contain(kv.createRevision()));
         return range.sorting().comparator().map(found::sorted).orElse(found).toList();

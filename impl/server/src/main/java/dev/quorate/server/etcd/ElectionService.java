@@ -132,7 +132,7 @@ final class ElectionService implements FrontEnd.Listener {
         String name = Messages.text(request.getName());
         frontEnd.read(
                 call,
-                new RequestCost(name.length(), 0),
+                new RequestCost(name.length(), 0, 0),
                 state -> call.reply(response(LockRecipe.owner(state, name)
                         .orElseThrow(() -> new StatusException(Code.UNKNOWN, "election: no leader")))));
     }

@@ -18,6 +18,7 @@ import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.Status.Code;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,10 +51,16 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     private static final int LITTLE_WORK = 1000;
 
+    /** For so long, listeners may hear only of {@linkplain Listener#passed skipped} states. */
+    private static final long SKIP_NANOS = 200_000_000;
+
     /** Hears what happens to the state, on the front end's thread. */
     interface Listener {
-        /** The server has reached this state. It may have skipped others, but none before a compaction. */
+        /** The server has reached this state. It may have skipped others. */
         default void reached(State state) {}
+
+        /** The server has skipped this state, which is the last before a compaction. Thousands may follow at once. */
+        default void passed(State state) {}
 
         /** A client has compacted the revisions before this one, or may have done so. */
         default void compactedByClient(long revision) {}
@@ -84,8 +91,10 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** The last state that the listeners were shown. */
     private State shown;
 
+    private long reachedAt;
+
     /** The state that the last queued task will show; null if it has done so. Only the replica's thread replaces this holder. */
-    private AtomicReference<State> unshown = new AtomicReference<>();
+    private volatile AtomicReference<State> unshown = new AtomicReference<>();
 
     /** Distinguishes the requests of this server from others. Empty if the cluster cannot serve clients now. */
     private Optional<Long> connection = Optional.empty();
@@ -102,6 +111,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** The calls whose answers the helper has yet to compute. */
     private final Map<Call, Aside> asides = new LinkedHashMap<>();
+
+    /** The connections that have had their turn at the helper in this round. New ones cannot prolong it for ever. */
+    private final Set<Object> served = new HashSet<>();
 
     private boolean isComputing;
 
@@ -179,7 +191,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             isCutOff = false;
             listeners.forEach(
                     listener -> listener.compactedByClient(state.store().compacted()));
-            show(state);
+            show(state, false);
             open();
         });
     }
@@ -216,7 +228,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         latest = state;
         AtomicReference<State> holder = unshown;
         if (holder.getAndSet(state) == null) {
-            replica.afterTurn(() -> show(holder.getAndSet(null)));
+            replica.afterTurn(() -> show(holder.getAndSet(null), holder != unshown));
         }
     }
 
@@ -225,9 +237,15 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         replica.turnEnded();
     }
 
-    private void show(State state) {
+    /** Compactions may never end, so not every state that is past already is skipped. */
+    private void show(State state, boolean isPast) {
         shown = state;
-        listeners.forEach(listener -> listener.reached(state));
+        if (isPast && Math.abs(host.nanos() - reachedAt) < SKIP_NANOS) {
+            listeners.forEach(listener -> listener.passed(state));
+        } else {
+            listeners.forEach(listener -> listener.reached(state));
+            reachedAt = host.nanos();
+        }
     }
 
     @Override
@@ -302,7 +320,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         RequestChecks.checkWrite(request, isFull());
         whenServing(call, RequestCost.inMemory(request), () -> {
             Waiting one = new Waiting(
-                    call, RequestCost.inLog(request, state().store(), longValues), RequestCost.longPuts(request));
+                    call,
+                    RequestCost.inLog(request, state().store(), longValues, pending),
+                    RequestCost.longPuts(request));
             submitted++;
             Submission submission = new Submission(connection.orElseThrow(), submitted, request);
             replica.request(() -> service.submit(
@@ -404,11 +424,21 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** Suppose that ended calls were computed, too. Clients that time out and try again would let the queue grow for ever. */
     private void computeNext() {
         asides.keySet().removeIf(Call::hasEnded);
-        if (isComputing || asides.isEmpty()) {
+        if (isComputing) {
             return;
+        } else if (served.size() > asides.size()
+                || asides.keySet().stream().map(Call::connection).allMatch(served::contains)) {
+            served.clear();
         }
+        asides.keySet().stream()
+                .filter(call -> !served.contains(call.connection()))
+                .findFirst()
+                .ifPresent(this::compute);
+    }
+
+    private void compute(Call call) {
         isComputing = true;
-        Call call = asides.keySet().iterator().next();
+        served.add(call.connection());
         CompletableFuture<MessageLite> computing =
                 CompletableFuture.supplyAsync(asides.remove(call).answer(), helper);
         await(computing, call, () -> call.reply(computing.join()));

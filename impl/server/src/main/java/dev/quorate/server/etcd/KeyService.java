@@ -3,6 +3,7 @@ package dev.quorate.server.etcd;
 import com.google.protobuf.MessageLite;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.KeyRange;
+import dev.quorate.etcd.Reads;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Request.Operation;
 import dev.quorate.etcd.State;
@@ -122,7 +123,7 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
                             .mapToLong(one -> one instanceof Request.Txn ? 1 : work(one, store))
                             .sum();
         } else if (operation instanceof Request.Range range) {
-            return count(range.keys(), store)
+            return Math.min(count(range.keys(), store), Reads.mostKeysRead(range))
                     + (range.revision() > 0
                             ? store.eventsSince(range.revision()).size()
                             : 0);

@@ -14,9 +14,10 @@ import java.util.List;
  *
  * @param bytes the memory that it takes while it waits, or adds to the state
  * @param comparisons how many keys its conditions look at
+ * @param puts how many keys it may add
  */
-record RequestCost(long bytes, long comparisons) {
-    static final RequestCost NONE = new RequestCost(0, 0);
+record RequestCost(long bytes, long comparisons, long puts) {
+    static final RequestCost NONE = new RequestCost(0, 0, 0);
 
     /** The memory of an operation or a condition, besides its characters. */
     static final int PART_BYTES = 256;
@@ -33,12 +34,15 @@ record RequestCost(long bytes, long comparisons) {
     /** While the open requests of a server have this many, further ones with conditions on ranges are refused. */
     private static final long OPEN_COMPARISONS = 2 * FREE_COMPARISONS;
 
+    /** A range counts as if it had this many keys more, because other servers' clients may add some first. */
+    private static final long UNSEEN_KEYS = 2_000;
+
     /** Comparing this many bytes takes about as long as the step to the next key. */
     private static final int BYTES_PER_COMPARISON = 256;
 
     /** The cost of a request that is not in the log. */
     static RequestCost inMemory(Request request) {
-        return new RequestCost(memory(request), 0);
+        return new RequestCost(memory(request), 0, 0);
     }
 
     /** The puts of a request whose values would be expensive to keep. */
@@ -56,11 +60,23 @@ record RequestCost(long bytes, long comparisons) {
      * The cost of a write. Fails the call if its conditions would take too long.
      *
      * @param coming the lengths of values that keys may have by then
+     * @param open the cost of the requests that will be applied first
      */
-    static RequestCost inLog(Request request, Store store, Multimap<String, Integer> coming) {
+    static RequestCost inLog(Request request, Store store, Multimap<String, Integer> coming, RequestCost open) {
+        long bytes = Math.max(memory(request), growth(request, store, coming));
+        if (!(request instanceof Request.Txn txn)) {
+            return new RequestCost(bytes, 0, request instanceof Request.Put ? 1 : 0);
+        }
+        long comparisons = checkConditions(txn, store);
+        long ranges =
+                txn.allConditions().filter(one -> !one.keys().isSingleKey()).count();
+        if (ranges * open.puts > FREE_COMPARISONS) {
+            throw Errors.tooManyRequests();
+        }
         return new RequestCost(
-                Math.max(memory(request), growth(request, store, coming)),
-                request instanceof Request.Txn txn ? checkConditions(txn, store) : 0);
+                bytes,
+                comparisons + ranges * (open.puts + UNSEEN_KEYS),
+                txn.allOperations().filter(Request.Put.class::isInstance).count());
     }
 
     /** Adds a request to the open ones. Fails the call if there is no room for it. */
@@ -70,11 +86,11 @@ record RequestCost(long bytes, long comparisons) {
         } else if (bytes + more.bytes > MAX_BYTES || (more.comparisons > 0 && comparisons >= OPEN_COMPARISONS)) {
             throw Errors.tooManyRequests();
         }
-        return new RequestCost(bytes + more.bytes, comparisons + more.comparisons);
+        return new RequestCost(bytes + more.bytes, comparisons + more.comparisons, puts + more.puts);
     }
 
     RequestCost minus(RequestCost ended) {
-        return new RequestCost(bytes - ended.bytes, comparisons - ended.comparisons);
+        return new RequestCost(bytes - ended.bytes, comparisons - ended.comparisons, puts - ended.puts);
     }
 
     private static long memory(Request request) {

@@ -71,6 +71,11 @@ final class WatchHub implements FrontEnd.Listener {
     }
 
     @Override
+    public void passed(State passed) {
+        reached(passed);
+    }
+
+    @Override
     public void reached(State reached) {
         if (state.isEmpty()) {
             current = Watches.none(reached);

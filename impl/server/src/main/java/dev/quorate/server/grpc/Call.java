@@ -21,6 +21,11 @@ public interface Call {
      */
     boolean isReady();
 
+    /** Is equal for the calls that share a connection. */
+    default Object connection() {
+        return this;
+    }
+
     /** Whether the call is over, for whatever reason. */
     default boolean hasEnded() {
         return false;

@@ -207,6 +207,11 @@ final class GrpcCall implements Call {
     }
 
     @Override
+    public Object connection() {
+        return connection;
+    }
+
+    @Override
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER)));
     }
