@@ -42,6 +42,7 @@ final class Results {
     private final Map<Method, Codec<Object>> codecs = new HashMap<>();
     private final Map<Method, Call> unexplained = new LinkedHashMap<>();
     private final Set<String> ignored = new TreeSet<>();
+    private final Set<String> undefined = new TreeSet<>();
     private final Map<Edge, Set<Value>> allowed = new HashMap<>();
 
     private record Edge(State from, Event event, State to) {}
@@ -64,6 +65,11 @@ final class Results {
         });
     }
 
+    /** The definitions for lack of which a boolean was taken to say whether its action was carried out. */
+    Set<String> undefined() {
+        return undefined;
+    }
+
     Meaning meaning(Event event) {
         return meanings.computeIfAbsent(event.method(), method -> meaning(method, event.call()));
     }
@@ -84,6 +90,7 @@ final class Results {
         } else if (named.containsKey(name)) {
             ignored.add("the result of " + method.getName());
         } else if (type == boolean.class || type == Boolean.class) {
+            undefined.add(operator);
             return Meaning.CARRIED_OUT;
         } else {
             unexplained.put(method, call);

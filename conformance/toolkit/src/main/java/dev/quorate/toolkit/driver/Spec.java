@@ -301,6 +301,7 @@ public final class Spec {
             String threads = usesThreads ? "\n" + callFromThreads(setting, coverage) : "";
             // These come last, because a failure tells more.
             moves.results().refuseUnexplained();
+            moves.results().undefined().forEach(definition -> files.refuseIfOnlyNearby(definition, file));
             if (!isRefinement) {
                 refuseOwnChoices(moves);
             }

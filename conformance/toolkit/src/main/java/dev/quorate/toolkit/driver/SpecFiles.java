@@ -3,6 +3,7 @@ package dev.quorate.toolkit.driver;
 import dev.quorate.checker.folder.FolderChecks;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleWords;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.source.ModuleTexts;
@@ -53,7 +54,7 @@ record SpecFiles(Path module, Path configuration) {
                         model.isPresent() ? candidates.get(0) + ": no such file" : missing(spec, candidates.get(0))));
         Path own = FolderChecks.moduleOf(configuration)
                 .map(named -> Files.exists(named) ? named : spec.resolveSibling(named.getFileName()))
-                .orElseGet(() -> unlessExtended(spec, configuration, library));
+                .orElse(spec);
         if (!Files.isRegularFile(own)) {
             throw new BadInputException(own + ": no such file");
         }
@@ -77,19 +78,33 @@ record SpecFiles(Path module, Path configuration) {
         return new ModuleTexts(module, Project.libraryInThisJvm(module, library));
     }
 
-    /** A configuration whose name fits no module is one of the spec itself, unless another module nearby could be meant. */
-    private static Path unlessExtended(Path spec, Path configuration, List<Path> library) {
-        Optional<Path> rival = Stream.of(spec.toAbsolutePath(), configuration)
-                .flatMap(file -> Catalog.list(file.getParent()).stream())
-                .filter(file ->
-                        file.toString().endsWith(".tla") && Files.isRegularFile(file) && !Catalog.isSame(file, spec))
-                .filter(other -> nameOf(other).startsWith("MC") || new ModuleWords(library).has(nameOf(spec), other))
+    /**
+     * Refuses these files if they lack a definition that another model of the spec nearby has. Names of files only suggest
+     * which module is meant, and a result must not go unchecked because of that.
+     */
+    void refuseIfOnlyNearby(String definition, Path spec) {
+        ModuleWords words = new ModuleWords(List.of());
+        Path folder = spec.toAbsolutePath().getParent();
+        Pattern defines = Pattern.compile("\\b" + Pattern.quote(definition) + "\\s*(\\([^=]*\\))?\\s*==");
+        Optional<Path> other = Stream.of(folder, folder.resolve("models"), configuration.getParent())
+                .filter(Files::isDirectory)
+                .flatMap(each -> Catalog.list(each).stream())
+                .filter(file -> file.toString().endsWith(".tla") && Files.isRegularFile(file))
+                .filter(file -> defines.matcher(ModelFile.code(ModelFile.readModule(file)))
+                        .find())
+                .filter(file -> nameOf(file).contains(nameOf(spec)) || words.has(nameOf(spec), file))
                 .findFirst();
-        if (rival.isPresent() && !configuration.endsWith(nameOf(spec) + ".cfg")) {
-            throw new BadInputException("%s could be a model of %s or of %s; add the line  \\* @module NAME"
-                    .formatted(configuration, nameOf(spec), nameOf(rival.get())));
+        if (other.isPresent()) {
+            throw new BadInputException(
+                    ("%s of %s would not be compared, because %s is checked with %s. Name a model of that"
+                                    + " module with .model(..), or add the line  \\* @module %s; that module must extend the spec")
+                            .formatted(
+                                    definition,
+                                    other.get(),
+                                    configuration.getFileName(),
+                                    module.getFileName(),
+                                    nameOf(other.get())));
         }
-        return spec;
     }
 
     private static String nameOf(Path module) {

@@ -1,8 +1,11 @@
 package dev.quorate.toolkit.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.toolkit.Quorate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,15 +46,42 @@ class SpecFilesTest {
         assertEquals(root, rootOf(spec, "copy/MC.cfg"));
     }
 
+    /** Its result is wrong in every second step. */
+    public static final class Bit {
+        public record State(int x) {}
+
+        private int x;
+
+        public State state() {
+            return new State(x);
+        }
+
+        public boolean flip() {
+            x = 1 - x;
+            return true;
+        }
+    }
+
     @ParameterizedTest
-    @CsvSource({"EXTENDS New, '', refused", "EXTENDS New, \\* @module Other, Other.tla", "EXTENDS Naturals, '', New.tla"
+    @CsvSource({
+        "MCBit.tla, Large.cfg",
+        "MCBit.tla, Bit.cfg",
+        "models/MCBit.tla, models/Bit.cfg",
+        "models/MCBit.tla, Bit.cfg"
     })
-    void aConfigurationThatCouldBeOneOfTwoModulesMustNameIt(String line, String tag, String root, @TempDir Path folder)
+    void aResultInAnotherModuleIsNotDroppedInSilence(String module, String model, @TempDir Path folder)
             throws IOException {
-        Path spec = Files.writeString(folder.resolve("New.tla"), "---- MODULE New ----\n====\n");
-        Files.writeString(folder.resolve("Other.tla"), "---- MODULE Other ----\n" + line + "\n====\n");
-        Files.writeString(folder.resolve("Large.cfg"), tag);
-        assertEquals(root, rootOf(spec, "Large.cfg"));
+        Files.createDirectory(folder.resolve("models"));
+        Path spec = Files.writeString(
+                folder.resolve("Bit.tla"),
+                "---- MODULE Bit ----\nEXTENDS Naturals\nVARIABLE x\nInit == x = 0\nFlip == x' = 1 - x\nNext == Flip\n====\n");
+        Files.writeString(folder.resolve(model), "INIT Init NEXT Next");
+        Runnable check = () -> Quorate.spec(spec.toString()).model(model).isFollowedBy(Bit::new);
+        check.run();
+
+        Files.writeString(folder.resolve(module), "---- MODULE MCBit ----\nEXTENDS Bit\nFlipResult == x' = 1\n====\n");
+        assertTrue(
+                assertThrows(BadInputException.class, check::run).getMessage().startsWith("FlipResult of "));
     }
 
     private static String rootOf(Path spec, String model) {
