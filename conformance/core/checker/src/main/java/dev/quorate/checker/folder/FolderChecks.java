@@ -4,6 +4,7 @@ import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.check.ResultCache;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.FaultsFile;
 import dev.quorate.checker.model.Model;
@@ -114,17 +115,20 @@ public final class FolderChecks {
         if (models.isEmpty()) {
             throw new BadInputException(given.get(0) + ": every model has the tag @skip, so nothing would be checked");
         } else if (recording) {
-            requireOwnFiles();
+            recordEachFileOnce();
         }
     }
 
-    private void requireOwnFiles() {
-        Map<Path, Path> names = new HashMap<>();
-        for (Model model : models) {
+    private void recordEachFileOnce() {
+        Map<Path, Model> first = new HashMap<>();
+        for (Model model : List.copyOf(models)) {
             try {
-                Path other = names.put(model.file().toRealPath(), model.file());
-                if (other != null) {
-                    throw new BadInputException("--record: " + other + " and " + model.file()
+                Model other = first.putIfAbsent(model.file().toRealPath(), model);
+                if (other != null && Catalog.isSame(other.module(), model.module())) {
+                    models.remove(model);
+                    skipped.put(model.file().toString(), "it is another name of " + other.file());
+                } else if (other != null) {
+                    throw new BadInputException("--record: " + other.file() + " and " + model.file()
                             + " are one file, which cannot hold two results; replace the link by a copy");
                 }
             } catch (IOException e) {

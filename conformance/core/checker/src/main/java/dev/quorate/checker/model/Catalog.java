@@ -92,8 +92,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         for (Path file : list(folder)) {
             String name = file.getFileName().toString();
             if (Files.isDirectory(file)) {
-                boolean isRead =
-                        depth == 0 ? Files.isDirectory(file.resolve(MODELS)) : depth == 1 && name.equals(MODELS);
+                boolean isRead = (depth == 0 && !name.matches("\\..*|target")) || (depth == 1 && name.equals(MODELS));
                 if (isRead || !isForeign(file, library)) {
                     refuseUnread(root, file, library);
                 }
@@ -116,7 +115,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         return folder.getFileName().toString().matches("\\..*|target|build|out")
                 || Files.isSymbolicLink(folder)
                 || !Files.isReadable(folder)
-                || library.stream().anyMatch(entry -> Library.absolute(entry).startsWith(Library.absolute(folder)));
+                || library.stream().anyMatch(entry -> Library.absolute(entry).equals(Library.absolute(folder)));
     }
 
     private static boolean isModel(Path file) {

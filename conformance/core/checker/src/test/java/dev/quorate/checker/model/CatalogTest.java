@@ -19,6 +19,7 @@ class CatalogTest {
             strings = {
                 "b.cfg",
                 "a/b.cfg",
+                "build/b.cfg",
                 "b/model/b.cfg",
                 "a/models/more/b.cfg",
                 "group/b/models/b.cfg",

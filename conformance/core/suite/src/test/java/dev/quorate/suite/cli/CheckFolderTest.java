@@ -121,6 +121,10 @@ class CheckFolderTest {
     @Test
     void oneFileCannotRecordTwoModels() throws IOException {
         Files.createSymbolicLink(specs.resolve("Clock_again.cfg"), specs.resolve("Clock.cfg"));
+        check("--record").assertEnds(0, "another name of");
+
+        write("Other.tla", "---- MODULE Other ----\nEXTENDS Clock\n====\n");
+        Files.createSymbolicLink(specs.resolve("Other.cfg"), specs.resolve("Clock.cfg"));
         check("--record").assertEnds(2, "cannot hold two results");
     }
 
