@@ -51,6 +51,11 @@ public final class SyntaxTrees {
         }
     }
 
+    /** Called before any text is read. The lexer would still count a comment that an earlier text has left open. */
+    public static void forgetOpenComments() {
+        TLAplusParserTokenManager.bracketCount = 0;
+    }
+
     /** Replaces {@code ParseTree.parse}. Returns whether the module has no syntax error. */
     public static boolean parse(ParseTree result, NamedInputStream file) throws IOException, IllegalAccessException {
         TLAplusParser parser = (TLAplusParser) result;
@@ -62,8 +67,7 @@ public final class SyntaxTrees {
             return true;
         }
         parser.ReInit(new ByteArrayInputStream(text));
-        // A comment that an earlier module left open would still count.
-        TLAplusParserTokenManager.bracketCount = 0;
+        forgetOpenComments();
         Set<String> names = new LinkedHashSet<>();
         asked = names;
         try {

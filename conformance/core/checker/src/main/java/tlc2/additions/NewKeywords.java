@@ -3,6 +3,7 @@ package tlc2.additions;
 import dev.quorate.checker.model.ModelFile;
 import java.util.ArrayList;
 import java.util.List;
+import tla2sany.parser.SyntaxTrees;
 import tla2sany.parser.TLAplusParserConstants;
 import tla2sany.parser.TLAplusParserTokenManager;
 import tla2sany.parser.Token;
@@ -37,6 +38,7 @@ public final class NewKeywords {
     /** Called before TLC reads a configuration. */
     public static void forget() {
         POSTCONDITIONS.clear();
+        SyntaxTrees.forgetOpenComments();
     }
 
     /** The next token of a configuration that TLC's parser should see. */

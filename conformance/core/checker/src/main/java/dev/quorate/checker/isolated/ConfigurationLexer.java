@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;
 import tla2sany.parser.SimpleCharStream;
+import tla2sany.parser.SyntaxTrees;
 import tla2sany.parser.TLAplusParserConstants;
 import tla2sany.parser.TLAplusParserTokenManager;
 import tla2sany.parser.TokenMgrError;
@@ -13,6 +14,7 @@ import tla2sany.parser.TokenMgrError;
 final class ConfigurationLexer implements Function<String, Optional<String>> {
     @Override
     public Optional<String> apply(String text) {
+        SyntaxTrees.forgetOpenComments();
         // Without a line break, a comment at the very end is an error, but nothing is lost.
         byte[] bytes = (text + "\n").getBytes(StandardCharsets.UTF_8);
         SimpleCharStream characters = new SimpleCharStream(new ByteArrayInputStream(bytes), 1, 1);

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import pcal.Translator;
 import pcal.ValidationCallBack;
+import tla2sany.parser.SyntaxTrees;
 import tla2sany.parser.TLAplusParser;
 import tla2sany.st.Location;
 import tla2sany.st.SyntaxTreeConstants;
@@ -24,6 +25,7 @@ final class SpecSyntax implements Syntax {
     public Optional<List<Unit>> units(String module) {
         ToolIO.setMode(ToolIO.TOOL);
         TlcNames.reset();
+        SyntaxTrees.forgetOpenComments();
         try {
             TLAplusParser parser = new TLAplusParser(new StringReader(module));
             return parser.parse() ? Optional.of(unitsOf(parser.rootNode()).toList()) : Optional.empty();

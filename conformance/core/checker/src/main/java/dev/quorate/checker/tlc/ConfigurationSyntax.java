@@ -10,7 +10,7 @@ import java.util.function.Function;
  * invariant, and report no error.
  */
 public final class ConfigurationSyntax {
-    private static TlcLoader copy = new TlcLoader();
+    private static final TlcLoader COPY = new TlcLoader();
 
     private ConfigurationSyntax() {}
 
@@ -21,11 +21,9 @@ public final class ConfigurationSyntax {
      */
     public static synchronized void check(Path file, String text) {
         @SuppressWarnings("unchecked")
-        var lexer = (Function<String, Optional<String>>) copy.create("dev.quorate.checker.isolated.ConfigurationLexer");
+        var lexer = (Function<String, Optional<String>>) COPY.create("dev.quorate.checker.isolated.ConfigurationLexer");
         Optional<String> place = lexer.apply(text);
         if (place.isPresent()) {
-            // The lexer counts open comments in a static field.
-            copy = new TlcLoader();
             throw new BadInputException(file + ":" + place.get() + ": TLC would ignore everything from here on."
                     + " Look for a stray or invisible character, or a comment or string that does not end");
         }

@@ -119,6 +119,16 @@ class CheckFolderTest {
     }
 
     @Test
+    void commentsThatAnotherModuleLeavesOpenHideNothing() throws IOException {
+        write("Broken.tla", "---- MODULE Broken ----\n(* (* (*\n====\n");
+        write("Broken.cfg", "SPECIFICATION Spec\n");
+        assertEquals(2, check(specs.resolve("Broken.cfg")).status());
+
+        write("Clock.cfg", "CONSTANT Hours = 12\nSPECIFICATION Spec\n(* (* nested *) *)\nINVARIANT Early\n");
+        check(specs.resolve("Clock.cfg")).assertEnds(1, "violates Early");
+    }
+
+    @Test
     void oneFileCannotRecordTwoModels() throws IOException {
         Files.createSymbolicLink(specs.resolve("Clock_again.cfg"), specs.resolve("Clock.cfg"));
         check("--record").assertEnds(0, "another name of");
