@@ -72,16 +72,12 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
     }
 
     /**
-     * The containers and the znodes with a time to live that are no longer used. The leader deletes them from time to
-     * time with {@link Transaction.DeleteUnused}.
+     * Whether a container or a znode with a time to live is no longer used. The leader deletes those from time to time with
+     * {@link Transaction.DeleteUnused}.
      *
      * @param time the present time in milliseconds since 1970
      */
-    public List<String> unused(long time) {
-        return temporary.stream().filter(path -> isUnused(path, time)).toList();
-    }
-
-    boolean isUnused(String path, long time) {
+    public boolean isUnused(String path, long time) {
         return tree.get(path)
                 .filter(node -> node.children().isEmpty())
                 .filter(node -> node.content().lifetime() instanceof TimeToLive limit

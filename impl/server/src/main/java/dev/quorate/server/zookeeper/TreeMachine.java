@@ -2,7 +2,6 @@ package dev.quorate.server.zookeeper;
 
 import static dev.quorate.server.service.ClientMachine.count;
 
-import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.quorate.forwarding.View;
 import dev.quorate.server.service.Chores;
@@ -29,6 +28,7 @@ import dev.quorate.zookeeper.Transaction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -79,6 +79,9 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
      * each second, and no session could end before all these copies.
      */
     private static final int MAX_CLEANED = 500;
+
+    /** One look examines paths with about this many characters. To examine all could delay the heartbeats for seconds. */
+    private static final int MAX_EXAMINED = 500_000;
 
     @Override
     public State initial() {
@@ -169,20 +172,26 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
             private int looks;
 
             /** Suppose that each look began with the first path. Busy containers could keep all later znodes for ever. */
-            private Iterator<List<String>> portions = Collections.emptyIterator();
+            private Iterator<String> paths = Collections.emptyIterator();
 
             @Override
             public List<Transaction> due(State state, long millis) {
                 looks = (looks + 1) % CLEAN;
-                if (looks == 0 && !portions.hasNext()) {
-                    portions =
-                            Lists.partition(state.unused(millis), MAX_CLEANED).iterator();
+                return looks == 0 ? nextPortion(state, millis) : List.of();
+            }
+
+            private List<Transaction> nextPortion(State state, long millis) {
+                List<Transaction> due = new ArrayList<>();
+                paths = paths.hasNext() ? paths : state.temporary().iterator();
+                long read = 0;
+                while (paths.hasNext() && due.size() < MAX_CLEANED && read < MAX_EXAMINED) {
+                    String path = paths.next();
+                    read += path.length();
+                    if (state.isUnused(path, millis)) {
+                        due.add(new Transaction.DeleteUnused(path, millis));
+                    }
                 }
-                return looks != 0 || !portions.hasNext()
-                        ? List.of()
-                        : portions.next().stream()
-                                .<Transaction>map(path -> new Transaction.DeleteUnused(path, millis))
-                                .toList();
+                return due;
             }
         };
     }

@@ -91,6 +91,21 @@ class TreeMachineTest {
     }
 
     @Test
+    void oneLookExaminesOnlySomeOfManyLongPaths() {
+        State state = machine.initial();
+        for (int i = 0; i <= 10; i++) {
+            String path = "/" + i + "n".repeat(100_000);
+            Create create = new Create(path, Optional.empty(), Acl.OPEN, CreateMode.PERSISTENT_WITH_TTL, 5);
+            Transaction next = i == 0 ? TRANSACTIONS.get(0) : new Write(1, 1, i, 0, List.of(), create);
+            state = machine.apply(state, TreeMachine.COMMANDS.write(next)).state();
+        }
+        Chores<Transaction, State> chores = machine.chores(Long.MAX_VALUE);
+        for (int look = 1; look <= 20; look++) {
+            assertEquals(look % 10 == 0 ? 5 : 0, chores.due(state, 1000).size());
+        }
+    }
+
+    @Test
     void aProtocolsOwnCommandOnlyTakesAZxid() {
         State state = machine.apply(machine.initial(), new Command("no-op")).state();
         assertEquals(machine.initial().tree(), state.tree());

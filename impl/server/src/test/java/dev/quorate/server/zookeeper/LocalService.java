@@ -61,7 +61,9 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
                         outcome -> {});
             }
         }
-        state.unused(now).forEach(path -> apply(new Transaction.DeleteUnused(path, now), outcome -> {}));
+        state.temporary().stream()
+                .filter(path -> state.isUnused(path, now))
+                .forEach(path -> apply(new Transaction.DeleteUnused(path, now), outcome -> {}));
     }
 
     private void apply(Transaction transaction, Consumer<Outcome> answered) {
