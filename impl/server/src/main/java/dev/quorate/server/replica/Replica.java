@@ -603,7 +603,11 @@ public final class Replica<S, E, M> implements Turns {
                 command.ifPresent(requests::applied);
             }
             again |= isBehind();
-            requests.overworked(isBehind() && machine.weight() - start < options.applied());
+            boolean isOverworked = isBehind() && machine.weight() - start < options.applied();
+            requests.overworked(isOverworked);
+            if (isOverworked) {
+                services.forEach(service -> service.overworked(driver.alarms().now()));
+            }
         }
         transfers.cancelIf(snapshot -> machine.hasPassed(snapshot) && !held.needs(snapshot, driver.state()));
         cleanUp();

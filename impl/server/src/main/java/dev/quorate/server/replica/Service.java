@@ -67,6 +67,9 @@ public interface Service {
     /** Called first in each turn: for how many microseconds the log has waited for a disk that may still answer. */
     default void waitsForDisk(long micros) {}
 
+    /** Called before {@link #turn} if the replica has run out of time while it applied entries. */
+    default void overworked(long now) {}
+
     /** Whether it sends clients away, because no leader answers in time. */
     default boolean lacksALeader() {
         return false;

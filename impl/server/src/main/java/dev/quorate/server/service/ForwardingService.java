@@ -105,7 +105,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private long turnedAt;
     private boolean isDiskStalled;
 
-    /** When this server was last held up by itself: its process did not run, or its disk was slow. */
+    /** When this server was last held up by itself: its process did not run, its disk was slow, or it had much to apply. */
     private long stalledAt;
 
     /** Whether the last look followed a pause. */
@@ -344,6 +344,11 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     @Override
     public void waitsForDisk(long micros) {
         isDiskStalled = micros > timeout / 4;
+    }
+
+    @Override
+    public void overworked(long micros) {
+        stalledAt = micros;
     }
 
     @Override

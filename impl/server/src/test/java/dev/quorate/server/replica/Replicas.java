@@ -69,6 +69,9 @@ final class Replicas implements AutoCloseable {
     private long bytesPerSecond = Long.MAX_VALUE;
     private long delay = 200;
 
+    /** How long it takes to apply an entry. The replicas share one processor. */
+    long microsPerEntry;
+
     private final Set<Set<NodeId>> cut = new HashSet<>();
     private final Set<NodeId> paused = new HashSet<>();
     private int toLose;
@@ -206,7 +209,7 @@ final class Replicas implements AutoCloseable {
                     Pace.UNLIMITED,
                     new Tracer<>() {},
                     random.split(),
-                    () -> 0,
+                    Replicas.this::millisAfterAnEntry,
                     options);
         }
 
@@ -313,6 +316,11 @@ final class Replicas implements AutoCloseable {
             task.run();
             inTasks += cpu() - start;
         });
+    }
+
+    private long millisAfterAnEntry() {
+        now += microsPerEntry;
+        return now / 1000;
     }
 
     private static long cpu() {

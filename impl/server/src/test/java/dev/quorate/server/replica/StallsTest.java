@@ -104,6 +104,21 @@ class StallsTest {
         }
     }
 
+    /** Once, 4,000 puts made a single server with a cold JVM fail its requests, for lack of a leader. */
+    @ParameterizedTest
+    @EnumSource
+    void aBurstThatTakesSecondsToApplySendsNoClientAway(TestAdapters protocol) {
+        start(protocol);
+        cluster.microsPerEntry = 10_000;
+        for (int i = 0; i < 150; i++) {
+            write(server(true));
+        }
+        assertTrue(cluster.until(write(server(true)), 20 * SECOND));
+        cluster.microsPerEntry = 0;
+        settle();
+        assertEquals(List.of(), interrupted);
+    }
+
     /** A server reports its term to the successor of another one in such a task. */
     @ParameterizedTest
     @EnumSource
