@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -33,6 +34,7 @@ final class Results {
 
     private final SpecGraph graph;
     private final Implementation code;
+    private final Consumer<String> undefined;
 
     /** For names of methods in lower case: what gives the result, or empty if the user wants it ignored. */
     private final Map<String, Optional<String>> named = new HashMap<>();
@@ -42,7 +44,6 @@ final class Results {
     private final Map<Method, Codec<Object>> codecs = new HashMap<>();
     private final Map<Method, Call> unexplained = new LinkedHashMap<>();
     private final Set<String> ignored = new TreeSet<>();
-    private final Set<String> undefined = new TreeSet<>();
     private final Map<Edge, Set<Value>> allowed = new HashMap<>();
 
     private record Edge(State from, Event event, State to) {}
@@ -51,9 +52,11 @@ final class Results {
      * Creates it from what the user has said.
      *
      * @param given for names of methods: what gives the result; empty to ignore it
+     * @param undefined is told each definition for lack of which a boolean says whether its action was carried out
      * @throws BadInputException if there is no such method that returns something
      */
-    Results(SpecGraph graph, Implementation code, Map<String, Optional<String>> given) {
+    Results(SpecGraph graph, Implementation code, Map<String, Optional<String>> given, Consumer<String> undefined) {
+        this.undefined = undefined;
         this.graph = graph;
         this.code = code;
         given.forEach((method, source) -> {
@@ -63,11 +66,6 @@ final class Results {
             }
             named.put(Fitting.folded(method), source);
         });
-    }
-
-    /** The definitions for lack of which a boolean was taken to say whether its action was carried out. */
-    Set<String> undefined() {
-        return undefined;
     }
 
     Meaning meaning(Event event) {
@@ -90,7 +88,7 @@ final class Results {
         } else if (named.containsKey(name)) {
             ignored.add("the result of " + method.getName());
         } else if (type == boolean.class || type == Boolean.class) {
-            undefined.add(operator);
+            undefined.accept(operator);
             return Meaning.CARRIED_OUT;
         } else {
             unexplained.put(method, call);

@@ -284,7 +284,9 @@ public final class Spec {
             Start start = code.apply(graph);
             Implementation implementation =
                     new Implementation(file.getFileName().toString(), start.type(), initial.get(0));
-            Moves moves = new Moves(graph, implementation, new Results(graph, implementation, results), leftOut);
+            Results expected =
+                    new Results(graph, implementation, results, name -> files.refuseIfOnlyNearby(name, file, library));
+            Moves moves = new Moves(graph, implementation, expected, leftOut);
             Run.Setting setting =
                     new Run.Setting(implementation, moves, start, new Watchdog<>(timeLimit), isRefinement);
             Coverage coverage = new Coverage(setting);
@@ -301,7 +303,6 @@ public final class Spec {
             String threads = usesThreads ? "\n" + callFromThreads(setting, coverage) : "";
             // These come last, because a failure tells more.
             moves.results().refuseUnexplained();
-            moves.results().undefined().forEach(definition -> files.refuseIfOnlyNearby(definition, file));
             if (!isRefinement) {
                 refuseOwnChoices(moves);
             }

@@ -3,9 +3,9 @@ package dev.quorate.toolkit.driver;
 import dev.quorate.checker.folder.FolderChecks;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
-import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.ModuleWords;
 import dev.quorate.checker.model.Project;
+import dev.quorate.checker.model.Tags;
 import dev.quorate.checker.source.ModuleTexts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,28 +82,24 @@ record SpecFiles(Path module, Path configuration) {
      * Refuses these files if they lack a definition that another model of the spec nearby has. Names of files only suggest
      * which module is meant, and a result must not go unchecked because of that.
      */
-    void refuseIfOnlyNearby(String definition, Path spec) {
-        ModuleWords words = new ModuleWords(List.of());
+    void refuseIfOnlyNearby(String definition, Path spec, List<Path> library) {
+        if (Tags.ofPlain(configuration).get("module").isPresent()) {
+            return;
+        }
+        ModuleWords words = new ModuleWords(Project.libraryInThisJvm(spec, library));
         Path folder = spec.toAbsolutePath().getParent();
-        Pattern defines = Pattern.compile("\\b" + Pattern.quote(definition) + "\\s*(\\([^=]*\\))?\\s*==");
         Optional<Path> other = Stream.of(folder, folder.resolve("models"), configuration.getParent())
                 .filter(Files::isDirectory)
                 .flatMap(each -> Catalog.list(each).stream())
                 .filter(file -> file.toString().endsWith(".tla") && Files.isRegularFile(file))
-                .filter(file -> defines.matcher(ModelFile.code(ModelFile.readModule(file)))
-                        .find())
-                .filter(file -> nameOf(file).contains(nameOf(spec)) || words.has(nameOf(spec), file))
+                .filter(file -> !Catalog.isSame(file, module) && words.has(definition, file))
+                .filter(file -> nameOf(file).startsWith("MC" + nameOf(spec)) || words.has(nameOf(spec), file))
                 .findFirst();
         if (other.isPresent()) {
             throw new BadInputException(
-                    ("%s of %s would not be compared, because %s is checked with %s. Name a model of that"
-                                    + " module with .model(..), or add the line  \\* @module %s; that module must extend the spec")
-                            .formatted(
-                                    definition,
-                                    other.get(),
-                                    configuration.getFileName(),
-                                    module.getFileName(),
-                                    nameOf(other.get())));
+                    ("%s of %s would not be compared, because %s is checked with %s. Say there which module is meant,"
+                                    + " with the line  \\* @module NAME")
+                            .formatted(definition, other.get(), configuration.getFileName(), module.getFileName()));
         }
     }
 

@@ -82,6 +82,9 @@ class SpecFilesTest {
         Files.writeString(folder.resolve(module), "---- MODULE MCBit ----\nEXTENDS Bit\nFlipResult == x' = 1\n====\n");
         assertTrue(
                 assertThrows(BadInputException.class, check::run).getMessage().startsWith("FlipResult of "));
+
+        Files.writeString(folder.resolve(model), "\\* @module Bit\nINIT Init NEXT Next");
+        check.run();
     }
 
     private static String rootOf(Path spec, String model) {

@@ -108,7 +108,7 @@ public final class FolderChecks {
                 .filter(file -> !selected.contains(file))
                 .forEach(file -> skipped.put(relative(file.getParent()) + "/", "its models need --recursive"));
         selected.stream()
-                .filter(file -> given.stream().anyMatch(Files::isDirectory))
+                .filter(file -> recursive || given.stream().anyMatch(Files::isDirectory))
                 .map(file -> file.resolveSibling(FaultsFile.NAME))
                 .filter(Files::exists)
                 .forEach(file -> skipped.put(relative(file).toString(), "its models need --home"));

@@ -92,14 +92,16 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         for (Path file : list(folder)) {
             String name = file.getFileName().toString();
             if (Files.isDirectory(file)) {
-                boolean isRead = (depth == 0 && !name.matches("\\..*|target")) || (depth == 1 && name.equals(MODELS));
+                boolean isSpec = Files.isDirectory(file.resolve(MODELS))
+                        || (Files.isReadable(file) && !name.matches("\\..*|target"));
+                boolean isRead = depth == 0 ? isSpec : depth == 1 && name.equals(MODELS);
                 if (isRead || !isForeign(file, library)) {
                     refuseUnread(root, file, library);
                 }
             } else if (depth > 0 && name.equals(Project.FILE)) {
                 throw new BadInputException(
                         file + " would not be read; these specs share one library, so move it above their folders");
-            } else if (name.matches("faults\\.ya?ml") && !(hasModels && name.equals(FaultsFile.NAME))) {
+            } else if (depth <= 2 && name.matches("faults\\.ya?ml") && !(hasModels && name.equals(FaultsFile.NAME))) {
                 throw new BadInputException(file + " would not be read; it must be FOLDER/models/" + FaultsFile.NAME);
             } else if (!hasModels
                     && name.endsWith(".cfg")

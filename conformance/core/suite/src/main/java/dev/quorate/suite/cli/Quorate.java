@@ -61,7 +61,8 @@ public final class Quorate {
             System.err.println("`quorate %s` is now `quorate %s`".formatted(arguments[0], RENAMED.get(arguments[0])));
             return Status.BAD_INPUT.exitStatus();
         }
-        for (String argument : arguments) {
+        for (String argument :
+                Stream.of(arguments).takeWhile(each -> !each.equals("--")).toList()) {
             // picocli would print a stack trace.
             if (argument.startsWith("@") && new File(argument.substring(1)).isDirectory()) {
                 System.err.println(argument + ": expected a file with arguments, found a folder");
