@@ -48,8 +48,8 @@ public sealed interface Transaction {
             implements Transaction {}
 
     /**
-     * Deletes a container or a znode with a time to live, if it is still unused. The leader submits it for each of {@link
-     * State#unused}.
+     * Deletes a container or a znode with a time to live, if it is still unused. The leader submits it when {@link
+     * State#isUnused} holds.
      */
     record DeleteUnused(String path, long time) implements Transaction {}
 

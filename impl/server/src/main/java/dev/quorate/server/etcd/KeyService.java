@@ -26,6 +26,9 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
     /** Maximum size of a request, as in etcd. */
     static final int MAX_BYTES = 3 << 19;
 
+    /** A page of so many keys is cheap, however many follow. Longer ones may have many megabytes. */
+    private static final int SHORT_PAGE = 128;
+
     void addTo(Methods methods) {
         methods.add("etcdserverpb.KV/Range", RangeRequest.getDefaultInstance(), this::range)
                 .add("etcdserverpb.KV/Put", PutRequest.getDefaultInstance(), this::put)
@@ -123,7 +126,8 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
                             .mapToLong(one -> one instanceof Request.Txn ? 1 : work(one, store))
                             .sum();
         } else if (operation instanceof Request.Range range) {
-            return Math.min(count(range.keys(), store), Reads.mostKeysRead(range))
+            long page = Reads.mostKeysRead(range);
+            return Math.min(count(range.keys(), store), page <= SHORT_PAGE ? page : Long.MAX_VALUE)
                     + (range.revision() > 0
                             ? store.eventsSince(range.revision()).size()
                             : 0);
