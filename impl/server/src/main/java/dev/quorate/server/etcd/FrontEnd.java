@@ -317,7 +317,8 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
      * @param answered receives the answer when this server has applied the request
      */
     void submit(Request request, Call call, Consumer<Answer> answered) {
-        RequestChecks.checkWrite(request, isFull());
+        RequestChecks.checkWrite(
+                request, isFull(), hasState() ? latest.leases().byId().size() : 0);
         whenServing(call, RequestCost.inMemory(request), () -> {
             Waiting one = new Waiting(
                     call,

@@ -8,6 +8,9 @@ import io.grpc.Status.Code;
 
 /** Refuses requests before they reach the log. Each method throws a {@link StatusException} to refuse. */
 final class RequestChecks {
+    /** A leader visits all leases between two heartbeats, and so does each server after an election. */
+    private static final int MAX_LEASES = 100_000;
+
     private RequestChecks() {}
 
     static void checkValid(Request request) {
@@ -16,13 +19,18 @@ final class RequestChecks {
         });
     }
 
-    /** @param isFull whether the state has reached its quota */
-    static void checkWrite(Request request, boolean isFull) {
+    /**
+     * @param isFull whether the state has reached its quota
+     * @param leases how many it has
+     */
+    static void checkWrite(Request request, boolean isFull, int leases) {
         checkValid(request);
         if (!EtcdMachine.COMMANDS.fits(new Submission(Long.MAX_VALUE, Long.MAX_VALUE, request))) {
             throw tooLarge();
         } else if (isFull && needsSpace(request)) {
             throw Errors.noSpace();
+        } else if (request instanceof Request.Grant && leases >= MAX_LEASES) {
+            throw Errors.of(Code.RESOURCE_EXHAUSTED, "too many leases");
         }
     }
 

@@ -48,6 +48,9 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     /** How often a leader looks for what is due, in microseconds. */
     private static final long LOOK = 100_000;
 
+    /** For every so many sessions, it waits that long once more. */
+    private static final int SESSIONS_PER_LOOK = 10_000;
+
     /** If a leader did not look for this long, it did not run. */
     private static final long AWAY = 1_000_000;
 
@@ -313,7 +316,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         if (leads() && !machine.isLoading() && !isDiskStalled) {
             look();
             hear();
-            next = Math.min(next, lookedAt + LOOK);
+            next = Math.min(next, nextLook());
         }
         return !inputs.isEmpty() || canSubmit() ? now : next;
     }
@@ -368,11 +371,16 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         chores = rules.chores(quota);
     }
 
+    /** A look visits every session. With many, the leader would do nothing else. */
+    private long nextLook() {
+        return lookedAt + Math.min(AWAY / 2, LOOK * (1 + node.duties().timers().size() / SESSIONS_PER_LOOK));
+    }
+
     /** A leader looks regularly, and at once when the keeper has changed: its own takeover may have come too late. */
     private void look() {
         View view = view();
         boolean keeps = Forwarding.isKeeper(node, view);
-        if (now >= lookedAt + LOOK
+        if (now >= nextLook()
                 || !lookedFor.equals(Optional.of(view.keeper()))
                 || (keeps && chores.isUrgent(machine.state()))) {
             List<C> due = keeps ? chores.due(machine.state(), millis.getAsLong()) : List.of();

@@ -82,6 +82,14 @@ class GreedyClientTest {
         assertTrue(seen.size() < 500 && seen.contains(state.revision()), seen::toString);
     }
 
+    @Test
+    void withTooManyLeasesOnlyGrantsFail() {
+        Request grant = new Request.Grant(1, 60);
+        RequestChecks.checkWrite(grant, false, 99_999);
+        RequestChecks.checkWrite(Request.Put.of("a", ""), false, 100_000);
+        assertThrows(StatusException.class, () -> RequestChecks.checkWrite(grant, false, 100_000));
+    }
+
     private void apply(Request request) {
         Submission submission = new Submission(0, 0, request);
         state = StateMachine.apply(state, submission).state();
