@@ -26,7 +26,7 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
     /** Maximum size of a request, as in etcd. */
     static final int MAX_BYTES = 3 << 19;
 
-    /** A page of so many keys is cheap, however many follow. Longer ones may have many megabytes. */
+    /** A page with at most this many keys is cheap, however many follow. Longer ones may have many megabytes. */
     private static final int SHORT_PAGE = 128;
 
     void addTo(Methods methods) {

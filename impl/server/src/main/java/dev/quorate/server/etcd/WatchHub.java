@@ -39,7 +39,7 @@ final class WatchHub implements FrontEnd.Listener {
     /** They may always look at this many, even if others have used up the budget. */
     private static final long FEW_EVENTS = 100;
 
-    /** An event counts once more for every so many characters of its key. */
+    /** Comparing this many characters of a key costs about as much as one more event. */
     private static final int KEY_CHARACTERS = 1024;
 
     private final FrontEnd frontEnd;

@@ -48,7 +48,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     /** How often a leader looks for what is due, in microseconds. */
     private static final long LOOK = 100_000;
 
-    /** For every so many sessions, it waits that long once more. */
+    /** Each group of this many sessions adds one {@link #LOOK} to the time between two looks. */
     private static final int SESSIONS_PER_LOOK = 10_000;
 
     /** If a leader did not look for this long, it did not run. */

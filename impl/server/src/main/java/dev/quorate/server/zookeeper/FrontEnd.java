@@ -38,11 +38,11 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     /** The most states that may wait for this thread. If it falls further behind, the clients with watches are disconnected. */
     private static final long MAX_BEHIND = 50_000;
 
-    /** A long write counts once more for every so many characters. That limits them to about an eighth of the heap. */
-    private static final long CHARACTERS = Runtime.getRuntime().maxMemory() / 8 / MAX_BEHIND;
+    /** The usual memory of such a state. A larger one counts several times, so that all take about an eighth of the heap. */
+    private static final long STATE_BYTES = Runtime.getRuntime().maxMemory() / 8 / MAX_BEHIND;
 
-    /** For the result and the changes of each part of a multi. */
-    private static final int PART_CHARACTERS = 256;
+    /** The memory of the copy of a znode. A write copies all znodes on its path. */
+    private static final int LEVEL_BYTES = 256;
 
     private final ReplicatedService<Transaction, Outcome, State> service;
     private final FrontEndHost host;
@@ -85,7 +85,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     @Override
     public void applied(Transaction transaction, Outcome outcome, State applied) {
-        long weight = 1 + (transaction instanceof Transaction.Write write ? length(write.operation()) / CHARACTERS : 0);
+        long weight = 1 + (transaction instanceof Transaction.Write write ? bytes(write.operation()) / STATE_BYTES : 0);
         behind.addAndGet(weight);
         thread.afterTurn(() -> {
             behind.addAndGet(-weight);
@@ -93,26 +93,30 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         });
     }
 
-    private static long length(List<Acl> list) {
-        return list.stream().mapToLong(entry -> entry.identity().id().length()).sum();
-    }
-
-    private static long length(Operation operation) {
+    private static long bytes(Operation operation) {
         if (operation instanceof Operation.Multi multi) {
-            return multi.operations().stream()
-                    .mapToLong(part -> PART_CHARACTERS + length(part))
-                    .sum();
+            return multi.operations().stream().mapToLong(FrontEnd::bytes).sum();
         } else if (operation instanceof Operation.Create create) {
-            return length(create.acl())
-                    + create.path().length()
+            return pathBytes(create.path())
+                    + aclBytes(create.acl())
                     + create.data().orElse("").length();
         } else if (operation instanceof Operation.SetData set) {
-            return (long) set.path().length() + set.data().orElse("").length();
+            return pathBytes(set.path()) + set.data().orElse("").length();
         } else if (operation instanceof Operation.SetAcl set) {
-            return length(set.acl()) + set.path().length();
+            return pathBytes(set.path()) + aclBytes(set.acl());
         }
-        return (operation instanceof Operation.Delete delete ? delete.path() : ((Operation.Check) operation).path())
-                .length();
+        return pathBytes(
+                operation instanceof Operation.Delete delete ? delete.path() : ((Operation.Check) operation).path());
+    }
+
+    private static long pathBytes(String path) {
+        return path.length()
+                + LEVEL_BYTES
+                        * path.chars().filter(character -> character == '/').count();
+    }
+
+    private static long aclBytes(List<Acl> list) {
+        return list.stream().mapToLong(entry -> entry.identity().id().length()).sum();
     }
 
     @Override
