@@ -43,7 +43,10 @@ public final class WriteCost {
                     .mapToLong(part -> of(part, client))
                     .sum();
         } else if (operation instanceof Create create) {
-            return depth(create.path()) > MAX_DEPTH ? REFUSED : ofPath(create.path()) + ofList(create.acl(), client);
+            // A still deeper path has no parent, and gets the error that ZooKeeper gives.
+            return depth(create.path()) == MAX_DEPTH + 1
+                    ? REFUSED
+                    : ofPath(create.path()) + ofList(create.acl(), client);
         } else if (operation instanceof SetAcl set) {
             return ofPath(set.path()) + ofList(set.acl(), client) + PER_NEW_LIST;
         } else if (operation instanceof SetData set) {
