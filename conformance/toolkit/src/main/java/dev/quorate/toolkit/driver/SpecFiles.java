@@ -83,7 +83,7 @@ record SpecFiles(Path module, Path configuration) {
      * which module is meant, and a result must not go unchecked because of that.
      */
     void refuseIfOnlyNearby(String definition, Path spec, List<Path> library) {
-        if (Tags.ofPlain(configuration).get("module").isPresent()) {
+        if (Tags.ofPlain(configuration).get("module").equals(Optional.of(nameOf(module)))) {
             return;
         }
         ModuleWords words = new ModuleWords(Project.libraryInThisJvm(spec, library));
@@ -97,8 +97,8 @@ record SpecFiles(Path module, Path configuration) {
                 .findFirst();
         if (other.isPresent()) {
             throw new BadInputException(
-                    ("%s of %s would not be compared, because %s is checked with %s. Say there which module is meant,"
-                                    + " with the line  \\* @module NAME")
+                    ("%s of %s would not be compared, because %s is checked with %s. Name there the spec, or a module that"
+                                    + " extends it, with the line  \\* @module NAME")
                             .formatted(definition, other.get(), configuration.getFileName(), module.getFileName()));
         }
     }

@@ -85,6 +85,11 @@ class SpecFilesTest {
 
         Files.writeString(folder.resolve(model), "\\* @module Bit\nINIT Init NEXT Next");
         check.run();
+
+        // The module that is named has nothing to do with the spec any more.
+        Files.writeString(folder.resolve(model), "\\* @module MCBit\nINIT Init NEXT Next");
+        Files.writeString(folder.resolve(module), "---- MODULE MCBit ----\nFlipResult == FALSE\n====\n");
+        assertThrows(BadInputException.class, check::run);
     }
 
     private static String rootOf(Path spec, String model) {
