@@ -2,10 +2,12 @@ package dev.quorate.checker.check;
 
 import dev.quorate.checker.engine.EngineError;
 import dev.quorate.checker.graph.Search;
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.Alias;
+import dev.quorate.checker.tlc.ConfigurationSyntax;
 import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
@@ -42,6 +44,11 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
     }
 
     private ModelOutcome judged() {
+        try {
+            ConfigurationSyntax.check(model.file(), model.text());
+        } catch (BadInputException e) {
+            return ModelOutcome.of(model, TlcResult.invalid(e.getMessage()));
+        }
         Found found = withNamedProperty(search(model));
         TlcResult result = found.search.result();
         ModelOutcome outcome = criteria.judge(ModelOutcome.of(model, result).byTlc(found.whyTlc), found.search);
@@ -60,12 +67,12 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         List<String> properties = model.configuration().properties();
         boolean isNamed =
                 result.loop().isEmpty() || properties.contains(result.property().orElse(""));
-        if (isNamed || !checks.usesBundledTlc() || !hasOwnFile()) {
+        if (isNamed || !checks.usesBundledTlc()) {
             return found;
         }
         return properties.stream()
-                .map(property -> searchWith(ModelFile.changed(
-                        model.file(), Map.of("POSTCONDITION", "", "INVARIANT", "", "PROPERTY", property))))
+                .map(property -> searchWith(
+                        ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "PROPERTY", property))))
                 .filter(each -> each.search.result().verdict() == Verdict.VIOLATED)
                 .findFirst()
                 .orElse(found);
@@ -76,7 +83,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         try {
             // The name of the file is the name of the model.
             Path folder = Files.createTempDirectory("quorate-");
-            Path file = folder.resolve(model.file().getFileName());
+            Path file = folder.resolve(model.name() + ".cfg");
             // After the time limit, the JVM does not wait for this thread.
             folder.toFile().deleteOnExit();
             file.toFile().deleteOnExit();

@@ -125,7 +125,9 @@ public record ModelOutcome(
             found.add("expected " + words(expected.violates()) + ", found " + words(result.property()));
         } else {
             if (sameOrder || expected.violates().isEmpty()) {
-                if (expected.distinct().isEmpty()) {
+                boolean hasLength =
+                        expected.violates().isPresent() && expected.length().isPresent();
+                if (expected.distinct().isEmpty() && !hasLength) {
                     found.add("found %,d distinct states; add this line to the model:  \\* @distinct %d"
                             .formatted(result.distinct(), result.distinct()));
                 }

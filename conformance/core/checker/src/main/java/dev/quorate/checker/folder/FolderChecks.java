@@ -12,7 +12,6 @@ import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.model.Tags;
 import dev.quorate.checker.source.ModuleTexts;
-import dev.quorate.checker.tlc.ConfigurationSyntax;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.verdict.Status;
@@ -205,7 +204,6 @@ public final class FolderChecks {
         }
         ModuleTexts modules;
         try {
-            ConfigurationSyntax.check(model.file(), model.text());
             modules = new ModuleTexts(model.module(), checksOf(model).library());
         } catch (BadInputException e) {
             return ModelOutcome.of(model, TlcResult.invalid(e.getMessage()));

@@ -103,8 +103,8 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
                         file + " would not be read; these specs share one library, so move it above their folders");
             } else if (depth <= 2 && name.matches("faults\\.ya?ml") && !(hasModels && name.equals(FaultsFile.NAME))) {
                 throw new BadInputException(file + " would not be read; it must be FOLDER/models/" + FaultsFile.NAME);
-            } else if (!hasModels
-                    && name.endsWith(".cfg")
+            } else if (!(hasModels && name.endsWith(".cfg"))
+                    && name.matches("(?i).*\\.cfg")
                     && !Files.isSymbolicLink(file)
                     && ModelFile.readModule(file).contains("@expect")) {
                 throw new BadInputException(file + " would not be checked; a model is a file FOLDER/models/NAME.cfg");
@@ -125,7 +125,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         return name.endsWith(".cfg")
                 && !isSecondName(file)
                 && (!name.matches("Trace.*|Walk.*Complete.cfg")
-                        || ModelFile.readText(file).contains("@expect"));
+                        || ModelFile.readText(file).matches("(?s).*@(expect|module).*"));
     }
 
     /** Editors look for a configuration with the name of its module. A link gives that name to a model beside it. */

@@ -148,13 +148,13 @@ public final class ModelFile {
     }
 
     /**
-     * The text of a configuration without its comments, and with some sections replaced.
+     * The text of a model's configuration without its comments, and with some sections replaced.
      *
      * @param changes the new text for a section such as {@code PROPERTY}; empty to leave it out
      */
-    public static String changed(Path file, Map<String, String> changes) {
-        ModelFile reader = new ModelFile(file, true);
-        reader.readSections(readText(file));
+    public static String changed(Model model, Map<String, String> changes) {
+        ModelFile reader = new ModelFile(model.file(), true);
+        reader.readSections(model.text());
         reader.sections.putAll(changes);
         return reader.sections.entrySet().stream()
                 .filter(section -> !section.getValue().isBlank())

@@ -47,6 +47,9 @@ public final class Tags {
 
     private static final Pattern TAG = Pattern.compile("\\\\\\*\\s*@(\\S+)\\s*(.*?)\\s*");
 
+    /** A comment that was meant as a tag on which the verdict depends. */
+    private static final Pattern NEARLY_TAG = Pattern.compile("[\\\\(]\\*[*\\s]*@(expect|distinct|module)\\b");
+
     /** The tags that {@link #record} replaces. */
     private static final List<String> RESULTS = List.of("expect", "distinct", "generated", "length", "depth");
 
@@ -71,7 +74,10 @@ public final class Tags {
             String words = text.substring(comment.start(), comment.end());
             Matcher tag = TAG.matcher(words);
             if (!tag.matches()) {
-                if (values.isEmpty() && words.matches("\\\\\\*.*\\S.*") && startsLine(text, comment)) {
+                Matcher nearly = NEARLY_TAG.matcher(words);
+                if (nearly.lookingAt()) {
+                    throw wrong("@%1$s would be ignored; begin its comment with  \\* @%1$s".formatted(nearly.group(1)));
+                } else if (values.isEmpty() && words.matches("\\\\\\*.*\\S.*") && startsLine(text, comment)) {
                     description.add(words.substring(2).strip());
                 }
             } else if (isOurs(tag.group(1), tag.group(2), isPlain)) {
@@ -89,7 +95,7 @@ public final class Tags {
         List<String> names = isPlain ? PLAIN_NAMES : NAMES;
         if (names.contains(name)) {
             return !isPlain || !COMMON.contains(name) || value.matches("\\d[\\d,_]*");
-        } else if (!isPlain || name.matches("(?i)(expect|distinct).*")) {
+        } else if (!isPlain || name.matches("(?i)(expect|distinct).*|module(\\W.*)?")) {
             throw wrong("unknown tag @" + name + "; the tags are @" + String.join(", @", names));
         }
         return false;

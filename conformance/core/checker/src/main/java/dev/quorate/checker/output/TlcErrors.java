@@ -22,6 +22,8 @@ import tlc2.tool.ErrorReplay;
 /**
  * The errors that TLC has printed, and what they mean. The first one decides. TLC's exit status cannot: it is 255 for
  * {@code Head(<<>>)} and for a full disk, and 10 for a false assumption and for one that cannot be evaluated.
+ *
+ * <p>Where TLC has one code for several causes, its words decide between them. None of these verdicts is "verified".
  */
 final class TlcErrors {
     private static final int NESTED_EXPRESSIONS = 2103;
@@ -39,7 +41,7 @@ final class TlcErrors {
     /** Initial states without an action, and temporal formulas that TLC does not support. */
     private static final Set<Integer> UNSUPPORTED = Set.of(2115, 2213, 2214, 2249, 2253);
 
-    /** The same for operators: the spec may be right. */
+    /** Operators that the bundled TLC lacks. These errors have no code of their own. */
     private static final Pattern MISSING =
             Pattern.compile(Pattern.quote(Overrides.UNSUPPORTED) + "|does not support action composition");
 
@@ -158,7 +160,7 @@ final class TlcErrors {
                         modules.own(place.module).flatMap(module -> module.nameOfAssumption(place.line, place.column)))
                 .map(found -> found + " ")
                 .orElse("");
-        return message.replaceFirst("ssumption ", "ssumption " + name + "at ");
+        return message.replaceFirst("[Aa]ssumption ", "$0" + name + "at ");
     }
 
     /** The whole texts of all errors. */

@@ -260,6 +260,10 @@ class CheckFolderTest {
         String model = "CONSTANT Hours = 12 SPECIFICATION Spec";
         write("Clock.cfg", model + "\n\\* @expects violates Early\n");
         check().assertEnds(2, "unknown tag @expects");
+        for (String tag : List.of("\\** @expect violates Early", "(* @expect violates Early *)", "\\* @module: Sun")) {
+            write("Clock.cfg", model + "\n" + tag + "\n");
+            check().assertEnds(2, tag.contains("module") ? "unknown tag @module:" : "@expect would be ignored");
+        }
         write("Clock.cfg", model + " INVARIANT Early\n\\* @expect violates Early\n\\* @generated 999\n");
         check().assertEnds(1, "expected 999 generated states");
         write("Clock.cfg", model + " \\* @expect violates Early\n\\* @depth 9\n");
