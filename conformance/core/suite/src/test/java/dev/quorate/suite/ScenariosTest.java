@@ -61,10 +61,7 @@ class ScenariosTest {
                     .filter(line -> line.startsWith("protocol "))
                     .forEach(line -> played.add(line.substring("protocol ".length())));
         }
-        // The test classes of this module add the toolkit's example.
-        Set<String> all = new TreeSet<>(Binding.specs());
-        all.retainAll(Repository.CATALOG.specs());
-        assertEquals(all, played);
+        assertEquals(new TreeSet<>(Binding.specs()), played);
     }
 
     @Test

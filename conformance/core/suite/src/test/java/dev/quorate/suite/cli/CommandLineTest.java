@@ -80,6 +80,44 @@ class CommandLineTest {
     }
 
     @Test
+    void aCatalogTreatsAModelAsAFolderDoes() throws IOException {
+        String recorded = MODEL.replace("verified", "violates Small").replace("@distinct 5", "@length 4");
+        assertEnds(0, check(recorded + "INVARIANT Small\n"), "1 of 1 models");
+        assertEnds(2, check(MODEL + "; INVARIANT Small\n"), "0 of 1 models");
+    }
+
+    @Test
+    void noModelIsDroppedBecauseOfItsName() throws IOException {
+        Path models = folder.resolve("specs/counter/models");
+        Files.writeString(models.resolve("large.CFG"), MODEL);
+        assertEnds(2, check(MODEL), "large.CFG would not be checked");
+        Files.writeString(models.resolve("Traces.cfg"), MODEL.replace("@expect verified", ""));
+        assertEnds(2, check(MODEL), "missing tag @expect");
+    }
+
+    @Test
+    void theHelpIsWhereOneLooksForIt() {
+        Run.of("--help").assertEnds(0, "Check:");
+        Run.of("-h").assertEnds(0, "Check:");
+    }
+
+    @Test
+    void conformSaysWhatIsMissing() throws IOException {
+        conform("counter", "INIT Init NEXT Next").assertEnds(2, "To check it as it is, run  quorate check ");
+        conform("counter", MODEL).assertEnds(2, "no binding on the class path has this name. QUORATE_CLASSPATH adds");
+        conform("abd", "\\* @spec abd\n\\* @conform no\n" + MODEL)
+                .assertEnds(2, "abd/plain: code can only be checked against a model that expects no");
+        Files.writeString(folder.resolve("specs/counter/Counter.tla"), SPEC.replace("CONSTANT N", "CONSTANT N, Node"));
+        conform("abd", "\\* @spec abd\n" + MODEL + "CONSTANT Node = {n1}\n")
+                .assertEnds(2, "the spec has no variable \"nodes\"; `quorate conform` needs the variables");
+    }
+
+    private Run conform(String spec, String model) throws IOException {
+        Files.writeString(folder.resolve("specs/counter/models/plain.cfg"), model);
+        return Run.of("conform", spec, "--home", folder.toString());
+    }
+
+    @Test
     void anInvalidModelIsBadInput() throws IOException {
         assertEnds(2, check(MODEL.replace("@expect verified", "")), "missing tag @expect");
         assertEnds(2, check(MODEL.replace("@distinct 5", "@distinct five")), "@distinct five: expected a number");

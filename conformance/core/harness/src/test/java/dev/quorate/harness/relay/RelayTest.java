@@ -1,10 +1,9 @@
-package dev.quorate.suite.relay;
+package dev.quorate.harness.relay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.quorate.checker.Repository;
 import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.Engine;
 import dev.quorate.checker.check.ModelOutcome;
@@ -50,9 +49,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs every check of the toolkit on a protocol with FIFO channels. */
+/** Runs every check of the harness on a protocol with FIFO channels. */
 class RelayTest {
-    private static final Path SPECS = Repository.ROOT.resolve("conformance/core/suite/src/test/resources/specs");
+    private static final Path SPECS = Path.of("src/test/resources/specs");
     private static final List<Path> LIBRARY = List.of(SPECS.resolve("relay"));
 
     @TempDir
@@ -256,7 +255,7 @@ class RelayTest {
     }
 
     private static Validation validate(Path log) {
-        // The folder of the user's spec is enough: TraceLog.tla is in the toolkit's jar.
+        // The folder of the user's spec is enough: TraceLog.tla is in the checker's jar.
         return Validation.of("relay", List.of(log), List.of(LIBRARY.get(0)), TlcOptions.DEFAULT, line -> {});
     }
 

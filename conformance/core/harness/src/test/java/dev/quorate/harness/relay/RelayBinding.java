@@ -1,10 +1,10 @@
-package dev.quorate.suite.relay;
+package dev.quorate.harness.relay;
 
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.binding.ChannelRules;
 import dev.quorate.harness.binding.Constants;
 import dev.quorate.harness.binding.Simulation;
-import dev.quorate.suite.relay.Relay.Fault;
+import dev.quorate.harness.relay.Relay.Fault;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,20 +1,14 @@
-package dev.quorate.suite;
+package dev.quorate.checker.check;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.Repository;
-import dev.quorate.checker.check.Checks;
-import dev.quorate.checker.check.ModelOutcome;
-import dev.quorate.checker.check.ResultCache;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.verdict.Status;
-import dev.quorate.harness.binding.Binding;
-import dev.quorate.harness.check.CodeChecks;
-import dev.quorate.harness.check.Simulated;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that only changed models are checked again. */
 @Tag("long")
 class ResultCacheTest {
-    private static final Path COUNTERS = Path.of("../checker/src/test/resources/specs/counters");
+    private static final Path COUNTERS = Path.of("src/test/resources/specs/counters");
 
     @TempDir
     private Path folder;
@@ -99,12 +93,11 @@ class ResultCacheTest {
     @Test
     void aReplayDoesNotCountIfItsTraceWasEditedMeanwhile() throws IOException {
         Path trace = Files.writeString(folder.resolve("figure-8.itf.json"), "{}");
-        Binding<?, ?, ?> raft = Binding.of("raft").orElseThrow();
-        ResultCache.Stored stored = replays(raft, trace);
+        ResultCache.Stored stored = replays(Status.class, trace);
         Files.writeString(trace, "{ }");
         stored.store(List.of());
         Files.writeString(trace, "{}");
-        assertTrue(replays(raft, trace).results().isEmpty());
+        assertTrue(replays(Status.class, trace).results().isEmpty());
     }
 
     @Test
@@ -138,21 +131,20 @@ class ResultCacheTest {
     @Test
     void aChangedTraceIsReplayedAgain() throws IOException {
         Path trace = Files.writeString(folder.resolve("figure-8.itf.json"), "{}");
-        Binding<?, ?, ?> raft = Binding.of("raft").orElseThrow();
-        replays(raft, trace).store(List.of());
-        assertTrue(replays(raft, trace).results().isPresent());
-        assertTrue(replays(Binding.of("abd").orElseThrow(), trace).results().isEmpty(), "with other code");
+        replays(Status.class, trace).store(List.of());
+        assertTrue(replays(Status.class, trace).results().isPresent());
+        assertTrue(replays(Checks.class, trace).results().isEmpty(), "with other code");
         Files.writeString(trace, "{ }");
-        assertTrue(replays(raft, trace).results().isEmpty(), "after a change of the trace");
+        assertTrue(replays(Status.class, trace).results().isEmpty(), "after a change of the trace");
     }
 
     @Test
     void aLogIsCheckedAgainIfItsSpecHasChanged() throws IOException {
         Files.writeString(cfg.resolveSibling("TraceCounters.cfg"), "CONSTANT Node <- LogCluster");
-        simulation(Simulated.class).store(List.of());
-        assertTrue(simulation(Simulated.class).results().isPresent());
+        simulation(Checks.class).store(List.of());
+        assertTrue(simulation(Checks.class).results().isPresent());
         Files.writeString(folder.resolve("Counters.tla"), "\n\\* More.", StandardOpenOption.APPEND);
-        assertTrue(simulation(Simulated.class).results().isEmpty());
+        assertTrue(simulation(Checks.class).results().isEmpty());
     }
 
     @Test
@@ -166,9 +158,9 @@ class ResultCacheTest {
         return new ResultCache(folder.resolve("checked"), true, plain).simulation("abd", 100, code);
     }
 
-    private ResultCache.Stored replays(Binding<?, ?, ?> binding, Path trace) {
+    private ResultCache.Stored replays(Class<?> code, Path trace) {
         return new ResultCache(folder.resolve("checked"), true, Repository.checks(TlcOptions.DEFAULT))
-                .replays(binding.spec(), List.of(trace), binding.getClass());
+                .replays("raft", List.of(trace), code);
     }
 
     private ModelOutcome run(boolean isUsed) {
@@ -185,6 +177,6 @@ class ResultCacheTest {
     }
 
     private ModelOutcome cached(ResultCache cache, Model model, Supplier<ModelOutcome> check) {
-        return new CodeChecks(Repository.checks(TlcOptions.DEFAULT), Repository.TRACES).cached(cache, model, "", check);
+        return cache.of(model, "", List.of(Checks.class), List.of(), check);
     }
 }

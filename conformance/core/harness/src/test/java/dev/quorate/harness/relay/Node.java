@@ -1,4 +1,4 @@
-package dev.quorate.suite.relay;
+package dev.quorate.harness.relay;
 
 import dev.quorate.core.NodeId;
 import java.util.Optional;

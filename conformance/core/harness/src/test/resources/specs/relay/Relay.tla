@@ -1,9 +1,9 @@
 ------------------------------- MODULE Relay -------------------------------
 (***************************************************************************)
-(* An example for the toolkit: a small protocol that needs FIFO channels.  *)
+(* An example for the harness: a small protocol that needs FIFO channels.  *)
 (* A follower connects to a node with Hello.  The node answers with        *)
 (* Welcome, and then sends its current number and every number that it     *)
-(* counts to.  The Java class is dev.quorate.suite.relay.Relay.            *)
+(* counts to.  The Java class is dev.quorate.harness.relay.Relay.          *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets, TLC
 

@@ -1,4 +1,4 @@
-package dev.quorate.suite.relay;
+package dev.quorate.harness.relay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,13 +11,12 @@ import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.binding.ChannelRules;
 import dev.quorate.harness.binding.Constants;
 import dev.quorate.harness.binding.Simulation;
+import dev.quorate.harness.relay.Relay.Fault;
 import dev.quorate.harness.simulation.Observer;
 import dev.quorate.harness.simulation.Profile;
 import dev.quorate.harness.simulation.Profile.Setting;
 import dev.quorate.harness.simulation.ReadMode;
 import dev.quorate.harness.simulation.Simulator;
-import dev.quorate.suite.cli.Run;
-import dev.quorate.suite.relay.Relay.Fault;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -32,17 +31,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What goes wrong when somebody uses the toolkit for the first time. Each mistake gives a message that helps. */
+/** What goes wrong when somebody uses the harness for the first time. Each mistake gives a message that helps. */
 class FirstStepsTest {
-    private static final String SPEC = """
-            ---- MODULE Counter ----
-            EXTENDS Naturals
-            VARIABLES x
-            Init == x = 0
-            Next == x' = (x + 1) % 3
-            ====
-            """;
-
     @TempDir
     private Path folder;
 
@@ -89,26 +79,6 @@ class FirstStepsTest {
                 }
             });
         }
-    }
-
-    @Test
-    void theHelpIsWhereOneLooksForIt() {
-        Run.of("--help").assertEnds(0, "Check:");
-        Run.of("-h").assertEnds(0, "Check:");
-    }
-
-    @Test
-    void conformSaysWhatIsMissing() throws IOException {
-        write("specs/counter/Counter.tla", SPEC);
-        write("specs/counter/models/plain.cfg", "INIT Init\nNEXT Next\n");
-        conform("counter").assertEnds(2, "To check it as it is, run  quorate check ");
-        String tags = "\\* @module Counter\n\\* @expect verified\n\\* @distinct 3\nINIT Init\nNEXT Next\n";
-        write("specs/counter/models/plain.cfg", tags);
-        conform("counter").assertEnds(2, "no binding on the class path has this name. QUORATE_CLASSPATH adds");
-        write("specs/counter/models/plain.cfg", "\\* @spec relay\n\\* @conform no\n" + tags);
-        conform("relay").assertEnds(2, "relay/plain: code can only be checked against a model that expects no");
-        write("specs/counter/models/plain.cfg", "\\* @spec relay\n" + tags);
-        conform("relay").assertEnds(2, "the spec has no variable \"nodes\"; `quorate conform` needs the variables");
     }
 
     @Test
@@ -161,10 +131,6 @@ class FirstStepsTest {
         assertTrue(
                 failure.getMessage().matches("mine: .* the code throws .*: no quorum size at .*FirstStepsTest.*"),
                 failure::getMessage);
-    }
-
-    private Run conform(String spec) {
-        return Run.of("conform", spec, "--home", folder.toString());
     }
 
     private void write(String file, String text) throws IOException {
