@@ -102,15 +102,7 @@ class SpecCodeTest {
                 arguments(
                         Forwarding.class,
                         List.of("forwarding/Forwarding.tla"),
-                        Set.of(
-                                "isNextKeeper",
-                                "isOfKeeper",
-                                "hasStamp",
-                                "isAnySilent",
-                                "persistent",
-                                "sorted",
-                                "union",
-                                "leading")));
+                        Set.of("isNextKeeper", "isOfKeeper", "hasStamp", "isAnySilent", "sorted", "union", "leading")));
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.quorate.core;
 
 /**
- * An opaque name. Atoms can be compared for equality and nothing else, like a model value in TLA+. A record that
+ * An opaque name. Only equality has a meaning for atoms, as for model values in TLA+. A record that
  * implements this interface has exactly one component, the name.
  */
 public interface Atom {

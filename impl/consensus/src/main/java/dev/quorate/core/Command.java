@@ -6,7 +6,7 @@ package dev.quorate.core;
  * <p>A command is a sequence of bytes. Its name has one character for each of them, 0 to 255 (ISO-8859-1): Java stores
  * such a character in one byte, copies and compares these strings without a loop, and orders them like their bytes.
  */
-public record Command(String name) implements Atom {
+public record Command(String name) implements Atom, Comparable<Command> {
     private static final int HASHED = 64;
 
     public Command {
@@ -21,6 +21,12 @@ public record Command(String name) implements Atom {
         return name.length() <= HASHED
                 ? name.hashCode()
                 : name.substring(0, HASHED).hashCode();
+    }
+
+    /** With an order, a hash table stays fast even if a client gives all its commands one hash code. */
+    @Override
+    public int compareTo(Command other) {
+        return name.compareTo(other.name);
     }
 
     @Override

@@ -15,7 +15,13 @@ public sealed interface Decision {
     record TakeOver(long keeper, long term) implements Decision {}
 
     /** Ends a silent session, if it still has this stamp. */
-    record Expire(long keeper, long session, long stamp) implements Decision {}
+    record Expire(long keeper, long session, long stamp) implements Decision {
+        /** A client could number its leases so that all these decisions collide. Stamps differ, or are 0 in old logs. */
+        @Override
+        public int hashCode() {
+            return Long.hashCode(stamp == 0 ? session : stamp);
+        }
+    }
 
     /** Advances the clock of {@link View.Silences} to this reading. */
     record Checkpoint(long keeper, long clock) implements Decision {}

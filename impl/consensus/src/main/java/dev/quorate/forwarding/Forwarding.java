@@ -39,7 +39,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.pcollections.HashTreePSet;
 import org.pcollections.PSet;
 import org.pcollections.TreePSet;
 
@@ -193,7 +192,7 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
     }
 
     private static Set<Long> toRenew(View v, Set<Question> held) {
-        return persistent(held.stream()
+        return sorted(held.stream()
                 .flatMap(q -> q.signs().stream())
                 .filter(x -> needsRenewal(v, x))
                 .distinct()
@@ -254,13 +253,9 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         return s.withServing(false).with(Writes.NONE).with(reads);
     }
 
-    private static <T> PSet<T> persistent(Set<T> set) {
-        return set instanceof PSet<T> already ? already : HashTreePSet.from(set);
-    }
-
-    /** Clients choose the numbers of their leases, and could give all of them one hash code. */
-    private static PSet<Long> sorted(Set<Long> sessions) {
-        return sessions instanceof TreePSet<Long> already ? already : TreePSet.from(sessions);
+    /** Clients choose their commands and the numbers of their leases, and could give all of them one hash code. */
+    private static <T extends Comparable<T>> PSet<T> sorted(Set<T> set) {
+        return set instanceof TreePSet<T> already ? already : TreePSet.from(set);
     }
 
     private static Set<Long> union(List<Asked> asked, Function<Asked, Set<Long>> part) {
@@ -302,10 +297,10 @@ public final class Forwarding implements Protocol<Node, Event, Message> {
         if (open.get(0).equals(c)) {
             open = open.after(1);
         } else {
-            early = persistent(early).plus(c);
+            early = sorted(early).plus(c);
         }
         while (!early.isEmpty() && early.contains(open.get(0))) {
-            early = persistent(early).minus(open.get(0));
+            early = sorted(early).minus(open.get(0));
             open = open.after(1);
         }
         return Step.sending(s.with(new Writes(open, early)), premature ? new Abandon(c) : new Answer(c));
