@@ -36,8 +36,19 @@ public record Acl(int permissions, Identity identity) {
     public static boolean allows(List<Acl> list, int permissions, List<Identity> client) {
         return list.isEmpty()
                 || client.stream().anyMatch(identity -> identity.scheme().equals("super"))
-                || list.stream()
-                        .anyMatch(entry -> (entry.permissions & permissions) != 0 && entry.identity.includes(client));
+                || granted(list, permissions).anyMatch(one -> one.equals(Identity.ANYONE) || client.contains(one))
+                || client.stream()
+                        .flatMap(identity -> identity.addresses().stream())
+                        .anyMatch(own -> granted(list, permissions)
+                                .anyMatch(one -> one.addresses()
+                                        .filter(range -> range.contains(own))
+                                        .isPresent()));
+    }
+
+    private static Stream<Identity> granted(List<Acl> list, int permissions) {
+        return list.stream()
+                .filter(entry -> (entry.permissions & permissions) != 0)
+                .map(Acl::identity);
     }
 
     /**

@@ -1,85 +1,67 @@
 package dev.quorate.zookeeper;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * A range of IP addresses, such as {@code 10.0.0.0/8}, {@code 10.1.2.3} or {@code fe80::/10}.
+ * A range of IP addresses, such as {@code 10.0.0.0/8}, {@code 10.1.2.3} or {@code fe80::/10}. One multi can make each replica
+ * parse millions of them.
  *
- * @param address the bytes of an address in the range: 4 or 16
+ * @param address an address in the range, with one character for each of its 4 or 16 bytes
  * @param bits the number of leading bits that all addresses of the range have in common
  */
-record AddressRange(List<Integer> address, int bits) {
+record AddressRange(String address, int bits) {
     static Optional<AddressRange> parse(String text) {
-        String[] parts = text.split("/", 2);
-        return (parts[0].contains(":") ? version6(parts[0]) : version4(parts[0]))
-                .flatMap(address -> (parts.length == 1
-                                ? Optional.of(8 * address.size())
-                                : number(parts[1], 10, 8 * address.size()))
-                        .map(bits -> new AddressRange(address, bits)));
-    }
-
-    boolean contains(String other) {
-        return parse(other)
-                .filter(range -> range.address.size() == address.size())
-                .filter(range -> prefix(range.address).equals(prefix(address)))
-                .isPresent();
-    }
-
-    private List<Integer> prefix(List<Integer> bytes) {
-        List<Integer> prefix = new ArrayList<>(bytes.subList(0, bits / 8));
-        if (bits % 8 > 0) {
-            prefix.add(bytes.get(bits / 8) >> (8 - bits % 8));
-        }
-        return prefix;
-    }
-
-    private static Optional<List<Integer>> version4(String text) {
-        return numbers(text, "\\.", 10, 255).filter(bytes -> bytes.size() == 4);
-    }
-
-    /** Two colons stand for as many zeros as are missing. */
-    private static Optional<List<Integer>> version6(String text) {
-        String[] halves = text.split("::", -1);
-        Optional<List<Integer>> head = numbers(halves[0], ":", 16, 0xffff);
-        Optional<List<Integer>> tail =
-                halves.length == 2 ? numbers(halves[1], ":", 16, 0xffff) : Optional.of(List.of());
-        if (halves.length > 2 || head.isEmpty() || tail.isEmpty()) {
-            return Optional.empty();
-        }
-        List<Integer> words = new ArrayList<>(head.get());
-        int missing = 8 - words.size() - tail.get().size();
-        if (halves.length == 2 ? missing < 1 : missing != 0) {
-            return Optional.empty();
-        }
-        for (int i = 0; i < missing; i++) {
-            words.add(0);
-        }
-        words.addAll(tail.get());
-        return Optional.of(words.stream()
-                .flatMap(word -> List.of(word >> 8, word & 255).stream())
-                .toList());
-    }
-
-    private static Optional<List<Integer>> numbers(String text, String separator, int radix, int max) {
-        List<Integer> numbers = new ArrayList<>();
-        for (String digits : text.isEmpty() ? new String[0] : text.split(separator, -1)) {
-            Optional<Integer> number = number(digits, radix, max);
-            if (number.isEmpty()) {
-                return Optional.empty();
-            }
-            numbers.add(number.get());
-        }
-        return Optional.of(numbers);
-    }
-
-    private static Optional<Integer> number(String digits, int radix, int max) {
+        int slash = text.indexOf('/');
+        String host = slash < 0 ? text : text.substring(0, slash);
+        int length = host.indexOf(':') < 0 ? 4 : 16;
         try {
-            int number = Integer.parseInt(digits, radix);
-            return number >= 0 && number <= max ? Optional.of(number) : Optional.empty();
+            String address = length == 4 ? bytes(host, '.') : version6(host);
+            int bits = slash < 0 ? 8 * length : atMost(8 * length, Integer.parseInt(text.substring(slash + 1)));
+            return address.length() == length ? Optional.of(new AddressRange(address, bits)) : Optional.empty();
         } catch (NumberFormatException e) {
             return Optional.empty();
         }
+    }
+
+    boolean contains(AddressRange other) {
+        int whole = bits / 8;
+        return address.length() == other.address.length()
+                && address.regionMatches(0, other.address, 0, whole)
+                && (bits % 8 == 0 || (address.charAt(whole) ^ other.address.charAt(whole)) >> (8 - bits % 8) == 0);
+    }
+
+    /** Two colons stand for as many zeros as are missing, and at least one. */
+    private static String version6(String text) {
+        int gap = text.indexOf("::");
+        if (gap < 0) {
+            return bytes(text, ':');
+        }
+        String head = bytes(text.substring(0, gap), ':');
+        String tail = bytes(text.substring(gap + 2), ':');
+        return head + "\0".repeat(Math.max(1, 16 - head.length() - tail.length())) + tail;
+    }
+
+    /** Dots separate decimal bytes, and colons separate hexadecimal pairs of bytes. */
+    private static String bytes(String text, char separator) {
+        StringBuilder bytes = new StringBuilder();
+        for (int start = 0; !text.isEmpty() && start <= text.length(); ) {
+            int next = text.indexOf(separator, start);
+            int end = next < 0 ? text.length() : next;
+            if (separator == '.') {
+                bytes.append((char) atMost(0xff, Integer.parseInt(text, start, end, 10)));
+            } else {
+                int pair = atMost(0xffff, Integer.parseInt(text, start, end, 16));
+                bytes.append((char) (pair >> 8)).append((char) (pair & 0xff));
+            }
+            start = end + 1;
+        }
+        return bytes.toString();
+    }
+
+    private static int atMost(int max, int number) {
+        if (number < 0 || number > max) {
+            throw new NumberFormatException();
+        }
+        return number;
     }
 }

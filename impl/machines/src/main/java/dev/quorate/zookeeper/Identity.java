@@ -1,6 +1,6 @@
 package dev.quorate.zookeeper;
 
-import java.util.List;
+import java.util.Optional;
 
 /**
  * An identity that a client has proved, or to which an access control list grants permissions.
@@ -22,21 +22,15 @@ public record Identity(String scheme, String id) {
         return switch (scheme) {
             case "world" -> equals(ANYONE);
             case "digest" -> id.split(":").length == 2;
-            case "ip" -> AddressRange.parse(id).isPresent();
+            case "ip" -> addresses().isPresent();
             case "x509" -> id.contains("=");
             default -> false;
         };
     }
 
-    /** Whether a client with these identities is, or belongs to, this one. */
-    boolean includes(List<Identity> client) {
-        return equals(ANYONE)
-                || client.contains(this)
-                || (scheme.equals("ip")
-                        && AddressRange.parse(id).stream()
-                                .anyMatch(range -> client.stream()
-                                        .anyMatch(identity ->
-                                                identity.scheme.equals("ip") && range.contains(identity.id))));
+    /** The addresses that this identity stands for; empty with another scheme than {@code ip}. */
+    Optional<AddressRange> addresses() {
+        return scheme.equals("ip") ? AddressRange.parse(id) : Optional.empty();
     }
 
     /** The number of characters. */
