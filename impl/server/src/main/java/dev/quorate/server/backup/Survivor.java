@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -80,12 +79,9 @@ public final class Survivor {
     private <N, E, S> Backup<S> read(ProtocolAdapter<N, E, ?> adapter, ClientMachine<?, ?, S> machine)
             throws IOException {
         NodeId id = new NodeId(identity.node());
-        AtomicReference<N> replayed = new AtomicReference<>(adapter.protocol().initial(id));
-        isDamaged = !folder.replay(
-                record -> replayed.set(adapter.codec().replayAll(replayed.get(), new Decoder(record))), report);
-        N node = adapter.protocol()
-                .step(replayed.get(), adapter.log().restart(id))
-                .state();
+        SalvagedLog<N, E> records = new SalvagedLog<>(adapter, id);
+        isDamaged = !folder.replay(records::replay, records::replayBehindDamage, report);
+        N node = records.node();
         Status log = adapter.log().status(id, node);
         say(
                 "%s: server %s of cluster %s (%s), term %d, last entry %d",
@@ -94,8 +90,9 @@ public final class Survivor {
             say("warning: this server had replaced a lost disk, and had not caught up yet");
         }
         List<SnapshotReference> missed = new ArrayList<>(SnapshotStore.newestFirst(folder.disk(), path));
-        Optional<Reached<S>> reached =
-                log.lastIndex() == 0 ? Optional.empty() : apply(adapter, node, log, machine, missed);
+        Optional<Reached<S>> reached = log.lastIndex() == 0
+                ? Optional.empty()
+                : apply(adapter, node, log.snapshotIndex(), records.lastUsable(), machine, missed);
         for (SnapshotReference snapshot : missed) {
             Optional<S> state = snapshot(machine, snapshot);
             if (state.isPresent()) {
@@ -123,14 +120,15 @@ public final class Survivor {
     private record Reached<S>(long index, S state) {}
 
     /**
-     * Applies the log up to its end or its first hole. Empty if the snapshot with which it begins is damaged.
+     * Applies the log up to an index. Empty if the snapshot with which it begins is damaged.
      *
      * @param missed loses each snapshot that the log passes, with all older ones
      */
     private <N, S> Optional<Reached<S>> apply(
             ProtocolAdapter<N, ?, ?> adapter,
             N node,
-            Status log,
+            long snapshotIndex,
+            long last,
             ClientMachine<?, ?, S> machine,
             List<SnapshotReference> missed) {
         List<Command> reference = adapter.log().snapshot(node);
@@ -146,13 +144,13 @@ public final class Survivor {
             state = loaded.get();
             commands = first.applied();
         }
-        for (long index = log.snapshotIndex(); ; index++) {
+        for (long index = snapshotIndex; ; index++) {
             int passed = missed.indexOf(
                     new SnapshotReference(commands, machine.summary(state).digest()));
             if (passed >= 0) {
                 missed.subList(passed, missed.size()).clear();
             }
-            if (index == log.lastIndex() || adapter.features().isHole(node, index + 1)) {
+            if (index == last) {
                 return Optional.of(new Reached<>(index, state));
             }
             Optional<Command> command = adapter.log().command(node, index + 1);
@@ -181,7 +179,9 @@ public final class Survivor {
                     log.snapshotIndex() + 1, last);
         }
         if (last < log.lastIndex()) {
-            say("dropped: entries %d to %d, because this server lacks the first of them", last + 1, log.lastIndex());
+            say(
+                    "dropped: entries %d to %d, because this server lacks the first of them, or has overwritten it later",
+                    last + 1, log.lastIndex());
         }
         say("may be lost: writes that the other servers acknowledged without this one");
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Reads the records of a segment in order. Its buffer grows to fit the longest record. */
 final class SegmentReader implements Closeable {
@@ -91,10 +92,10 @@ final class SegmentReader implements Closeable {
 
     private Optional<ByteBuffer> record(RecordHeader header) throws IOException {
         long start = offset + RecordHeader.BYTES;
-        if (!header.follows(number, batchLife, batchDurable)
-                || !fetch(start, header.length())
-                || header.recordChecksum() != checksum.of(buffer, at(start), header.length())) {
-            return Optional.empty();
+        Optional<ByteBuffer> contents =
+                header.follows(number, batchLife, batchDurable) ? contents(header, start) : Optional.empty();
+        if (contents.isEmpty()) {
+            return contents;
         }
         if (header.durable() == number) {
             batchLife = header.life();
@@ -103,7 +104,7 @@ final class SegmentReader implements Closeable {
         }
         offset = start + header.length();
         number = header.number();
-        return Optional.of(buffer.slice(at(start), header.length()).asReadOnlyBuffer());
+        return contents;
     }
 
     /** How many bytes after the last record must be cut off: up to the last one that is not zero, as all should be. */
@@ -145,16 +146,26 @@ final class SegmentReader implements Closeable {
         return Optional.empty();
     }
 
-    /** The highest number that an intact header has, even behind a damaged record. */
-    long lastNumber() throws IOException {
-        long last = number;
+    /** Passes on the intact records behind a damaged one, after a number. Returns the highest that an intact header has. */
+    long searchRest(long after, Consumer<ByteBuffer> intact) throws IOException {
+        long last = Math.max(number, after);
         for (long at = offset; fetch(at, RecordHeader.BYTES); at++) {
-            if (RecordHeader.number(buffer, at(at)) > last
-                    && RecordHeader.read(buffer, at(at), checksum).isPresent()) {
-                last = RecordHeader.number(buffer, at(at));
+            Optional<RecordHeader> header = RecordHeader.number(buffer, at(at)) > last
+                    ? RecordHeader.read(buffer, at(at), checksum)
+                    : Optional.empty();
+            if (header.isPresent()) {
+                last = header.get().number();
+                contents(header.get(), at + RecordHeader.BYTES).ifPresent(intact);
             }
         }
         return last;
+    }
+
+    private Optional<ByteBuffer> contents(RecordHeader header, long start) throws IOException {
+        return fetch(start, header.length())
+                        && header.recordChecksum() == checksum.of(buffer, at(start), header.length())
+                ? Optional.of(buffer.slice(at(start), header.length()).asReadOnlyBuffer())
+                : Optional.empty();
     }
 
     private int at(long place) {

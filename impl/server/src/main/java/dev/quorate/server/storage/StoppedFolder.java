@@ -54,10 +54,12 @@ public final class StoppedFolder implements Closeable {
     /**
      * Passes the records to a consumer, like {@link Storage#replay}, but only up to the first damage.
      *
+     * @param later receives the intact records behind a damage of the log
      * @param report receives lines that say what is damaged, and what was left out
      * @return whether all records that are known to have been synced were passed
      */
-    public boolean replay(Consumer<ByteBuffer> record, Consumer<String> report) throws IOException {
+    public boolean replay(Consumer<ByteBuffer> record, Consumer<ByteBuffer> later, Consumer<String> report)
+            throws IOException {
         long secret = IdentityFile.read(folder).secret();
         Recovery recovery;
         try {
@@ -67,7 +69,7 @@ public final class StoppedFolder implements Closeable {
         } catch (DiskException | IOException e) {
             report.accept("DAMAGED: "
                     + (e instanceof DiskException damage ? damage.finding() : "the log cannot be read (" + e + ")"));
-            report.accept("LOST: " + salvage(secret, record));
+            report.accept("LOST: " + salvage(secret, record, later));
             return false;
         }
         recovery.replay(folder, record);
@@ -78,8 +80,8 @@ public final class StoppedFolder implements Closeable {
         return true;
     }
 
-    /** Returns which records are left out. Those behind the damage are of no use, because each builds on all before it. */
-    private String salvage(long secret, Consumer<ByteBuffer> consumer) throws IOException {
+    /** Returns which records are left out. These are all from the damage on, because each builds on all before it. */
+    private String salvage(long secret, Consumer<ByteBuffer> consumer, Consumer<ByteBuffer> later) throws IOException {
         long passed = FileNames.checkpoints(folder.names()).stream().reduce(0L, Math::max);
         try {
             if (passed > 0) {
@@ -95,9 +97,11 @@ public final class StoppedFolder implements Closeable {
                     if (reader.number() == passed + 1) {
                         consumer.accept(next.get());
                         passed++;
+                    } else if (reader.number() > passed) {
+                        later.accept(next.get());
                     }
                 }
-                long last = reader.lastNumber();
+                long last = reader.searchRest(passed, later);
                 end = last > passed ? String.valueOf(last) : "the end";
             } catch (DiskException | IOException unreadable) {
                 end = "the end";

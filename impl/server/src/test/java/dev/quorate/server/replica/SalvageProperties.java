@@ -1,6 +1,7 @@
 package dev.quorate.server.replica;
 
 import static dev.quorate.server.replica.Replicas.SECOND;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -55,6 +56,43 @@ class SalvageProperties {
                     }
                 }
             }
+        }
+    }
+
+    @Property(tries = 12, shrinking = ShrinkingMode.OFF)
+    void withoutASnapshotNoOverwrittenEntryIsKept(@ForAll TestAdapters protocol, @ForAll long seed) throws IOException {
+        SplittableRandom random = new SplittableRandom(seed);
+        try (Replicas replicas = new Replicas(protocol, Replica.Options.DEFAULT, seed)) {
+            write(replicas, "early", 3);
+            NodeId deposed = replicas.id(replicas.leader());
+            replicas.isolate(deposed);
+            for (int i = 0; i < 10; i++) {
+                replicas.at(deposed).submit(replicas.put("uncommitted" + i, "v"), () -> {});
+                replicas.passExactly(1000);
+            }
+            write(replicas, "meanwhile", random.nextInt(1, 30));
+            replicas.heal();
+            replicas.pass(2 * SECOND);
+            write(replicas, "late", 5);
+
+            MemoryDisk disk = replicas.disk(deposed);
+            String log = disk.list(DATA).stream()
+                    .filter(name -> name.contains("log"))
+                    .findFirst()
+                    .orElseThrow();
+            try (DiskFile file = disk.open(DATA.resolve(log))) {
+                byte[] bytes = new byte[(int) file.size()];
+                file.read(ByteBuffer.wrap(bytes), 0);
+                file.write(
+                        ByteBuffer.allocate(1),
+                        new String(bytes, ISO_8859_1).indexOf("uncommitted" + random.nextInt(10)));
+            }
+
+            State salvaged =
+                    (State) Survivor.read(disk, DATA, line -> {}).backup().state();
+            assertEquals(
+                    List.of("early/0", "early/1", "early/2"),
+                    List.copyOf(salvaged.store().keys().keySet()));
         }
     }
 

@@ -623,7 +623,7 @@ class StorageTest {
         List<String> found = new ArrayList<>();
         List<String> report = new ArrayList<>();
         try (StoppedFolder stopped = StoppedFolder.open(FileDisk.forReading(), folder())) {
-            if (stopped.replay(record -> found.add(UTF_8.decode(record).toString()), report::add)) {
+            if (stopped.replay(record -> found.add(UTF_8.decode(record).toString()), later -> {}, report::add)) {
                 report.add("whole");
             }
         }
