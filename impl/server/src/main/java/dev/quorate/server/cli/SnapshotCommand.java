@@ -180,7 +180,12 @@ final class SnapshotCommand {
                 checkClock(source);
             }
             Backup<?> start = old.restored(name, raised(old.revision(), bump));
+            EarlierRestores earlier = EarlierRestores.of(source);
+            if (bump == null) {
+                earlier.checkAbove(start.revision());
+            }
             Draft.create(data, draft -> new NewCluster(protocol, addresses).create(draft, start));
+            earlier.add(start.revision());
             ServerCommands.say("%s: %s", source, old.description());
             ServerCommands.say("restored %s: %s", start.machine().name(), start.description());
             ServerCommands.say("move each folder in %s to its server, and start it with:", data);

@@ -122,6 +122,15 @@ class TwinsTest {
         assertTrue(output.contains("warning: the revision is ahead of the clock"), output);
     }
 
+    /** For the second restore, that is the same as a clock that is behind, but not behind the backup. */
+    @Test
+    void aRestoreDoesNotBeginBelowOneThatWasAheadOfTheClock() throws IOException {
+        twin("ahead", 1).restore(0, backup, "--bump-revision", 2_000_000_000_000_000L);
+        Site again = new Site(folder, "again", "raft", 1);
+        assertTrue(again.restore(2, backup).contains("an earlier restore began at revision 2000"));
+        again.restore(0, backup, "--bump-revision", 3_000_000_000_000_000L);
+    }
+
     private static long revision(String output) {
         Matcher line = Pattern.compile("restored .* revision (\\d+)").matcher(output);
         assertTrue(line.find(), output);
