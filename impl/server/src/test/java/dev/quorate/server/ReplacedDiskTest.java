@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.AdminClient;
+import dev.quorate.server.admin.MemberChanges;
 import dev.quorate.server.admin.Request.MemberStep;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.etcd.EtcdClient;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -190,6 +192,39 @@ class ReplacedDiskTest {
             NodeId other = cluster.other(kept);
             cluster.stop(other);
             assertEquals(Optional.of("v"), EtcdClient.await(client.get("k" + other)));
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "multi-paxos", "zab"})
+    void aReplacementNamesTheOneOfFiveThatItWaitsFor(String protocol) throws IOException {
+        try (TestCluster cluster = new TestCluster(5, folder, Replica.Options.DEFAULT, protocol);
+                EtcdClient client = cluster.client(ONE);
+                AdminClient admin =
+                        AdminClient.open(cluster.addresses(), "quorate", Optional.empty(), Duration.ofMinutes(1))) {
+            put(client, "k", "v");
+            cluster.proxies()
+                    .keySet()
+                    .forEach(id -> Await.until(
+                            "it takes part", () -> cluster.server(id).status().applied() > 0));
+            cluster.stop(TWO);
+            cluster.stop(THREE);
+            cluster.empty(THREE);
+            cluster.start(THREE);
+            Await.until("it has applied", () -> admin.members().members().get(2).condition() == Condition.NEW);
+
+            Consumer<String> operator = doing -> {
+                if (doing.startsWith("waiting for server 2,") && cluster.server(TWO) == null) {
+                    put(client, "k", "meanwhile");
+                    cluster.start(TWO);
+                }
+            };
+            new MemberChanges(admin, operator, Duration.ofMinutes(1)).replace(THREE);
+
+            try (EtcdClient replaced = cluster.client(THREE)) {
+                assertEquals(Optional.of("meanwhile"), EtcdClient.await(replaced.get("k")));
+            }
         }
     }
 

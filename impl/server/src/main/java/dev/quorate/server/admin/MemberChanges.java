@@ -5,8 +5,10 @@ import dev.quorate.server.admin.Request.MemberStep;
 import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.admin.Response.MemberStatus;
 import dev.quorate.server.members.Membership;
+import dev.quorate.server.members.Roster;
 import dev.quorate.server.replica.Configuration.Role;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -127,7 +129,7 @@ public final class MemberChanges {
                         ? step("accepting its new data folder", id, MemberStep.ADMIT)
                         : step(LEAVING, id, MemberStep.LEAVE);
             } else if (!is(all, id, Condition.CONNECTED)) {
-                return Optional.of(new Step("waiting until it is up to date; see `quorate admin status`", () -> {}));
+                return Optional.of(new Step(awaited(all, id) + "; see `quorate admin status`", () -> {}));
             } else if (has == Role.REMOVED) {
                 return step("sending it the log", id, MemberStep.LEARN);
             } else if (role == Role.VOTER && !is(all, id, Role.VOTER)) {
@@ -135,6 +137,17 @@ public final class MemberChanges {
             }
             return all.committed() ? Optional.empty() : Optional.of(new Step("sending it the log", () -> {}));
         });
+    }
+
+    private static String awaited(Response.Members all, NodeId joining) {
+        List<NodeId> away = all.members().stream()
+                .filter(member ->
+                        member.condition() == Condition.AWAY && !member.id().equals(joining))
+                .map(MemberStatus::id)
+                .toList();
+        return away.isEmpty()
+                ? "waiting until it is up to date"
+                : "waiting for server " + Roster.names(away) + ", because all servers must hear of the new folder";
     }
 
     private record Step(String doing, Runnable action) {}

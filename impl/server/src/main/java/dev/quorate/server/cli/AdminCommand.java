@@ -62,7 +62,7 @@ final class AdminCommand {
         long lost = voters.stream()
                 .filter(member -> member.condition() == Response.Condition.NEW)
                 .count();
-        if (2 * lost > voters.size()) {
+        if (lost > 0 && 2 * lost >= voters.size()) {
             throw new NoAnswerException(lost + " of " + voters.size()
                     + " servers have empty data folders, so none of them can be replaced");
         }
