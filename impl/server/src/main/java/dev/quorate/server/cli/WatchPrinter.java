@@ -39,6 +39,7 @@ final class WatchPrinter {
                     .setKey(keys.first())
                     .setRangeEnd(keys.end())
                     .setPrevKv(previous)
+                    .setProgressNotify(true)
                     .setStartRevision(next)
                     .build();
             CompletableFuture<Void> lost = client.stream(
@@ -64,8 +65,12 @@ final class WatchPrinter {
                 ClientOutput.print(event);
                 left--;
             }
+            next = event.getKv().getModRevision() + 1;
         }
-        next = Math.max(next, response.getHeader().getRevision() + 1);
+        // The header has the server's revision. A watch from the past may not have got there yet.
+        if (response.getCreated() ? next == 0 : response.getEventsCount() == 0) {
+            next = Math.max(next, response.getHeader().getRevision() + 1);
+        }
         if (left == 0) {
             enough.complete(null);
         }
