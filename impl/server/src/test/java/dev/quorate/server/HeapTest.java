@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The quota counts the lengths of values, in the state and in a log that is kept for others. They must not take twice that. */
+/** The quota counts the lengths of values, in the state and in a log that is kept for others. They must not take much more. */
 class HeapTest {
     @Test
-    void longValuesCanFillMoreThanHalfOfTheHeap() throws Exception {
+    void longValuesCanFillTwoThirdsOfTheHeap() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Process process = new ProcessBuilder(
                         java, "@server.jvm", "-Xmx256m", "-cp", "target/test-classes", Values.class.getName())
@@ -19,13 +19,13 @@ class HeapTest {
         assertEquals(0, process.waitFor(), output);
     }
 
-    /** Holds 140 MiB, in values of the lengths that fit worst. */
+    /** Holds 170 MiB, in values of the lengths that fit worst. */
     static final class Values {
         private Values() {}
 
         public static void main(String[] arguments) {
             for (int bytes : new int[] {1 << 19, 1 << 20, (4 << 20) / 3}) {
-                System.out.println(new byte[(140 << 20) / bytes][bytes].length + " values fit");
+                System.out.println(new byte[(170 << 20) / bytes][bytes].length + " values fit");
             }
         }
     }

@@ -36,7 +36,7 @@ public record QuorateProgram(
 
     /** The garbage collector for servers, as in {@code impl/server/server.jvm}. */
     public static final List<String> COLLECTOR =
-            List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50", "-XX:G1HeapRegionSize=4m");
+            List.of("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50", "-XX:G1HeapRegionSize=8m");
 
     private static final String DEFAULT_NAME = "quorate";
 
