@@ -2,16 +2,19 @@ package dev.quorate.server.service;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.etcd.State;
 import dev.quorate.server.Races;
+import dev.quorate.server.etcd.EtcdMachine;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A receiver asks for pieces while a newer backup ends this one. The thread that writes takes no part. */
+/** A receiver asks for pieces while a newer backup ends this one. */
 @Tag("races")
 @Tag("full")
 public class BackupStreamRaceTest {
@@ -42,5 +45,33 @@ public class BackupStreamRaceTest {
     @Test
     void noReceiverWaitsForABackupThatWasGivenUp() {
         Races.check(getClass());
+    }
+
+    /** With the real thread that writes. It would wait for a minute if it missed a request. */
+    public static final class WithWriter {
+        private final BackupStream stream = BackupStream.of(new Backup<>("c", new EtcdMachine(), State.INITIAL));
+        private boolean isAnswered = true;
+
+        @Operation(nonParallelGroup = "receiver")
+        public void fetch() {
+            isAnswered &= stream.next()
+                    .handle((piece, why) -> true)
+                    .completeOnTimeout(false, 15, TimeUnit.SECONDS)
+                    .join();
+        }
+
+        @Operation
+        public void idle() {}
+
+        @Validate
+        public void allWereAnswered() {
+            stream.close();
+            assertTrue(isAnswered);
+        }
+    }
+
+    @Test
+    void theWriterMissesNoRequest() {
+        Races.stress(WithWriter.class);
     }
 }
