@@ -102,13 +102,15 @@ public record Watches<C>(PSortedMap<String, PSet<Watches.Watch<C>>> byPath, PMap
 
     /** Forgets a connection that was closed. */
     public Watches<C> close(C connection) {
-        Watches<C> rest = this;
+        List<Watch<C>> own = Stream.of(Type.values())
+                .map(type -> new Watch<>(connection, type))
+                .toList();
+        PSortedMap<String, PSet<Watch<C>>> rest = byPath;
         for (String path : paths(connection)) {
-            for (Type type : Type.values()) {
-                rest = rest.remove(connection, path, type);
-            }
+            PSet<Watch<C>> others = watches(path).minusAll(own);
+            rest = others.isEmpty() ? rest.minus(path) : rest.plus(path, others);
         }
-        return rest;
+        return new Watches<>(rest, byConnection.minus(connection));
     }
 
     /** Reports a change to the connections that watch it, and removes the one-time watches that have reported it. */

@@ -16,6 +16,9 @@ public final class WriteCost {
     /** A server refuses a write that costs more. */
     public static final long MAX = 4 << 20;
 
+    /** The end of a session must not fail. So a server refuses an ephemeral znode that would make it cost more. */
+    public static final long MAX_OF_SESSION_END = 4 * MAX;
+
     private static final long REFUSED = MAX + 1;
 
     /** Each later operation on a znode reads or hashes its access control list, at about one unit for each entry. */
@@ -53,6 +56,26 @@ public final class WriteCost {
             return ofPath(set.path());
         }
         return ofPath(operation instanceof Delete delete ? delete.path() : ((Check) operation).path());
+    }
+
+    /** What the end of a session costs. It deletes all ephemeral znodes in one step. */
+    public static long ofEnd(Session session) {
+        return session.ephemerals().stream().mapToLong(WriteCost::ofEphemeral).sum();
+    }
+
+    /** How much an operation may add to {@link #ofEnd}. */
+    public static long addedToEnd(Operation operation) {
+        if (operation instanceof Multi multi) {
+            return multi.operations().stream().mapToLong(WriteCost::addedToEnd).sum();
+        }
+        return operation instanceof Create create
+                        && (create.mode() == CreateMode.EPHEMERAL || create.mode() == CreateMode.EPHEMERAL_SEQUENTIAL)
+                ? ofEphemeral(create.path())
+                : 0;
+    }
+
+    private static long ofEphemeral(String path) {
+        return ofPath(path) + path.length();
     }
 
     private static long ofPath(String path) {

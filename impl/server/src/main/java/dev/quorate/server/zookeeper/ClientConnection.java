@@ -30,7 +30,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private static final int MAX_REQUESTS = 1_000;
 
     /** The reads behind a write must all be answered before the next write is shown. So only a few may be expensive. */
-    private static final int MAX_LISTS = 8;
+    private static final int MAX_LONG_REPLIES = 8;
 
     /** A client may always have this many bytes of requests, however much the others have. */
     private static final int FEW_BYTES = 4 << 10;
@@ -136,7 +136,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** Whether the client reads its replies, and few requests wait for theirs. Otherwise, further requests have to wait. */
     private boolean isKeepingUp() {
-        return unread.isEmpty() && replies.size() < MAX_REQUESTS && replies.lists() < MAX_LISTS;
+        return unread.isEmpty() && replies.size() < MAX_REQUESTS && replies.longReplies() < MAX_LONG_REPLIES;
     }
 
     private boolean hasRoom() {

@@ -41,6 +41,12 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     /** The usual memory of such a state. A larger one counts several times, so that all take about an eighth of the heap. */
     private static final long STATE_BYTES = Runtime.getRuntime().maxMemory() / 8 / MAX_BEHIND;
 
+    /**
+     * The events of one transaction may be checked against this many entries of access control lists. That takes about a second.
+     * Clients with further events are disconnected.
+     */
+    private static final long MAX_CHECKED = 5_000_000;
+
     /** The memory of the copy of a znode. A write copies all znodes on its path. */
     private static final int LEVEL_BYTES = 256;
 
@@ -156,13 +162,20 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
             watches.byConnection().keySet().forEach(SessionClient::disconnect);
             watches = Watches.none();
         }
+        long checked = 0;
         for (Change change : outcome.changes()) {
             Fired<SessionClient> fired = watches.fire(change);
             Watches<SessionClient> before = watches;
             watches = fired.watches();
             for (Event<SessionClient> event : fired.events()) {
                 count(event.connection(), change.path(), before);
-                event.connection().notify(event.change(), applied.zxid());
+                checked += change.acl().size();
+                if (checked > MAX_CHECKED) {
+                    event.connection().fail("one transaction has too many events");
+                    watches = watches.close(event.connection());
+                } else {
+                    event.connection().notify(event.change(), applied.zxid());
+                }
             }
         }
         if (outcome.answer() instanceof Answer.Connected connected) {

@@ -61,7 +61,16 @@ final class Packets {
     static ByteBuf write(ByteBufAllocator allocator, List<? extends Record> records) {
         ByteBuf packet = allocator.buffer();
         packet.writeInt(0);
-        BinaryOutputArchive archive = BinaryOutputArchive.getArchive(new ByteBufOutputStream(packet));
+        BinaryOutputArchive archive = BinaryOutputArchive.getArchive(new ByteBufOutputStream(packet) {
+            /** Netty would copy the whole packet for each further 4 MB. */
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                if (!packet.isWritable(length + LENGTH_BYTES)) {
+                    packet.ensureWritable(length + packet.capacity() / 2);
+                }
+                super.write(bytes, offset, length);
+            }
+        });
         try {
             for (Record record : records) {
                 record.serialize(archive, "");

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.jute.Record;
@@ -43,17 +44,29 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
 
     static final int PART_BYTES = 256;
 
+    /** A reply keeps the data of its znode in memory, even after it is overwritten. So few may wait with more than this. */
+    private static final int SHORT_DATA_BYTES = 16 << 10;
+
+    private static final Set<OpCode> LISTS =
+            Set.of(OpCode.GET_CHILDREN, OpCode.GET_CHILDREN2, OpCode.GET_EPHEMERALS, OpCode.MULTI_READ);
+
     /**
      * Reads a request from a packet. The result answers it.
      *
      * @throws IOException if the packet does not contain such a request
      */
-    Supplier<ReplyBody> read(OpCode code, ByteBuf packet) throws IOException {
+    Supplier<ReplyBody> read(OpCode code, ByteBuf packet, ReplyQueue.Place place) throws IOException {
+        if (LISTS.contains(code)) {
+            place.markAsLong();
+        }
         switch (code) {
             case EXISTS, GET_DATA, GET_CHILDREN, GET_CHILDREN2 -> {
                 // These requests have the same fields.
                 GetDataRequest get = Packets.read(packet, new GetDataRequest());
                 String path = Packets.path(get.getPath());
+                if (code == OpCode.GET_DATA && connection.replies.size() > 1 && hasLongData(path)) {
+                    place.markAsLong();
+                }
                 return () -> reply(code, znode(code, path, get.getWatch()));
             }
             case GET_ACL -> {
@@ -80,6 +93,11 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
             }
             default -> throw new IOException(code + " is not a read");
         }
+    }
+
+    private boolean hasLongData(String path) {
+        return Reads.getData(state(), path, identities()) instanceof Answer.Data found
+                && found.data().orElse("").length() > SHORT_DATA_BYTES;
     }
 
     private State state() {

@@ -14,7 +14,7 @@ final class ReplyQueue {
     private LongConsumer counted;
     private final Deque<Place> places = new ArrayDeque<>();
     private long bytes;
-    private int lists;
+    private int longReplies;
 
     /** @param counted is told each change of {@link #bytes} */
     ReplyQueue(PortStatistics statistics, LongConsumer counted) {
@@ -25,7 +25,7 @@ final class ReplyQueue {
     /** The place of one request. */
     final class Place {
         private long requestBytes;
-        private boolean isList;
+        private boolean isLong;
         private final long start = System.nanoTime();
         private Optional<Runnable> reply = Optional.empty();
 
@@ -39,9 +39,9 @@ final class ReplyQueue {
             count(more);
         }
 
-        void markAsList() {
-            isList = true;
-            lists++;
+        void markAsLong() {
+            isLong = true;
+            longReplies++;
         }
 
         /** Runs this when all earlier requests have been answered. */
@@ -63,7 +63,7 @@ final class ReplyQueue {
         while (!places.isEmpty() && places.getFirst().reply.isPresent()) {
             Place first = places.removeFirst();
             count(-first.requestBytes);
-            lists -= first.isList ? 1 : 0;
+            longReplies -= first.isLong ? 1 : 0;
             first.reply.get().run();
             statistics.nanos.accept(System.nanoTime() - first.start);
         }
@@ -85,9 +85,9 @@ final class ReplyQueue {
         return places.size();
     }
 
-    /** How many of them ask for a list, which may be long. */
-    int lists() {
-        return lists;
+    /** How many of them may get a long reply. */
+    int longReplies() {
+        return longReplies;
     }
 
     /** The length of these requests, with the further cost of writes. */

@@ -7,6 +7,7 @@ import dev.quorate.zookeeper.Change;
 import dev.quorate.zookeeper.ErrorCode;
 import dev.quorate.zookeeper.Identity;
 import dev.quorate.zookeeper.RequestValidation;
+import dev.quorate.zookeeper.Sessions;
 import dev.quorate.zookeeper.Transaction;
 import dev.quorate.zookeeper.WriteCost;
 import io.netty.buffer.ByteBuf;
@@ -33,6 +34,9 @@ final class SessionClient {
     private static final int PASSWORD_BYTES = 16;
     private static final String NO_CONTACT = "this server has no contact with the leader";
 
+    /** A leader visits all sessions between two heartbeats. They outlive their connections. */
+    private static final int MAX_SESSIONS = 100_000;
+
     /** Each write takes all identities of its client into the log. This is enough for a hundred passwords. */
     private static final int MAX_IDENTITY_CHARACTERS = 4096;
 
@@ -55,6 +59,9 @@ final class SessionClient {
     private Optional<Answer.Connected> session = Optional.empty();
     private long writes;
     private boolean closing;
+
+    /** An estimate of {@link WriteCost#ofEnd} that overlooks deletions. A session may have moved here, so it begins high. */
+    private long costOfEnd = WriteCost.MAX_OF_SESSION_END;
 
     /** The access control list of the last event, and what it means for this client. An empty one allows everything. */
     private List<Acl> lastList = List.of();
@@ -96,6 +103,8 @@ final class SessionClient {
         if (request.getLastZxidSeen() > zxid) {
             throw new IOException("the client has seen transaction " + request.getLastZxidSeen()
                     + ", but this server has only applied " + zxid);
+        } else if (request.getSessionId() == 0 && sessions().byId().size() >= MAX_SESSIONS) {
+            throw new IOException("there are " + MAX_SESSIONS + " sessions already");
         }
         identities = connection.identities();
         int timeout = Math.max(port.config.minTimeout(), Math.min(port.config.maxTimeout(), request.getTimeOut()));
@@ -106,10 +115,16 @@ final class SessionClient {
                         ? new Transaction.OpenSession(newPassword(), timeout)
                         : new Transaction.MoveSession(
                                 request.getSessionId(),
-                                Records.data(request.getPasswd()).orElse(""),
+                                Records.data(request.getPasswd())
+                                        .filter(text -> text.length() == PASSWORD_BYTES)
+                                        .orElse(""),
                                 timeout,
                                 frontEnd.host().random().nextLong()),
                 this::connected);
+    }
+
+    private Sessions sessions() {
+        return frontEnd.state().orElseThrow().sessions();
     }
 
     private String newPassword() {
@@ -169,11 +184,7 @@ final class SessionClient {
                         Packets.read(packet, new ReconfigRequest()), identities, body -> reply(place, header, body));
             case ADD_WATCH, CHECK_WATCHES, REMOVE_WATCHES, SET_WATCHES, SET_WATCHES2 ->
                 reply(place, header, watches.read(code, packet));
-            case GET_CHILDREN, GET_CHILDREN2, GET_EPHEMERALS, MULTI_READ -> {
-                place.markAsList();
-                reply(place, header, reads.read(code, packet));
-            }
-            default -> reply(place, header, reads.read(code, packet));
+            default -> reply(place, header, reads.read(code, packet, place));
         }
     }
 
@@ -257,6 +268,7 @@ final class SessionClient {
         } else if (frontEnd.isFull() && RequestValidation.needsSpace(write.operation())) {
             throw new RequestException(ErrorCode.QUOTA_EXCEEDED);
         }
+        reserveForEnd(WriteCost.addedToEnd(write.operation()));
         writes++;
         place.grow(cost);
         frontEnd.submit(transaction, answer -> {
@@ -270,6 +282,17 @@ final class SessionClient {
                 });
             }
         });
+    }
+
+    private void reserveForEnd(long more) throws RequestException {
+        if (more > 0 && costOfEnd + more > WriteCost.MAX_OF_SESSION_END) {
+            // The open requests are not in the state yet, and count for at least as much as they add.
+            costOfEnd = sessions().get(session()).map(WriteCost::ofEnd).orElse(0L) + connection.replies.bytes();
+            if (costOfEnd + more > WriteCost.MAX_OF_SESSION_END) {
+                throw new RequestException(ErrorCode.QUOTA_EXCEEDED);
+            }
+        }
+        costOfEnd += more;
     }
 
     /** Sends an event, if the client may read the znode. */
@@ -308,6 +331,12 @@ final class SessionClient {
     void sessionLeft() {
         if (!closing) {
             connection.end();
+        }
+    }
+
+    void fail(String why) {
+        if (connection.isOpen()) {
+            connection.fail(new IOException(why));
         }
     }
 

@@ -164,6 +164,23 @@ class ClientPortTest {
     }
 
     @Test
+    void theEphemeralZnodesOfASessionAreLimitedTogether() throws IOException {
+        String path = "/" + "a".repeat(500_000);
+        try (RawClient client = client()) {
+            for (int i = 1; i <= 33; i++) {
+                client.send(i, OpCode.CREATE, create(path + i, CreateMode.EPHEMERAL.number()));
+                assertEquals(
+                        i <= 32 ? 0 : ErrorCode.QUOTA_EXCEEDED.number(),
+                        client.skip().getErr());
+            }
+            client.send(0, OpCode.DELETE, new DeleteRequest(path + 1, -1));
+            client.skip();
+            client.send(0, OpCode.CREATE, create(path, CreateMode.EPHEMERAL.number()));
+            assertEquals(0, client.skip().getErr());
+        }
+    }
+
+    @Test
     void theListsOfAMultiAreLimitedTogether() {
         List<Identity> client = List.of(new Identity("digest", "a:" + "b".repeat(4000)));
         Operation part = new Operation.Create(
