@@ -181,6 +181,7 @@ public final class ServerParts {
         }
         return new Membership(
                 config.id(),
+                config.tls().isPresent(),
                 new Roster(config.members().keySet(), Map.of(config.id(), own)),
                 saved,
                 peers,

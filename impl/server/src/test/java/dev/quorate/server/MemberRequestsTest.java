@@ -49,7 +49,7 @@ class MemberRequestsTest {
         Roster roster = new Roster(Set.of(SELF), Map.of(SELF, new Member(2, 7, "localhost:1", 3)));
         Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
         Membership membership = new Membership(
-                SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, Runnable::run, mailbox);
+                SELF, false, roster, Optional.of(roster), new NoConnections(), saved -> {}, Runnable::run, mailbox);
         MemberRequests requests =
                 new MemberRequests(membership, new Replaced(mailbox, recovering, Optional.empty()), List::of);
 
@@ -66,7 +66,14 @@ class MemberRequestsTest {
         Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
         MemberRequests requests = new MemberRequests(
                 new Membership(
-                        SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, Runnable::run, mailbox),
+                        SELF,
+                        false,
+                        roster,
+                        Optional.of(roster),
+                        new NoConnections(),
+                        saved -> {},
+                        Runnable::run,
+                        mailbox),
                 new Replaced(mailbox, false, Optional.of(new Configuration(Set.of(SELF), Set.of(other), true))),
                 () -> List.of(other));
 
@@ -130,7 +137,14 @@ class MemberRequestsTest {
         };
         Roster roster = membership.roster();
         Membership other = new Membership(
-                peer, roster, Optional.of(roster), link, saved -> {}, Runnable::run, new Mailbox<>(1, Input::bytes));
+                peer,
+                false,
+                roster,
+                Optional.of(roster),
+                link,
+                saved -> {},
+                Runnable::run,
+                new Mailbox<>(1, Input::bytes));
         other.connected(SELF);
         other.turn(0);
         membership.turn(0);
@@ -148,7 +162,14 @@ class MemberRequestsTest {
         Mailbox<Input> mailbox = new Mailbox<>(1, Input::bytes);
         return new MemberRequests(
                 new Membership(
-                        SELF, roster, Optional.of(roster), new NoConnections(), saved -> {}, Runnable::run, mailbox),
+                        SELF,
+                        false,
+                        roster,
+                        Optional.of(roster),
+                        new NoConnections(),
+                        saved -> {},
+                        Runnable::run,
+                        mailbox),
                 new Replaced(mailbox, false, Optional.of(new Configuration(roster.founders(), Set.of(), true))),
                 () -> List.of(TWO, THREE));
     }

@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import dev.quorate.core.NodeId;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,7 +37,36 @@ record Founding(NodeId self, Roster own) {
                 .max(Comparator.comparingInt(
                         notice -> notice.roster().members().get(self).generation()))
                 .map(notice -> replace(heard, notice.roster()))
+                .or(() -> awaitListed(heard))
                 .orElseGet(() -> found(heard));
+    }
+
+    /**
+     * The same if only the servers in the start command are heard. One of them may have been removed since, and lie. So all must
+     * answer, and none may dispute the list.
+     */
+    Decision decideWarily(Map<NodeId, Notice> heard) {
+        for (Notice notice : Maps.filterValues(heard, Notice::hasJoined).values()) {
+            for (NodeId id : without(notice.roster().members().keySet())) {
+                boolean isListed = own.founders().contains(id);
+                boolean isRemoved = notice.roster().members().get(id).isRemoved();
+                if (isListed == isRemoved) {
+                    return new Decision.Wait(
+                            "server %s says that server %s %s; start this one again with the present members in --cluster"
+                                    .formatted(notice.from(), id, isRemoved ? "was removed" : "is a member"));
+                }
+            }
+        }
+        return awaitListed(heard).orElseGet(() -> decide(heard));
+    }
+
+    private Optional<Decision> awaitListed(Map<NodeId, Notice> heard) {
+        Set<NodeId> missing = without(own.founders());
+        missing.removeAll(heard.keySet());
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Decision.Wait("waiting for server " + Roster.names(missing)
+                        + ": a new server needs an answer from all other servers"));
     }
 
     /** Whether a member says that the cluster began with this data folder. */
@@ -51,12 +81,6 @@ record Founding(NodeId self, Roster own) {
     }
 
     private Decision found(Map<NodeId, Notice> heard) {
-        Set<NodeId> missing = without(own.founders());
-        missing.removeAll(heard.keySet());
-        if (!missing.isEmpty()) {
-            return new Decision.Wait("waiting for server " + Roster.names(missing)
-                    + ": a new server needs an answer from all other servers");
-        }
         for (NodeId other : heard.keySet()) {
             Roster theirs = heard.get(other).roster();
             if (!theirs.founders().equals(own.founders())) {

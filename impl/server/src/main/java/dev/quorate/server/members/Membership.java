@@ -41,7 +41,11 @@ public final class Membership implements Service, Transport.Handler {
     /** A server without a notice for this long takes no turns, although its connections may be open. */
     public static final long SILENT_MICROS = 3 * NOTICE_MICROS;
 
+    /** A new server dials every two seconds. One that was started by mistake must not pass for a lost disk for ever. */
+    private static final long APPLICANT_MICROS = 10_000_000;
+
     private final NodeId self;
+    private final boolean hasTls;
     private final Founding founding;
     private final ServerConnections network;
     private final Consumer<Roster> disk;
@@ -73,6 +77,8 @@ public final class Membership implements Service, Transport.Handler {
 
     /** New servers that were refused, and wait until somebody admits them. */
     private final Map<NodeId, Introduction> applicants = new ConcurrentSkipListMap<>();
+
+    private final Map<NodeId, Long> appliedAt = new TreeMap<>();
 
     /** The servers that were accepted before this one had joined. Its roster may have other folders for them. */
     private final Map<NodeId, Introduction> unchecked = new ConcurrentSkipListMap<>();
@@ -115,6 +121,7 @@ public final class Membership implements Service, Transport.Handler {
     /**
      * Creates the membership of a server.
      *
+     * @param hasTls whether servers prove their ids. Only then is it of use to distrust some
      * @param own the roster in the start command: as founders all servers, and as member only this one
      * @param saved the roster on disk; empty if this server has not joined the cluster yet
      * @param disk makes a roster durable, in place of the previous one
@@ -123,6 +130,7 @@ public final class Membership implements Service, Transport.Handler {
      */
     public Membership(
             NodeId self,
+            boolean hasTls,
             Roster own,
             Optional<Roster> saved,
             ServerConnections network,
@@ -130,6 +138,7 @@ public final class Membership implements Service, Transport.Handler {
             Executor background,
             Mailbox<Input> mailbox) {
         this.self = self;
+        this.hasTls = hasTls;
         this.network = network;
         this.disk = disk;
         this.mailbox = mailbox;
@@ -206,8 +215,17 @@ public final class Membership implements Service, Transport.Handler {
 
     @Override
     public void received(NodeId from, byte[] payload) {
-        // If the mailbox is full, the message is dropped. Protocols must cope with lost messages anyway.
-        mailbox.offer(new Input.Received(from, ByteBuffer.wrap(payload)));
+        if (!hasTls || isTrusted(from)) {
+            // If the mailbox is full, the message is dropped. Protocols must cope with lost messages anyway.
+            mailbox.offer(new Input.Received(from, ByteBuffer.wrap(payload)));
+        }
+    }
+
+    /** Suppose that a new server believed any certificate. A removed server could call itself a member, and all would hear it. */
+    private boolean isTrusted(NodeId other) {
+        return joined
+                ? roster.member(other).filter(member -> !member.isRemoved()).isPresent()
+                : founding.own().founders().contains(other);
     }
 
     @Override
@@ -233,7 +251,10 @@ public final class Membership implements Service, Transport.Handler {
         Optional<Refusal> refusal = Refusals.check(roster, node, introduction);
         if (refusal.isPresent() && introduction.generation() == 0 && applicants.size() < MAX_APPLICANTS) {
             applicants.put(node, introduction);
-            later(() -> forgetRefusal(node));
+            later(() -> {
+                appliedAt.put(node, turnAt);
+                forgetRefusal(node);
+            });
         } else if (refusal.isEmpty()) {
             applicants.remove(node);
             later(() -> learn(node, introduction));
@@ -353,6 +374,8 @@ public final class Membership implements Service, Transport.Handler {
         }
         boolean isDue = now >= nextNotice;
         if (isDue) {
+            applicants.keySet().removeIf(id -> now - appliedAt.getOrDefault(id, now) > APPLICANT_MICROS);
+            appliedAt.keySet().retainAll(applicants.keySet());
             // A notice may get lost. A server that never heard of a replacement would refuse the new server for good.
             nextNotice = now + NOTICE_MICROS;
             untold.addAll(connected);
@@ -420,7 +443,8 @@ public final class Membership implements Service, Transport.Handler {
 
     private boolean isOfKnownFolder(Notice notice) {
         return roster.member(notice.from())
-                .filter(known -> known.folder() == notice.sender().folder())
+                .filter(known ->
+                        !known.isRemoved() && known.folder() == notice.sender().folder())
                 .isPresent();
     }
 
@@ -436,7 +460,7 @@ public final class Membership implements Service, Transport.Handler {
         if (joined) {
             return;
         }
-        Founding.Decision decision = founding.decide(heard);
+        Founding.Decision decision = hasTls ? founding.decideWarily(heard) : founding.decide(heard);
         foundingCode = Optional.empty();
         if (decision instanceof Founding.Decision.Join join) {
             join(join.roster());

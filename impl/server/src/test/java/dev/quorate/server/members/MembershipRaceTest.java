@@ -36,7 +36,7 @@ public class MembershipRaceTest {
 
     private final Mailbox<Input> mailbox = new Mailbox<>(10, Input::bytes);
     private final Membership membership =
-            new Membership(ONE, FOUNDED, Optional.of(FOUNDED), SILENT, roster -> {}, Runnable::run, mailbox);
+            new Membership(ONE, false, FOUNDED, Optional.of(FOUNDED), SILENT, roster -> {}, Runnable::run, mailbox);
 
     private record Idle(
             Mailbox<Input> mailbox, ReplicaStatus status, boolean isImpaired, Optional<Configuration> configuration)

@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Server 3 has lost its disk, and server 2 admits its new folder. Server 1 hears of it later. */
 class MembershipTest {
@@ -39,7 +41,14 @@ class MembershipTest {
     private final ServerConnections silent = (ServerConnections) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {ServerConnections.class}, (proxy, method, arguments) -> null);
     private final Membership one = new Membership(
-            ONE, FOUNDED, Optional.of(FOUNDED), silent, roster -> {}, Runnable::run, new Mailbox<>(10, Input::bytes));
+            ONE,
+            false,
+            FOUNDED,
+            Optional.of(FOUNDED),
+            silent,
+            roster -> {},
+            Runnable::run,
+            new Mailbox<>(10, Input::bytes));
 
     @Test
     void aServerThatAnotherOneHasAdmittedIsNoApplicantAnyMore() {
@@ -47,6 +56,44 @@ class MembershipTest {
         assertEquals(Set.of(THREE), one.applicants().keySet());
         hears(TWO, 2);
         assertEquals(Map.of(), one.applicants());
+    }
+
+    @Test
+    void anApplicantIsForgottenWhenItStopsDialling() {
+        for (int second = 0; second <= 30; second++) {
+            if (second < 20) {
+                one.introduced(THREE, new Introduction(NEW_FOLDER, 0, "c:1"));
+            }
+            one.turn(second * 1_000_000L);
+            assertEquals(second < 30, one.applicants().containsKey(THREE));
+        }
+    }
+
+    /** Server 2 was removed, and tells the empty server 3 that only they are members. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withTlsARemovedServerCannotDeceiveANewOne(boolean isListed) {
+        Mailbox<Input> mailbox = new Mailbox<>(10, Input::bytes);
+        Roster own = new Roster(
+                isListed ? FOUNDED.founders() : Set.of(ONE, THREE), Map.of(THREE, new Member(0, NEW_FOLDER, "c:1", 0)));
+        Membership three =
+                new Membership(THREE, true, own, Optional.empty(), silent, roster -> {}, Runnable::run, mailbox);
+        Roster admitted = FOUNDED.with(THREE, new Member(2, NEW_FOLDER, "c:1", Member.NEW_NODE));
+        Roster lie = admitted.with(ONE, new Member(99, 0, "", 0)).with(TWO, new Member(99, 2, "b:1", 0));
+        Roster truth = admitted.with(TWO, FOUNDED.members().get(TWO).removed());
+
+        for (Notice notice : List.of(new Notice(TWO, lie, 1, false, false), new Notice(ONE, truth, 1, false, false))) {
+            three.received(notice.from(), notice.encode());
+            if (!mailbox.isEmpty()) {
+                hear(three, notice);
+            }
+        }
+
+        assertEquals(!isListed, three.hasJoined());
+        assertTrue(
+                isListed
+                        ? three.trouble().contains("server 2 was removed")
+                        : three.roster().equals(truth));
     }
 
     @Test
@@ -83,7 +130,10 @@ class MembershipTest {
     @Test
     void aRemovedServerIsRefusedWhateverItClaims() {
         hears(TWO, FOUNDED.with(THREE, FOUNDED.members().get(THREE).removed()));
+        Roster before = one.roster();
         for (long folder : List.of(0L, 3L, NEW_FOLDER)) {
+            hears(THREE, FOUNDED.with(THREE, new Member(99, folder, "c:1", 0)));
+            assertEquals(before, one.roster());
             for (int generation = 0; generation <= 3; generation++) {
                 assertTrue(one.introduced(THREE, new Introduction(folder, generation, "c:1"))
                         .isPresent());
@@ -121,7 +171,14 @@ class MembershipTest {
     void aFounderThatOnlySomeMembersAcceptSaysWhatHelps() {
         Roster own = new Roster(FOUNDED.founders(), Map.of(THREE, new Member(0, 3, "c:1", 0)));
         Membership three = new Membership(
-                THREE, own, Optional.empty(), silent, roster -> {}, Runnable::run, new Mailbox<>(10, Input::bytes));
+                THREE,
+                false,
+                own,
+                Optional.empty(),
+                silent,
+                roster -> {},
+                Runnable::run,
+                new Mailbox<>(10, Input::bytes));
         three.refused(TWO, new Refusal(Refusal.Reason.FOLDER, Refusals.otherData(THREE)));
         hear(three, new Notice(ONE, FOUNDED, 1, false, false));
         assertTrue(three.trouble().contains("empty its data folder once more"), three.trouble());
@@ -131,7 +188,14 @@ class MembershipTest {
     void aRosterCountsOnlyWhenItIsSavedAndTheTurnsGoOnMeanwhile() {
         List<Runnable> writes = new ArrayList<>();
         Membership slow = new Membership(
-                ONE, FOUNDED, Optional.of(FOUNDED), silent, roster -> {}, writes::add, new Mailbox<>(10, Input::bytes));
+                ONE,
+                false,
+                FOUNDED,
+                Optional.of(FOUNDED),
+                silent,
+                roster -> {},
+                writes::add,
+                new Mailbox<>(10, Input::bytes));
         Roster next = FOUNDED.with(THREE, new Member(2, NEW_FOLDER, "c:1", 0));
         hear(slow, new Notice(TWO, next, 1, false, false));
         slow.turn(2 * Membership.SILENT_MICROS);
