@@ -199,7 +199,7 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
             // Nothing could be committed after this change, not even its own end.
             return refused("after this change, only " + here.size() + " of " + voters.size()
                     + " voters would take part, which is no majority; first start the other servers, or see"
-                    + " whether their disks are full or hang");
+                    + " whether they are behind, or their disks are full or hang");
         }
         return replica.mailbox().offer(new Input.Configure(node, role)) ? new Response.Begun() : OVERLOADED;
     }

@@ -38,6 +38,14 @@ public final class Compaction {
     /** With little space, only one in this many retries is made. A snapshot may be much smaller than its state. */
     private static final int RARE_RETRIES = 30;
 
+    /**
+     * A restart applies the log again, and even a short entry can take long. So a snapshot is also due when applying has taken
+     * this long, and one more millisecond for each {@link #BYTES_PER_MILLISECOND} of the state.
+     */
+    private static final long REPLAY_MILLIS = 20_000;
+
+    private static final long BYTES_PER_MILLISECOND = 20_000;
+
     private final NodeId node;
     private final AppliedState<?, ?> machine;
     private final SnapshotStore snapshots;
@@ -67,6 +75,9 @@ public final class Compaction {
 
     /** How many bytes of that snapshot the commands have used up; see {@link #admits}. */
     private long spent;
+
+    /** How long it took to apply the entries since the last snapshot began. */
+    private long appliedMillis;
 
     /** A snapshot on disk that covers the log up to an index. */
     record Written(long index, SnapshotReference reference) {}
@@ -168,9 +179,18 @@ public final class Compaction {
         long limit = limit();
         // Soon, clients must keep pace with the snapshot.
         snapshots.hurry(!writing.isIdle() && machine.sinceMark() >= limit / 2);
-        if (writing.isIdle() && written.isEmpty() && machine.sinceMark() >= (wanted ? limit + limit / 2 : limit)) {
+        boolean isLong = machine.sinceMark() >= (wanted ? limit + limit / 2 : limit);
+        if (writing.isIdle() && written.isEmpty() && (isLong || isSlowToReplay())) {
             write();
         }
+    }
+
+    void appliedFor(long millis) {
+        appliedMillis += millis;
+    }
+
+    private boolean isSlowToReplay() {
+        return machine.sinceMark() > 0 && appliedMillis > REPLAY_MILLIS + machine.bytes() / BYTES_PER_MILLISECOND;
     }
 
     /** Gives up the damaged snapshots that the log does not use yet, so that it never will. */
@@ -204,6 +224,7 @@ public final class Compaction {
         chooseTimeout();
         streamedBefore = snapshots.streamed();
         spent = 0;
+        appliedMillis = 0;
         writing.start(() -> {
             mark.save(snapshots);
             LOG.info("{}: wrote the snapshot {}", node, reference.applied());
@@ -260,7 +281,7 @@ public final class Compaction {
 
     /** The last snapshot, when it is on disk and enough entries follow it for the replicas that lag behind. */
     Optional<Written> due() {
-        return written.filter(snapshot -> machine.sinceMark() >= options.kept());
+        return written.filter(snapshot -> machine.sinceMark() >= options.kept() || isSlowToReplay());
     }
 
     /** The last snapshot has replaced a part of the log, or is not needed any more. */

@@ -44,6 +44,9 @@ public final class Replica<S, E, M> implements Turns {
     /** After this time, a turn applies no further entry. Even short commands can be so expensive that heartbeats would stop. */
     private static final long APPLY_MILLIS = 50;
 
+    /** The core pauses if the entries that wait to be applied have grown by the bytes of this many turns. */
+    private static final long BACKLOG_TURNS = 8;
+
     /** Sends messages to other replicas. */
     public interface Network {
         /** Sends a message. May lose it, but must not block. */
@@ -158,6 +161,7 @@ public final class Replica<S, E, M> implements Turns {
     private final Mailbox<Input> mailbox;
     private final ClientRequests<S, E> requests;
 
+    private final ApplyBacklog backlog = new ApplyBacklog();
     private final Deque<Input> inbox = new ArrayDeque<>();
 
     /** Whether another turn is due at once. */
@@ -340,9 +344,12 @@ public final class Replica<S, E, M> implements Turns {
         services.forEach(service -> service.inputs(now).forEach(this::take));
     }
 
-    /** Whether so much waits for the disk that the core must pause. A silent replica adds nothing to it. */
+    /** Whether so much waits for the disk, or to be applied, that the core must pause. A silent replica adds nothing to it. */
     private boolean isBackedUp() {
-        return !health.isSilent() && disk.pendingBytes() >= options.turnBytes();
+        return !health.isSilent()
+                && (disk.pendingBytes() >= options.turnBytes()
+                        || (!status.leads()
+                                && backlog.growth(disk.recordedBytes()) > BACKLOG_TURNS * options.turnBytes()));
     }
 
     private long nextOwnTurn(long now) {
@@ -595,13 +602,17 @@ public final class Replica<S, E, M> implements Turns {
         if (loader.hasReached(released.snapshotIndex())) {
             long start = machine.weight();
             long began = millis.getAsLong();
+            long took = 0;
             while (machine.applied() < released.commitIndex()
                     && machine.weight() - start < options.applied()
-                    && Math.abs(millis.getAsLong() - began) < APPLY_MILLIS) {
+                    && took < APPLY_MILLIS) {
                 Optional<Command> command = adapter.log().command(state, machine.applied() + 1);
                 machine.apply(command);
                 command.ifPresent(requests::applied);
+                command.ifPresent(backlog::applied);
+                took = Math.abs(millis.getAsLong() - began);
             }
+            compaction.appliedFor(took);
             again |= isBehind();
             boolean isOverworked = isBehind() && machine.weight() - start < options.applied();
             requests.overworked(isOverworked);
@@ -609,6 +620,7 @@ public final class Replica<S, E, M> implements Turns {
                 services.forEach(service -> service.overworked(driver.alarms().now()));
             }
         }
+        backlog.look(driver.alarms().now(), isBehind() && !mustLoad(), disk.recordedBytes());
         transfers.cancelIf(snapshot -> machine.hasPassed(snapshot) && !held.needs(snapshot, driver.state()));
         cleanUp();
         load();
@@ -647,7 +659,10 @@ public final class Replica<S, E, M> implements Turns {
         }
         status = now;
         configuration = adapter.features().configuration(state);
-        impaired = health.alarm().isPresent() || stuckAt == machine.applied() || released.recovering();
+        impaired = health.alarm().isPresent()
+                || stuckAt == machine.applied()
+                || released.recovering()
+                || backlog.lastsLong(driver.alarms().now());
     }
 
     private List<String> alarms() {
@@ -658,6 +673,9 @@ public final class Replica<S, E, M> implements Turns {
         }
         if (stalls.isStalled() && writesWaitForSnapshot()) {
             all.add("writes wait for a snapshot, because the disk is slow");
+        }
+        if (backlog.lastsLong(driver.alarms().now())) {
+            all.add("it is behind with applying its log");
         }
         if (hasDamagedSnapshot(driver.released())) {
             all.add("its snapshot is damaged; do not stop it before it has written a new one");

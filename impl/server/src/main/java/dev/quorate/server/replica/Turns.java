@@ -25,8 +25,8 @@ public interface Turns {
     Optional<Configuration> configuration();
 
     /**
-     * Whether the others cannot count on the replica: its disk is full or hangs, or it has replaced another one and does
-     * not fully take its place yet. Any thread may ask.
+     * Whether the others cannot count on the replica: its disk is full or hangs, it is far behind with applying, or it has
+     * replaced another one and does not fully take its place yet. Any thread may ask.
      */
     boolean isImpaired();
 }

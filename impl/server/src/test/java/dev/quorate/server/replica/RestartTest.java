@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In a restart, a node of Multi-Paxos forgets that its last window of slots is chosen. The others must still have them. */
@@ -53,6 +54,19 @@ class RestartTest {
 
             assertTrue(cluster.until(() -> cluster.at(id).value("last").isPresent(), 10 * SECOND));
             return cluster.at(id).restored > 0;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aShortLogThatIsSlowToApplyIsCompacted(TestAdapters protocol) {
+        try (Replicas cluster = new Replicas(protocol, Replica.Options.DEFAULT, 1)) {
+            cluster.leader();
+            cluster.microsPerEntry = 10_000;
+            for (int i = 0; i < 4500; i++) {
+                cluster.apply(cluster.put("k", "v"));
+            }
+            cluster.all().forEach(one -> assertTrue(one.replica.status().snapshotIndex() > 0));
         }
     }
 }
