@@ -106,7 +106,7 @@ public final class RequestValidation {
 
     private static boolean add(Collection<String> keys, Set<String> written, List<KeyRange> deleted) {
         // A request may have 100,000 operations, too many to compare each key with each range.
-        NavigableSet<String> sorted = new TreeSet<>(keys);
+        NavigableSet<String> sorted = deleted.isEmpty() ? new TreeSet<>() : new TreeSet<>(keys);
         return keys.stream().allMatch(written::add)
                 && deleted.stream()
                         .noneMatch(range -> Optional.ofNullable(sorted.ceiling(range.key()))

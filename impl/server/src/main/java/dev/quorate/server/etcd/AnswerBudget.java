@@ -5,27 +5,24 @@ import dev.quorate.etcd.KeyValue;
 import dev.quorate.etcd.Reads;
 import dev.quorate.etcd.Request.Range;
 import dev.quorate.etcd.State;
-import dev.quorate.etcd.Store;
 import dev.quorate.server.grpc.StatusException;
 import io.grpc.Status.Code;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 
 /** Bounds the memory and the time that the answer to one request takes at the client's own server. */
 final class AnswerBudget {
     /** The memory of a key in a message, besides its characters. */
     private static final int KEY_OVERHEAD = 128;
 
-    /** A transaction may read the whole store as often as one without nested lists can. */
-    private static final long MAX_PASSES = 128;
-
-    /** In a small store, it may look at this many keys and events. */
-    private static final long FREE_STEPS = 1_000_000;
+    /** After this time, a transaction begins no further read. The long answers of other clients wait meanwhile. */
+    private static final long MAX_NANOS = 2_000_000_000;
 
     private final long maxBytes;
     private final boolean isWrite;
     private long bytesRead;
-    private long steps;
 
     /** @param isWrite whether the request was applied. An error must then say so */
     AnswerBudget(long maxBytes, boolean isWrite) {
@@ -33,21 +30,20 @@ final class AnswerBudget {
         this.isWrite = isWrite;
     }
 
-    /** One read of a transaction. Fails the call as soon as the reads so far are too many. */
-    Answer read(State state, Range range) {
-        Store store = state.store();
-        Answer answer = Reads.range(state, range);
-        bytesRead += bytes(answer);
-        steps += store.keys(range.keys()).size();
-        steps += range.revision() > 0 ? store.eventsSince(range.revision()).size() : 0;
-        if (bytesRead > maxBytes) {
-            throw tooLarge();
-        } else if (steps
-                > FREE_STEPS
-                        + MAX_PASSES * (store.keys().size() + store.events().size())) {
-            throw exceeded("the reads cover too many keys");
-        }
-        return answer;
+    /** Answers the reads of a transaction that begins now. Fails the call as soon as they are too many. */
+    BiFunction<State, Range, Answer> reader(LongSupplier nanos) {
+        long start = nanos.getAsLong();
+        return (state, range) -> {
+            if (nanos.getAsLong() - start > MAX_NANOS) {
+                throw exceeded("the reads take too long");
+            }
+            Answer answer = Reads.range(state, range);
+            bytesRead += bytes(answer);
+            if (bytesRead > maxBytes) {
+                throw tooLarge();
+            }
+            return answer;
+        };
     }
 
     /** Returns a whole answer, or fails the call if its message would be too large. */

@@ -110,7 +110,7 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
         Supplier<MessageLite> response = () -> response(budget.checked(
                 operation instanceof Request.Range range
                         ? pages.range(state, range)
-                        : new Transaction(state, budget::read)
+                        : new Transaction(state, budget.reader(frontEnd::nanos))
                                 .execute(operation)
                                 .answer()));
         frontEnd.answer(call, work(operation, state.store()), response);

@@ -28,14 +28,17 @@ record RequestCost(long bytes, long comparisons, long puts) {
     /** This limit also holds if the ranges fill up while the request is on its way. */
     private static final int MAX_RANGE_CONDITIONS = 128;
 
-    /** Conditions may look at each key twice, and at this many keys more. */
-    private static final long FREE_COMPARISONS = 1_000_000;
+    /** The conditions of a request may look at this many keys. */
+    private static final long MAX_COMPARISONS = 1_000_000;
 
     /** While the open requests of a server have this many, further ones with conditions on ranges are refused. */
-    private static final long OPEN_COMPARISONS = 2 * FREE_COMPARISONS;
+    private static final long OPEN_COMPARISONS = 2 * MAX_COMPARISONS;
 
     /** A range counts as if it had this many keys more, because other servers' clients may add some first. */
     private static final long UNSEEN_KEYS = 2_000;
+
+    /** For the same reason, a value that is kept counts as at least this much longer. */
+    private static final int UNSEEN_BYTES = 32 << 10;
 
     /** Comparing this many bytes takes about as long as the step to the next key. */
     private static final int BYTES_PER_COMPARISON = 256;
@@ -70,7 +73,7 @@ record RequestCost(long bytes, long comparisons, long puts) {
         long comparisons = checkConditions(txn, store);
         long ranges =
                 txn.allConditions().filter(one -> !one.keys().isSingleKey()).count();
-        if (ranges * open.puts > FREE_COMPARISONS) {
+        if (ranges * open.puts > MAX_COMPARISONS) {
             throw Errors.tooManyRequests();
         }
         return new RequestCost(
@@ -130,7 +133,7 @@ record RequestCost(long bytes, long comparisons, long puts) {
         for (Compare condition : ranges) {
             comparisons += store.keys(condition.keys()).size() * (1 + valueLength(condition) / BYTES_PER_COMPARISON);
         }
-        if (comparisons > FREE_COMPARISONS + 2L * store.keys().size()) {
+        if (comparisons > MAX_COMPARISONS) {
             throw Errors.of(Code.INVALID_ARGUMENT, "the conditions of the txn request cover too many keys");
         }
         return comparisons;
@@ -141,7 +144,7 @@ record RequestCost(long bytes, long comparisons, long puts) {
         if (request instanceof Request.Put put) {
             return put.keepsValue()
                     ? Store.growth(put.key(), store.get(put.key()).value())
-                            + coming.get(put.key()).stream().reduce(0, Math::max)
+                            + coming.get(put.key()).stream().reduce(UNSEEN_BYTES, Math::max)
                     : Store.growth(put.key(), put.value());
         } else if (request instanceof Request.Txn txn) {
             return Math.max(growth(txn.success(), store, coming), growth(txn.failure(), store, coming));
