@@ -24,7 +24,7 @@ public record KeyValue(String key, String value, long createRevision, long modRe
         return version > 0;
     }
 
-    KeyValue withoutValue() {
+    public KeyValue withoutValue() {
         return new KeyValue(key, "", createRevision, modRevision, version, lease);
     }
 }

@@ -25,7 +25,8 @@ public record LockRecipe(String name, long lease) {
         return s.store().keys(queue(name)).values().stream().min(BY_AGE);
     }
 
-    private static KeyRange queue(String name) {
+    /** The keys of all clients that own the name, or wait for it. */
+    public static KeyRange queue(String name) {
         // The character after the slash.
         return new KeyRange(name + "/", name + "0");
     }

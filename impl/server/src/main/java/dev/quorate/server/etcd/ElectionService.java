@@ -27,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Elections for clients that do not want to implement them on keys and leases. */
 final class ElectionService implements FrontEnd.Listener {
@@ -87,9 +88,15 @@ final class ElectionService implements FrontEnd.Listener {
         }
 
         private void look() {
+            if (frontEnd.hasState()) {
+                look(frontEnd.state().store()::get);
+            }
+        }
+
+        private void look(Function<String, KeyValue> keys) {
             if (!isLooking
                     && name.isPresent()
-                    && last.filter(kv -> frontEnd.state().store().get(kv.key()).equals(kv))
+                    && last.filter(kv -> keys.apply(kv.key()).modRevision() == kv.modRevision())
                             .isEmpty()) {
                 isLooking = true;
                 call.attemptInTurn(this::tell);
@@ -98,9 +105,11 @@ final class ElectionService implements FrontEnd.Listener {
 
         private void tell() {
             isLooking = false;
-            if (call.isReady()) {
-                last = LockRecipe.owner(frontEnd.state(), name.orElseThrow());
-                last.ifPresent(leader -> call.send(response(leader)));
+            last = Optional.empty();
+            if (call.isReady() && frontEnd.hasRecentState()) {
+                Optional<KeyValue> owner = LockRecipe.owner(frontEnd.state(), name.orElseThrow());
+                last = owner.map(KeyValue::withoutValue);
+                owner.ifPresent(leader -> call.send(response(leader)));
             }
         }
 
@@ -117,8 +126,9 @@ final class ElectionService implements FrontEnd.Listener {
 
     @Override
     public void reached(State state) {
+        Function<String, KeyValue> keys = NameClaims.keysOf(frontEnd.state());
         // To send, a call may close another.
-        List.copyOf(observers).forEach(Observer::look);
+        List.copyOf(observers).forEach(observer -> observer.look(keys));
     }
 
     private LeaderResponse response(KeyValue leader) {
@@ -133,8 +143,11 @@ final class ElectionService implements FrontEnd.Listener {
         frontEnd.read(
                 call,
                 new RequestCost(name.length(), 0, 0),
-                state -> call.reply(response(LockRecipe.owner(state, name)
-                        .orElseThrow(() -> new StatusException(Code.UNKNOWN, "election: no leader")))));
+                state -> frontEnd.answer(
+                        call,
+                        state.store().keys(LockRecipe.queue(name)).size(),
+                        () -> response(LockRecipe.owner(state, name)
+                                .orElseThrow(() -> new StatusException(Code.UNKNOWN, "election: no leader")))));
     }
 
     private void proclaim(ProclaimRequest request, Call call) {

@@ -71,6 +71,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         /** The server has lost the leader. */
         default void interrupted() {}
 
+        /** The server has no state until it has {@linkplain #reached reached} that of a snapshot. Both may not fit into the heap. */
+        default void dropped() {}
+
         default void secondPassed() {}
     }
 
@@ -85,16 +88,17 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     private final List<Listener> listeners = new ArrayList<>();
 
-    /** The state that this server has reached. Other threads write it. */
-    private volatile State latest;
+    /** The state that this server has reached. The replica's thread writes it. Null while there is none. */
+    private final AtomicReference<State> latest = new AtomicReference<>();
 
     /** The last state that the listeners were shown. */
-    private State shown;
+    private Optional<State> shown = Optional.empty();
 
     private long reachedAt;
 
-    /** The state that the last queued task will show; null if it has done so. Only the replica's thread replaces this holder. */
-    private volatile AtomicReference<State> unshown = new AtomicReference<>();
+    private volatile boolean hasServed;
+
+    private final ConflatingQueue<State> unshown;
 
     /** Distinguishes the requests of this server from others. Empty if the cluster cannot serve clients now. */
     private Optional<Long> connection = Optional.empty();
@@ -168,6 +172,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         this.host = host;
         thread = host.thread();
         replica = new FrontEndThread(thread);
+        unshown = new ConflatingQueue<>(replica::afterTurn, this::show);
         this.helper = helper;
     }
 
@@ -185,8 +190,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     @Override
     public void serving(State state) {
-        latest = state;
-        unshown = new AtomicReference<>();
+        hasServed = true;
+        latest.set(state);
+        unshown.keepLast();
         replica.afterTurn(() -> {
             isCutOff = false;
             listeners.forEach(
@@ -213,23 +219,20 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     @Override
     public void applied(Submission submission, Answer answer, State state) {
+        State before = latest.getAndSet(state);
         if (submission.request() instanceof Request.Compact compact) {
-            if (state.store().compacted() > latest.store().compacted()) {
+            if (state.store().compacted() > before.store().compacted()) {
                 // Watches that are not behind must see the events that are gone now, in the state before.
-                unshown = new AtomicReference<>();
+                unshown.keepLast();
             }
-            long freed = latest.summary().bytes() - state.summary().bytes();
+            long freed = before.summary().bytes() - state.summary().bytes();
             replica.afterTurn(() -> compacted(freed));
             if (submission.connection() != 0
                     && compact.revision() <= state.store().compacted()) {
                 replica.afterTurn(() -> listeners.forEach(listener -> listener.compactedByClient(compact.revision())));
             }
         }
-        latest = state;
-        AtomicReference<State> holder = unshown;
-        if (holder.getAndSet(state) == null) {
-            replica.afterTurn(() -> show(holder.getAndSet(null), holder != unshown));
-        }
+        unshown.add(state);
     }
 
     @Override
@@ -239,7 +242,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** Compactions may never end, so not every state that is past already is skipped. */
     private void show(State state, boolean isPast) {
-        shown = state;
+        shown = Optional.of(state);
         if (isPast && Math.abs(host.nanos() - reachedAt) < SKIP_NANOS) {
             listeners.forEach(listener -> listener.passed(state));
         } else {
@@ -269,16 +272,41 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         });
     }
 
+    @Override
+    public void loading() {
+        State old = latest.get();
+        if (old != null) {
+            unshown.keepLast();
+            // After the answers that still need it.
+            replica.afterTurn(() -> {
+                latest.compareAndSet(old, null);
+                shown = Optional.empty();
+                List.copyOf(asides.keySet()).forEach(call -> call.fail(Errors.unknownOutcome()));
+                asides.clear();
+                listeners.forEach(Listener::dropped);
+            });
+        }
+    }
+
+    @Override
+    public void reachedMeanwhile(State state) {
+        // After a restart, the log leads through states that clients have long left behind.
+        if (hasServed) {
+            latest.set(state);
+            unshown.add(state);
+        }
+    }
+
     // Called by the services, on the thread.
 
     /** The state that this server has reached. It may lag behind the cluster. Fails the call if there is none yet. */
     State state() {
-        return Optional.ofNullable(latest).orElseThrow(Errors::noLeader);
+        return Optional.ofNullable(latest.get()).orElseThrow(Errors::noLeader);
     }
 
     /** The header of an answer, with the revision of this state; 0 if there is none yet. */
     ResponseHeader header() {
-        return header(latest == null ? 0 : latest.revision());
+        return header(Optional.ofNullable(latest.get()).map(State::revision).orElse(0L));
     }
 
     ResponseHeader header(long revision) {
@@ -290,8 +318,17 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
                 .build();
     }
 
+    boolean hasServed() {
+        return hasServed;
+    }
+
     boolean hasState() {
-        return latest != null;
+        return latest.get() != null;
+    }
+
+    /** Whether the server serves from its state. One that it passes after an interruption may show a lock that has long moved on. */
+    boolean hasRecentState() {
+        return hasState() && !isCutOff;
     }
 
     /** A protocol may remember a leader that it cannot reach, so the contact counts, too. */
@@ -318,8 +355,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
      */
     void submit(Request request, Call call, Consumer<Answer> answered) {
         RequestChecks.checkWrite(
-                request, isFull(), hasState() ? latest.leases().byId().size() : 0);
+                request, isFull(), hasState() ? state().leases().byId().size() : 0);
         whenServing(call, RequestCost.inMemory(request), () -> {
+            RequestChecks.checkDeletions(request, state());
             Waiting one = new Waiting(
                     call,
                     RequestCost.inLog(request, state().store(), longValues, pending),
@@ -351,7 +389,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         whenServing(call, cost, () -> {
             Waiting one = new Waiting(call, cost, List.of());
             // A read that waits for its turn must not keep an old state in memory.
-            reads.add(() -> one.end(() -> read.accept(shown)));
+            reads.add(() -> one.end(() -> read.accept(shown.orElseThrow(Errors::noLeader))));
             if (reads.size() == 1) {
                 thread.execute(this::sync);
             }
@@ -453,12 +491,11 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** An answer that waits keeps its state in memory, with all that was compacted since. */
     private void compacted(long bytes) {
-        Map.copyOf(asides).forEach((call, aside) -> {
-            if (compactedBytes - aside.compactedBefore() > call.maxAnswerBytes()) {
-                asides.remove(call);
-                call.fail(Errors.of(Code.UNAVAILABLE, "request timed out"));
-            }
-        });
+        List<Call> oldest = asides.keySet().stream()
+                .takeWhile(call -> compactedBytes - asides.get(call).compactedBefore() > call.maxAnswerBytes())
+                .toList();
+        oldest.forEach(asides::remove);
+        oldest.forEach(call -> call.fail(Errors.of(Code.UNAVAILABLE, "request timed out")));
         // Only now, or one large compaction would fail even the answers that have just begun to wait.
         compactedBytes += bytes;
     }

@@ -12,6 +12,7 @@ import dev.quorate.server.grpc.Receiver;
 import dev.quorate.server.grpc.StatusException;
 import io.grpc.Status.Code;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ final class NameClaims implements FrontEnd.Listener {
         private void enter(long revision) {
             written = revision;
             waiting.add(this);
-            look(frontEnd.state());
+            look();
         }
 
         private void lookInTurn() {
@@ -63,16 +64,23 @@ final class NameClaims implements FrontEnd.Listener {
             call.attemptInTurn(() -> {
                 isLooking = false;
                 if (waiting.contains(this)) {
-                    look(frontEnd.state());
+                    look();
                 }
             });
         }
 
-        private void look(State state) {
-            predecessor = recipe.predecessor(state);
+        private void look() {
             if (call.hasEnded()) {
                 close();
-            } else if (!recipe.isQueued(state, written)) {
+            } else if (frontEnd.hasRecentState()) {
+                look(frontEnd.state());
+            }
+        }
+
+        private void look(State state) {
+            // The value may be overwritten, and nothing would count this copy.
+            predecessor = recipe.predecessor(state).map(KeyValue::withoutValue);
+            if (!recipe.isQueued(state, written)) {
                 waiting.remove(this);
                 throw new StatusException(Code.UNKNOWN, "the lease has ended, or somebody has deleted the key");
             } else if (predecessor.isEmpty()) {
@@ -82,9 +90,10 @@ final class NameClaims implements FrontEnd.Listener {
         }
 
         /** Saves a walk through the queue for each waiting client and each write. */
-        private boolean hasNews(State state) {
-            KeyValue before = predecessor.orElseThrow();
-            return state.store().get(before.key()).createRevision() != before.createRevision()
+        private boolean hasNews(State state, Function<String, KeyValue> keys) {
+            return predecessor
+                            .filter(before -> keys.apply(before.key()).createRevision() == before.createRevision())
+                            .isEmpty()
                     || !recipe.isQueued(state, written);
         }
 
@@ -96,8 +105,8 @@ final class NameClaims implements FrontEnd.Listener {
 
         private void withdraw() {
             Call own = new CleanUp(() -> abandoned.add(this));
-            recipe.withdrawal(frontEnd.state(), written)
-                    .ifPresent(request -> own.attempt(() -> frontEnd.submit(request, own, answer -> {})));
+            own.attempt(() -> recipe.withdrawal(frontEnd.state(), written)
+                    .ifPresent(request -> frontEnd.submit(request, own, answer -> {})));
         }
     }
 
@@ -174,10 +183,17 @@ final class NameClaims implements FrontEnd.Listener {
         });
     }
 
+    /** Looks up each key only once. Thousands of calls may wait for the same long one. */
+    static Function<String, KeyValue> keysOf(State state) {
+        IdentityHashMap<String, KeyValue> known = new IdentityHashMap<>(1);
+        return key -> known.computeIfAbsent(key, state.store()::get);
+    }
+
     @Override
     public void reached(State state) {
+        Function<String, KeyValue> keys = keysOf(state);
         List<Claim> changed = waiting.stream()
-                .filter(claim -> !claim.isLooking && claim.hasNews(state))
+                .filter(claim -> !claim.isLooking && claim.hasNews(state, keys))
                 .toList();
         changed.forEach(Claim::lookInTurn);
     }

@@ -1,7 +1,9 @@
 package dev.quorate.server.etcd;
 
 import dev.quorate.etcd.Event;
+import dev.quorate.etcd.Leases;
 import dev.quorate.etcd.State;
+import dev.quorate.etcd.Store;
 import dev.quorate.etcd.Watch;
 import dev.quorate.etcd.Watches;
 import io.etcd.jetcd.api.Event.EventType;
@@ -52,6 +54,9 @@ final class WatchHub implements FrontEnd.Listener {
 
     private boolean isScheduled;
 
+    /** Whether only the revision is left of the state. Watches can begin and end, but not catch up. */
+    private boolean isDropped;
+
     /** What is left of {@link #MAX_TOGETHER}. */
     private long budget = MAX_TOGETHER;
 
@@ -71,6 +76,13 @@ final class WatchHub implements FrontEnd.Listener {
     }
 
     @Override
+    public void dropped() {
+        isDropped = state.isPresent();
+        state = state.map(old ->
+                new State(Store.of(Store.EMPTY.keys(), List.of(), old.revision()), Leases.NONE, old.connections()));
+    }
+
+    @Override
     public void passed(State passed) {
         reached(passed);
     }
@@ -79,6 +91,9 @@ final class WatchHub implements FrontEnd.Listener {
     public void reached(State reached) {
         if (state.isEmpty()) {
             current = Watches.none(reached);
+        } else if (isDropped) {
+            isDropped = false;
+            schedule();
         }
         state = Optional.of(reached);
         if (current.revision() == reached.revision()) {
@@ -182,7 +197,7 @@ final class WatchHub implements FrontEnd.Listener {
         isScheduled = false;
         budget = MAX_TOGETHER;
         long start = frontEnd.nanos();
-        for (int taken = 1; !next.isEmpty(); taken++) {
+        for (int taken = 1; !next.isEmpty() && !isDropped; taken++) {
             catchUp(takeNext());
             if (taken == WATCHES_PER_TURN || frontEnd.nanos() - start > TURN_NANOS) {
                 schedule();

@@ -44,6 +44,12 @@ public interface ReplicatedService<C, A, S> {
          */
         void interrupted(String why);
 
+        /** A snapshot is being loaded, and needs the memory of the last state. Called in each turn meanwhile, after {@link #interrupted}. */
+        default void loading() {}
+
+        /** The server has reached a state while it does not serve. An older one would take memory that nobody counts. */
+        default void reachedMeanwhile(S state) {}
+
         /**
          * The replica has finished a turn, which may have applied many commands. A front end with a thread of its own can
          * wait for this call before it wakes that thread.

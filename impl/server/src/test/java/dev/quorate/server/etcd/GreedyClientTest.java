@@ -13,15 +13,23 @@ import dev.quorate.etcd.Request;
 import dev.quorate.etcd.State;
 import dev.quorate.etcd.StateMachine;
 import dev.quorate.etcd.Submission;
+import dev.quorate.etcd.Transaction;
+import dev.quorate.forwarding.Decision;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.StatusException;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
+import dev.quorate.testing.Await;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client sends many requests without waiting for their answers. */
@@ -88,6 +96,83 @@ class GreedyClientTest {
         RequestChecks.checkWrite(grant, false, 99_999);
         RequestChecks.checkWrite(Request.Put.of("a", ""), false, 100_000);
         assertThrows(StatusException.class, () -> RequestChecks.checkWrite(grant, false, 100_000));
+    }
+
+    @Test
+    void aWideTransactionMustNotBeDeepToo() {
+        List<Request.Operation> parts = Collections.nCopies(20_000, Request.Range.of(KeyRange.of("a")));
+        RequestChecks.checkValid(txn(parts));
+        Request.Txn deep = Stream.iterate(txn(parts), inner -> txn(List.of(inner)))
+                .skip(40)
+                .findFirst()
+                .orElseThrow();
+        assertThrows(StatusException.class, () -> RequestChecks.checkValid(deep));
+    }
+
+    @Tag("long")
+    @Test
+    void aLargerStoreAllowsNoLongerRequests() {
+        state = StateMachine.apply(state, new Submission(0, 0, new Request.Grant(1, 60)))
+                .state();
+        for (int i = 0; i <= RequestChecks.MAX_DELETED; i++) {
+            state = StateMachine.apply(state, new Submission(0, 0, leased("k" + i)))
+                    .state();
+        }
+        KeyRange all = new KeyRange("k", "l");
+        RequestChecks.checkDeletions(new Request.DeleteRange(new KeyRange("k1", "l"), false), state);
+        RequestChecks.checkDeletions(leased("k0"), state);
+        for (Request.Operation refused :
+                List.<Request.Operation>of(new Request.DeleteRange(all, false), leased("new"))) {
+            assertThrows(StatusException.class, () -> RequestChecks.checkDeletions(refused, state));
+            assertThrows(StatusException.class, () -> RequestChecks.checkDeletions(txn(List.of(refused)), state));
+        }
+
+        List<Compare> twice = Collections.nCopies(2, new Compare.Value(all, Compare.Result.EQUAL, ""));
+        assertThrows(StatusException.class, () -> open(List.of(new Request.Txn(twice, List.of(), List.of()))));
+    }
+
+    @Test
+    void theReadsOfATransactionHaveATimeLimit() {
+        AtomicLong nanos = new AtomicLong();
+        var reader = new AnswerBudget(Long.MAX_VALUE, false).reader(() -> nanos.addAndGet(100_000_000));
+        Transaction slow = new Transaction(state, reader);
+        Request.Txn fifteen = txn(Collections.nCopies(15, Request.Range.of(KeyRange.of("a"))));
+        slow.execute(fifteen);
+        assertThrows(StatusException.class, () -> slow.execute(fifteen));
+    }
+
+    @Test
+    void noStateIsKeptWhileASnapshotIsLoaded() {
+        frontEnd.addListeners(List.of(new WatchHub(frontEnd)));
+        apply(Request.Put.of("a", ""));
+        WeakReference<State> old = new WeakReference<>(state);
+        state = StateMachine.initial();
+
+        frontEnd.loading();
+        frontEnd.turnEnded();
+        thread.runPendingTasks();
+
+        Await.until("the state is garbage", () -> {
+            System.gc();
+            return old.get() == null;
+        });
+    }
+
+    private static Request.Put leased(String key) {
+        return new Request.Put(key, "", 1, false, false, false);
+    }
+
+    private static Request.Txn txn(List<Request.Operation> parts) {
+        return new Request.Txn(List.of(), parts, List.of());
+    }
+
+    @Test
+    void theNumbersOfLeasesCannotMakeTheirEndsCollide() {
+        // A record multiplies by 31, and this is its inverse.
+        long inverse = 0xBDEF7BDFL;
+        LongStream hashes = LongStream.rangeClosed(1, 1000)
+                .map(stamp -> new Decision.Expire(1, (-stamp * inverse) & 0xffffffffL, stamp).hashCode());
+        assertEquals(1000, hashes.distinct().count());
     }
 
     private void apply(Request request) {

@@ -15,12 +15,14 @@ import dev.quorate.server.grpc.CallException;
 import dev.quorate.testing.Await;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
+import io.etcd.jetcd.api.lock.LockRequest;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -194,6 +196,30 @@ class EtcdCostProperties {
         });
     }
 
+    @Tag("full")
+    @Example
+    void waitingLocksKeepNoOldValues() throws IOException {
+        survives((client, address) -> {
+            EtcdClient.await(client.put("still", "here"));
+            client.await(
+                    new EtcdMethod<>("Lease/LeaseGrant", false, Empty.parser()),
+                    LeaseGrantRequest.newBuilder().setID(1).setTTL(600).build());
+            LockRequest lock =
+                    LockRequest.newBuilder().setName(FIRST).setLease(1).build();
+            ManagedChannel channel =
+                    NettyChannelBuilder.forAddress(address).usePlaintext().build();
+            try {
+                for (int i = 0; i < 400; i++) {
+                    EtcdClient.await(client.put("k/0", "v".repeat(1 << 20)));
+                    sendAndNeverRead(channel, "v3lockpb.Lock/Lock", lock, 1, 1);
+                    awaitEarlierCalls(channel);
+                }
+            } finally {
+                channel.shutdownNow();
+            }
+        });
+    }
+
     /** The server takes a connection's calls in order. It may refuse this greedy client, or disconnect it. */
     private static void awaitEarlierCalls(Channel channel) {
         try {
@@ -279,7 +305,7 @@ class EtcdCostProperties {
         Marshaller<MessageLite> any = ProtoLiteUtils.marshaller(Empty.getDefaultInstance());
         return channel.newCall(
                 MethodDescriptor.newBuilder(any, any)
-                        .setFullMethodName("etcdserverpb." + method)
+                        .setFullMethodName(method.contains(".") ? method : "etcdserverpb." + method)
                         .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
                         .build(),
                 CallOptions.DEFAULT.withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS));
