@@ -15,8 +15,10 @@ import dev.quorate.server.peers.Peers;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.server.protocols.SupportedProtocols;
 import dev.quorate.server.replica.AppliedState;
+import dev.quorate.server.replica.ClusterQuota;
 import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Mailbox;
+import dev.quorate.server.replica.NodeNames;
 import dev.quorate.server.replica.ProtocolAdapter;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.replica.ReplicaStatus;
@@ -44,6 +46,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,6 +59,7 @@ public final class ServerParts {
 
     final ServerConfig config;
     private final Host host;
+    private final ClusterQuota quota;
     final AppliedState<?, ?> machine;
 
     /** The cluster as ZooKeeper's clients use it, if the server serves them. */
@@ -84,6 +88,7 @@ public final class ServerParts {
     public ServerParts(ServerConfig config, Host host) {
         this.config = config;
         this.host = host;
+        quota = new ClusterQuota(config.id(), config.replica().quota(), this::voters);
         storage = open();
 
         mailbox = config.replica().mailbox();
@@ -94,7 +99,7 @@ public final class ServerParts {
         try {
             membership = membership();
             comparison = new StateComparison(
-                    config.id(), () -> membership.roster().present().keySet(), machine, peers);
+                    config.id(), () -> membership.roster().present().keySet(), machine, quota, peers);
             addresses = new ClientAddresses(
                     config.id(), () -> membership.roster().present().keySet(), peers);
             participant = new Participant(membership, mailbox, silent(), this::begin);
@@ -106,6 +111,13 @@ public final class ServerParts {
         BackupRequests backups =
                 new BackupRequests(config.cluster(), service(), host.millis().getAsLong());
         operators = new OperatorRequests(members, backups, this::standing);
+    }
+
+    private Set<NodeId> voters() {
+        return participant
+                .configuration()
+                .map(now -> now.voters().stream().map(NodeNames::server).collect(Collectors.toSet()))
+                .orElseGet(() -> membership.roster().founders());
     }
 
     Response.ServerStatus standing() {
@@ -126,7 +138,7 @@ public final class ServerParts {
                 peers,
                 () -> participant.status(),
                 tickMillis,
-                config.replica().quota(),
+                quota::bytes,
                 host.random()::nextLong,
                 host.millis());
     }

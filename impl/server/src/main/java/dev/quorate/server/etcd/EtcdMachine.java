@@ -35,6 +35,7 @@ import dev.quorate.silence.SilentSessions;
 import dev.quorate.summary.StateSummary;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /** etcd's keys and leases. */
@@ -146,7 +147,7 @@ public final class EtcdMachine implements ClientMachine<Submission, Answer, Stat
     }
 
     @Override
-    public Chores<Submission, State> chores(long quota) {
+    public Chores<Submission, State> chores(LongSupplier quota) {
         return new HistoryLimit(quota);
     }
 

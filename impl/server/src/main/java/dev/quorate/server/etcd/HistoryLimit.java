@@ -6,6 +6,7 @@ import dev.quorate.etcd.Store;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.service.Chores;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Decides when to forget old revisions. They are in memory, so a client that only changes one key again and again would
@@ -27,7 +28,7 @@ final class HistoryLimit implements Chores<Submission, State> {
 
     private static final long OLD_MILLIS = 300_000;
 
-    private final long quota;
+    private final LongSupplier quota;
 
     /** The revision of the last compaction that was requested. */
     private long requested = -1;
@@ -38,17 +39,18 @@ final class HistoryLimit implements Chores<Submission, State> {
     private long oldAt;
 
     /** @param quota maximum size of the state in bytes */
-    HistoryLimit(long quota) {
+    HistoryLimit(LongSupplier quota) {
         this.quota = quota;
     }
 
     private boolean isLarge(State state) {
-        return state.summary().bytes() / TENTHS >= quota / 10;
+        return state.summary().bytes() / TENTHS >= quota.getAsLong() / 10;
     }
 
     private boolean isCrowded(State state) {
         return isLarge(state)
-                && state.store().historyBytes() >= quota - state.summary().bytes();
+                && state.store().historyBytes()
+                        >= quota.getAsLong() - state.summary().bytes();
     }
 
     @Override

@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
  * <p>A server that differs from a majority, whose members agree with each other, stops. It would answer with wrong data,
  * and pass it on in snapshots. The others can continue without it. If no majority agrees, nobody knows who is right. Then
  * all servers continue, and it is up to the operator.
+ *
+ * <p>The messages also carry each server's quota.
  */
 public final class StateComparison implements Service {
     private static final Logger LOG = LoggerFactory.getLogger(StateComparison.class);
@@ -31,6 +33,7 @@ public final class StateComparison implements Service {
     private final NodeId self;
     private final Supplier<Set<NodeId>> members;
     private final AppliedState<?, ?> machine;
+    private final ClusterQuota quota;
     private final Replica.Network network;
     private final Encoder encoder = new Encoder();
 
@@ -66,10 +69,15 @@ public final class StateComparison implements Service {
      * @param members all servers of the cluster, including this one
      */
     public StateComparison(
-            NodeId self, Supplier<Set<NodeId>> members, AppliedState<?, ?> machine, Replica.Network network) {
+            NodeId self,
+            Supplier<Set<NodeId>> members,
+            AppliedState<?, ?> machine,
+            ClusterQuota quota,
+            Replica.Network network) {
         this.self = self;
         this.members = members;
         this.machine = machine;
+        this.quota = quota;
         this.network = network;
     }
 
@@ -81,6 +89,9 @@ public final class StateComparison implements Service {
     @Override
     public void receive(NodeId from, Decoder message) {
         Reached reached = new Reached(message.counter(), message.number());
+        if (message.hasMore()) {
+            quota.heard(from, message.number());
+        }
         if (reached.index() > machine.applied()) {
             ahead.put(from, reached);
         } else {
@@ -103,7 +114,9 @@ public final class StateComparison implements Service {
                     .begin(encoder)
                     .number(machine.applied())
                     .number(machine.summary().digest())
+                    .number(quota.own())
                     .toBytes();
+            quota.beginRound();
             members.get().stream().filter(to -> !to.equals(self)).forEach(to -> network.send(to, message));
         }
         return next;
@@ -160,6 +173,7 @@ public final class StateComparison implements Service {
     public List<String> alarms() {
         List<String> alarms = new ArrayList<>();
         differences.forEach((peer, difference) -> alarms.add(describe(peer, difference)));
+        quota.alarm().ifPresent(alarms::add);
         return alarms;
     }
 }

@@ -9,6 +9,7 @@ import dev.quorate.silence.SilentSessions;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -75,7 +76,7 @@ public interface ClientMachine<C, A, S> extends Machine<S, Executed<C, A>> {
      *
      * @param quota maximum size of the state in bytes
      */
-    Chores<C, S> chores(long quota);
+    Chores<C, S> chores(LongSupplier quota);
 
     /** Reads a command. One that does not belong to this machine is read as {@link #nothing}. */
     private C decode(Command command) {

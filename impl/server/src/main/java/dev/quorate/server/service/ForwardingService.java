@@ -71,7 +71,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private final ForwardingCodec peers;
     private final Supplier<ReplicaStatus> status;
     private final long timeout;
-    private final long quota;
+    private final LongSupplier quota;
     private final LongSupplier millis;
     private final ClientMachine<C, A, S> rules;
     private final AppliedState<S, Executed<C, A>> machine;
@@ -111,6 +111,9 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     /** When this server was last held up by itself: its process did not run, its disk was slow, or it had much to apply. */
     private long stalledAt;
 
+    /** Whether this keeper has served nobody for a time since its last look. */
+    private boolean hasTurnedClientsAway;
+
     /** Whether the last look followed a pause. */
     private boolean wasAway;
 
@@ -145,7 +148,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
             Replica.Network network,
             Supplier<ReplicaStatus> status,
             int tickMillis,
-            long quota,
+            LongSupplier quota,
             LongSupplier random,
             LongSupplier millis) {
         this.self = self;
@@ -205,7 +208,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
 
     @Override
     public boolean isFull() {
-        return machine.bytes() - rules.bytesUntilNextWrite(machine.state()) >= quota;
+        return machine.bytes() - rules.bytesUntilNextWrite(machine.state()) >= quota.getAsLong();
     }
 
     // Events for the core, in the turns of the replica.
@@ -301,6 +304,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         followLeader();
         if (machine.isLoading()) {
             step(new Event.Interrupt(self));
+            listener.ifPresent(Listener::loading);
         }
         advance();
         listener.ifPresent(Listener::turnEnded);
@@ -314,9 +318,14 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         }
         // Clients cannot connect again while the disk stalls. So that time counts as a pause.
         if (leads() && !machine.isLoading() && !isDiskStalled) {
-            look();
+            // Nor can they while no read is confirmed. Zab stays in office if its only follower fetches a snapshot.
+            if (lacksALeader() && Forwarding.isKeeper(node, view())) {
+                hasTurnedClientsAway = true;
+            } else {
+                look();
+                next = Math.min(next, nextLook());
+            }
             hear();
-            next = Math.min(next, nextLook());
         }
         return !inputs.isEmpty() || canSubmit() ? now : next;
     }
@@ -384,12 +393,13 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
                 || !lookedFor.equals(Optional.of(view.keeper()))
                 || (keeps && chores.isUrgent(machine.state()))) {
             List<C> due = keeps ? chores.due(machine.state(), millis.getAsLong()) : List.of();
-            long pause = now - lookedAt > AWAY ? now - lookedAt : 0;
-            if (pause > 0 && wasAway && keeps) {
+            long pause = now - lookedAt > AWAY || hasTurnedClientsAway ? now - lookedAt : 0;
+            if (pause > 0 && !hasTurnedClientsAway && wasAway && keeps) {
                 // Every turn may take this long. If all that time were pauses, no session would ever end.
                 step(new Event.Look(self, now, view, pause - AWAY, List.of()));
                 pause = 0;
             }
+            hasTurnedClientsAway = false;
             wasAway = keeps && now - lookedAt > AWAY;
             if (pause > 0 || !lookedFor.equals(Optional.of(view.keeper()))) {
                 timedSince = now;
@@ -433,6 +443,8 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
             boolean isOwn = unanswered.containsKey(command);
             if (node.serving()) {
                 listener.get().applied(executed.command(), executed.answer(), state);
+            } else {
+                listener.ifPresent(clients -> clients.reachedMeanwhile(state));
             }
             if (isOwn) {
                 answer(command, executed);
@@ -476,6 +488,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         @Override
         public void restored(S state) {
             step(new Event.Interrupt(self));
+            listener.ifPresent(clients -> clients.reachedMeanwhile(state));
         }
     }
 

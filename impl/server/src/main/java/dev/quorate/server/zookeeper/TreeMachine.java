@@ -29,10 +29,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /** ZooKeeper's tree with its sessions. */
@@ -167,12 +167,12 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
 
     /** The leader deletes the znodes that were created for a limited time. */
     @Override
-    public Chores<Transaction, State> chores(long quota) {
+    public Chores<Transaction, State> chores(LongSupplier quota) {
         return new Chores<>() {
             private int looks;
 
             /** Suppose that each look began with the first path. Busy containers could keep all later znodes for ever. */
-            private Iterator<String> paths = Collections.emptyIterator();
+            private String last = "";
 
             @Override
             public List<Transaction> due(State state, long millis) {
@@ -182,15 +182,16 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
 
             private List<Transaction> nextPortion(State state, long millis) {
                 List<Transaction> due = new ArrayList<>();
-                paths = paths.hasNext() ? paths : state.temporary().iterator();
+                Iterator<String> paths = state.temporary().tailSet(last, false).iterator();
                 long read = 0;
                 while (paths.hasNext() && due.size() < MAX_CLEANED && read < MAX_EXAMINED) {
-                    String path = paths.next();
-                    read += path.length();
-                    if (state.isUnused(path, millis)) {
-                        due.add(new Transaction.DeleteUnused(path, millis));
+                    last = paths.next();
+                    read += last.length();
+                    if (state.isUnused(last, millis)) {
+                        due.add(new Transaction.DeleteUnused(last, millis));
                     }
                 }
+                last = paths.hasNext() ? last : "";
                 return due;
             }
         };

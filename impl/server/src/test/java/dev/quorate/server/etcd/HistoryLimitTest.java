@@ -25,7 +25,7 @@ class HistoryLimitTest {
 
     @Test
     void aKeyThatIsChangedForeverNeverFillsTheServer() {
-        HistoryLimit limit = new HistoryLimit(QUOTA);
+        HistoryLimit limit = new HistoryLimit(() -> QUOTA);
         State state = StateMachine.initial();
         int compactions = 0;
         for (int i = 0; i < 1_000; i++) {
@@ -45,7 +45,7 @@ class HistoryLimitTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 40_000, 71_000})
     void aPagedReadIsNotOvertaken(int liveBytes) {
-        HistoryLimit limit = new HistoryLimit(QUOTA);
+        HistoryLimit limit = new HistoryLimit(() -> QUOTA);
         State state = apply(StateMachine.initial(), Put.of("live", "v".repeat(liveBytes)));
         for (int page = 0; page < 1_000; page++) {
             state = tidy(limit, apply(state, Put.of("key", "v".repeat(290))), 0);
@@ -57,7 +57,7 @@ class HistoryLimitTest {
 
     @Test
     void leasesLeaveLessRoomForTheHistory() {
-        HistoryLimit limit = new HistoryLimit(QUOTA);
+        HistoryLimit limit = new HistoryLimit(() -> QUOTA);
         State state = StateMachine.initial();
         for (int lease = 1; lease <= 250; lease++) {
             state = apply(state, new Request.Grant(lease, 60));
@@ -75,7 +75,7 @@ class HistoryLimitTest {
 
     @Test
     void keysWithoutAHistoryAreNotCompactedAgainAndAgain() {
-        HistoryLimit limit = new HistoryLimit(QUOTA);
+        HistoryLimit limit = new HistoryLimit(() -> QUOTA);
         State state = apply(StateMachine.initial(), Put.of("key", "v".repeat(80_000)));
         assertEquals(List.of(), limit.due(state, 0));
         assertEquals(List.of(), limit.due(apply(state, Put.of("other", "small")), 0));
@@ -83,7 +83,7 @@ class HistoryLimitTest {
 
     @Test
     void aLargeStateForgetsRevisionsThatAreFiveMinutesOld() {
-        HistoryLimit limit = new HistoryLimit(QUOTA);
+        HistoryLimit limit = new HistoryLimit(() -> QUOTA);
         State old = tidy(limit, apply(StateMachine.initial(), Put.of("key", "v".repeat(80_000))), 0);
         State later = tidy(limit, apply(old, Put.of("other", "small")), 299_999);
         assertEquals(-1, later.store().compacted());
@@ -92,7 +92,7 @@ class HistoryLimitTest {
 
     @Test
     void aCompactionOnItsWayIsNotUrgentAgain() {
-        HistoryLimit limit = new HistoryLimit(QUOTA);
+        HistoryLimit limit = new HistoryLimit(() -> QUOTA);
         State state = StateMachine.initial();
         while (!limit.isUrgent(state)) {
             state = apply(state, Put.of("key", "v".repeat(1_000)));

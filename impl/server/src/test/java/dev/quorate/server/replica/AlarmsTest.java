@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What replicas do, and tell the operator, when the state is too large or wrong. */
 class AlarmsTest {
@@ -191,5 +192,53 @@ class AlarmsTest {
         history.restart(50, 3);
         assertEquals(Optional.of(3L), Optional.of(history.at(50).orElseThrow()));
         assertTrue(history.at(101).isEmpty(), "of a state that was replaced");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFollowerTakesNoMoreThanItCanApply(TestAdapters protocol) {
+        Replica.Options options = new Replica.Options(4096, 64 << 10, 20_000, 250_000, 20_000, 1000).withApplied(1);
+        try (Replicas cluster = new Replicas(protocol, options, 1)) {
+            cluster.leader();
+            cluster.pass(Replicas.SECOND);
+            Replicas.Running slow = cluster.all().stream()
+                    .filter(one -> !one.replica.status().leads())
+                    .findFirst()
+                    .orElseThrow();
+            for (int turn = 0; turn < 150; turn++) {
+                cluster.pause(cluster.id(slow));
+                for (int i = 0; i < 10; i++) {
+                    cluster.resume(cluster.id(cluster.leader()));
+                    cluster.apply(cluster.put("k", "v".repeat(1000)));
+                }
+                cluster.passExactly(5000);
+                cluster.resume(cluster.id(slow));
+                cluster.passExactly(1);
+            }
+            ReplicaStatus status = slow.replica.status();
+            assertTrue(status.lastIndex() - status.applied() < 700, status::toString);
+            assertEquals(List.of("it is behind with applying its log"), status.alarms());
+            assertTrue(slow.replica.isImpaired());
+            assertTrue(cluster.until(() -> slow.machine.applied() >= 1500, 10 * Replicas.SECOND));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {100, 2000})
+    void theQuotaOfTheMajorityCounts(long odd) {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT.withQuota(400 << 20), 1)) {
+            NodeId one = TestAdapters.NODES.get(0);
+            cluster.quotas.put(one, odd << 20);
+            cluster.restart(one, cluster.disk(one));
+            cluster.pass(2 * StateComparison.EVERY_MICROS);
+            assertEquals(
+                    List.of(Math.min(odd, 400), 400L, 400L),
+                    cluster.all().stream().map(each -> each.quota.bytes() >> 20).toList());
+            assertEquals(
+                    List.of("its quota is " + odd + " MB, but that of the cluster is 400 MB"),
+                    cluster.all().stream()
+                            .flatMap(each -> each.replica.status().alarms().stream())
+                            .toList());
+        }
     }
 }

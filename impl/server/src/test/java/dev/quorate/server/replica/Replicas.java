@@ -59,6 +59,10 @@ final class Replicas implements AutoCloseable {
 
     private final SplittableRandom random;
     final Map<NodeId, MemoryDisk> disks = new TreeMap<>();
+
+    /** The replicas that start with a quota of their own. */
+    final Map<NodeId, Long> quotas = new TreeMap<>();
+
     private final Map<NodeId, Running> running = new TreeMap<>();
     private final Queue<Packet> underWay =
             new PriorityQueue<>(Comparator.comparingLong(Packet::arrival).thenComparingInt(Packet::number));
@@ -124,6 +128,7 @@ final class Replicas implements AutoCloseable {
         final AppliedState<State, Executed<Submission, Answer>> machine =
                 new AppliedState<>(new ObservedMachine<>(new EtcdMachine(), () -> this.afterLastByte.run()), this);
         final ForwardingService<Transaction, Outcome, dev.quorate.zookeeper.State> service;
+        final ClusterQuota quota;
         private final Storage storage;
         final Replica<?, ?, ?> replica;
         final Map<Long, Command> applied = new TreeMap<>();
@@ -154,6 +159,8 @@ final class Replicas implements AutoCloseable {
 
         Running(NodeId id) {
             this.id = id;
+            quota = new ClusterQuota(
+                    id, quotas.getOrDefault(id, options.quota()), () -> Set.copyOf(TestAdapters.NODES));
             Options sizes = new Options(1 << 20, 1 << 16, 1 << 28, random::nextLong);
             ClusterKind kind = new ClusterKind(engines.protocol(), tree ? new TreeMachine() : new EtcdMachine());
             storage = Storage.open(
@@ -167,7 +174,7 @@ final class Replicas implements AutoCloseable {
                     network,
                     this::status,
                     2000,
-                    options.quota(),
+                    quota::bytes,
                     () -> ++lives,
                     () -> now / 1000);
             AppliedState<?, ?> applied = tree ? service.machine() : machine;
@@ -184,7 +191,7 @@ final class Replicas implements AutoCloseable {
                 Mailbox<Input> mailbox,
                 Replica.Network network) {
             StateComparison comparison =
-                    new StateComparison(id, () -> Set.copyOf(TestAdapters.NODES), applied, network);
+                    new StateComparison(id, () -> Set.copyOf(TestAdapters.NODES), applied, quota, network);
             return new Replica<>(
                     id,
                     adapter,

@@ -361,4 +361,32 @@ class TreeTest {
             assertEquals(List.of(), cluster.leader().replica.status().alarms(), "all servers are in the same state");
         }
     }
+
+    @ParameterizedTest
+    @EnumSource
+    void noSessionEndsWhileTheOnlyFollowerFetchesASnapshot(TestAdapters engines) {
+        try (Replicas cluster = cluster(engines)) {
+            Port port = new Port(cluster, cluster.leader());
+            List<NodeId> followers = TestAdapters.NODES.stream()
+                    .filter(id -> !id.equals(cluster.id(port.server)))
+                    .toList();
+            cluster.pass(Replicas.SECOND);
+            cluster.stop(followers.get(0));
+            Client client = new Client(port);
+            for (int i = 0; i < 100; i++) {
+                client.create("/" + i, CreateMode.EPHEMERAL, "x".repeat(20_000));
+                client.finish();
+            }
+            cluster.limitLinks(100_000);
+            cluster.start(followers.get(0));
+            for (int second = 0; second < 60; second++) {
+                port.state.ifPresent(served -> client.ping());
+                cluster.pass(Replicas.SECOND);
+                if (second == 2) {
+                    cluster.stop(followers.get(1));
+                }
+            }
+            assertTrue(port.exists("/0"));
+        }
+    }
 }

@@ -40,7 +40,7 @@ public class ForwardingServiceRaceTest {
             (to, payload) -> sent(payload),
             () -> STATUS,
             2000,
-            Long.MAX_VALUE,
+            () -> Long.MAX_VALUE,
             () -> 1,
             () -> 0);
     private final Set<Long> reported = new HashSet<>();

@@ -81,7 +81,7 @@ class TreeMachineTest {
             Transaction next = i == 0 ? TRANSACTIONS.get(0) : new Write(1, 1, i, 0, List.of(), create);
             state = machine.apply(state, TreeMachine.COMMANDS.write(next)).state();
         }
-        Chores<Transaction, State> chores = machine.chores(Long.MAX_VALUE);
+        Chores<Transaction, State> chores = machine.chores(() -> Long.MAX_VALUE);
         List<Transaction> due = new ArrayList<>();
         for (int look = 1; look <= 20; look++) {
             due.addAll(chores.due(state, 1000));
@@ -99,7 +99,7 @@ class TreeMachineTest {
             Transaction next = i == 0 ? TRANSACTIONS.get(0) : new Write(1, 1, i, 0, List.of(), create);
             state = machine.apply(state, TreeMachine.COMMANDS.write(next)).state();
         }
-        Chores<Transaction, State> chores = machine.chores(Long.MAX_VALUE);
+        Chores<Transaction, State> chores = machine.chores(() -> Long.MAX_VALUE);
         for (int look = 1; look <= 20; look++) {
             assertEquals(look % 10 == 0 ? 5 : 0, chores.due(state, 1000).size());
         }
