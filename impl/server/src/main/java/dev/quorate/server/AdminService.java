@@ -82,6 +82,10 @@ record AdminService(ServerParts parts) {
                         .noneMatch(one -> Long.toString(one.folder()).equals(folder.get()))) {
             // Not a refusal for good: the caller may be new, or another cluster may have taken over this address.
             throw new StatusException(Code.FAILED_PRECONDITION, "the server that asks is not a member of this cluster");
+        } else if (call.certificate()
+                .filter(owner -> owner.server() && parts.view().wasRemoved(owner.names()))
+                .isPresent()) {
+            return Optional.of("this is the certificate of a server that was removed");
         } else if (superuser.isPresent() && isEqual(superuser.get(), hashedPassword(call))) {
             return Optional.empty();
         } else if (call.certificate().isPresent()) {

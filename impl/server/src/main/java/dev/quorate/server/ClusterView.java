@@ -1,5 +1,6 @@
 package dev.quorate.server;
 
+import com.google.common.collect.Maps;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.admin.AdminClient;
@@ -71,8 +72,20 @@ record ClusterView(
     }
 
     @Override
+    public boolean wasRemoved(Set<String> names) {
+        var named = Maps.filterKeys(membership.roster().members(), id -> names.contains(id.name()))
+                .values();
+        return !named.isEmpty() && named.stream().allMatch(member -> member.isRemoved());
+    }
+
+    @Override
     public ReplicaStatus status() {
         return replica.status();
+    }
+
+    @Override
+    public boolean isImpaired() {
+        return replica.isImpaired();
     }
 
     @Override

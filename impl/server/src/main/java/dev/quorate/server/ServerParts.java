@@ -301,7 +301,7 @@ public final class ServerParts {
 
     /** Serves etcd's clients by these methods, without a socket. */
     public void serve(Methods methods, FrontEndHost frontEnd) {
-        EtcdPort.serve(methods, keys.orElseThrow(), view(), false, frontEnd, host.background());
+        EtcdPort.serve(methods, keys.orElseThrow(), view(), frontEnd, host.background());
         addresses.publish(Addresses.text(config.etcd().orElseThrow().bind()));
     }
 

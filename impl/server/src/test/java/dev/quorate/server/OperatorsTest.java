@@ -16,6 +16,7 @@ import dev.quorate.server.admin.AdminClient;
 import dev.quorate.server.admin.Connector;
 import dev.quorate.server.admin.MemberChanges;
 import dev.quorate.server.admin.Request.MemberStep;
+import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
 import dev.quorate.server.etcd.EtcdPort;
@@ -31,6 +32,7 @@ import dev.quorate.server.storage.Storage;
 import dev.quorate.server.zookeeper.Authentication;
 import dev.quorate.server.zookeeper.ClientPort;
 import dev.quorate.testing.Await;
+import dev.quorate.testing.Ports;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -53,6 +55,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may change the members and take a backup, on each path, and who may see the status page. */
 @Timeout(120)
@@ -110,12 +114,7 @@ class OperatorsTest {
             }
             checkAdmin(admin, isOperator);
         }
-        JdkSslContext context = (JdkSslContext) SslContextBuilder.forClient()
-                .sslProvider(SslProvider.JDK)
-                .trustManager(tls.authority().toFile())
-                .keyManager(tls.certificate().toFile(), tls.key().toFile())
-                .build();
-        Socket secure = context.context().getSocketFactory().createSocket(etcd.getAddress(), etcd.getPort());
+        Socket secure = context(tls).context().getSocketFactory().createSocket(etcd.getAddress(), etcd.getPort());
         assertEquals(isOperator ? 200 : 403, status(secure, "POST /v3/maintenance/snapshot", "localhost"));
     }
 
@@ -167,6 +166,51 @@ class OperatorsTest {
             assertTrue(answers(known, zookeeper, "ruok"));
             assertFalse(answers(anonymous, zookeeper, "ruok"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRemovedServerIsNotEvenAClient(boolean servesZooKeeper) throws Exception {
+        TestAuthority authority = new TestAuthority(folder);
+        authority.issue("1", Purpose.NODE);
+        authority.issue("2", Purpose.NODE);
+        NodeId two = new NodeId("2");
+        List<Integer> ports = Ports.free(2);
+        var members = Map.of(ONE, Transport.Config.local(ports.get(0)), two, Transport.Config.local(ports.get(1)));
+        try (Server first = Server.start(secure(ONE, members, servesZooKeeper)).found();
+                Server second = Server.start(secure(two, members, servesZooKeeper));
+                AdminClient admin = AdminClient.open(
+                        List.of(first.address(), second.address()), "quorate", Optional.of(tls("1")), TIMEOUT)) {
+            Await.until(
+                    "both take part",
+                    () -> admin.members().members().stream().allMatch(one -> one.condition() == Condition.CONNECTED));
+            InetSocketAddress port =
+                    first.zooKeeperAddress().or(first::etcdAddress).orElseThrow();
+            String request = servesZooKeeper ? "ruok" : "GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n";
+            assertTrue(answers(context(tls("2")), port, request));
+
+            new MemberChanges(admin, doing -> {}, TIMEOUT).remove(two);
+
+            assertFalse(answers(context(tls("2")), port, request));
+            assertTrue(answers(context(tls("1")), port, request));
+        }
+    }
+
+    private ServerConfig secure(NodeId id, Map<NodeId, InetSocketAddress> members, boolean servesZooKeeper) {
+        Tls files = tls(id.name());
+        ServerConfig config = Configs.withTls(
+                ServerConfig.of(id, members, folder.resolve(id.name()), "raft", members.get(id)), files);
+        return servesZooKeeper
+                ? config.withZooKeeper(ClientPort.Config.of(ANY_PORT, Optional.of(files), Optional.empty()))
+                : Configs.withEtcd(config, new EtcdPort.Config(ANY_PORT, Optional.of(files)));
+    }
+
+    private static JdkSslContext context(Tls tls) throws SSLException {
+        return (JdkSslContext) SslContextBuilder.forClient()
+                .sslProvider(SslProvider.JDK)
+                .trustManager(tls.authority().toFile())
+                .keyManager(tls.certificate().toFile(), tls.key().toFile())
+                .build();
     }
 
     /** With TLS 1.3, a client hears of its refusal only after its own part of the handshake. */

@@ -59,4 +59,9 @@ final class Errors {
     static StatusException notSupported(String what) {
         return new StatusException(Code.UNIMPLEMENTED, "Quorate does not support " + what);
     }
+
+    /** After this error, etcd's Go client continues a watch elsewhere. After {@link #noLeader}, it gives up. */
+    static StatusException notServing() {
+        return of(Code.UNAVAILABLE, "this server cannot serve clients now");
+    }
 }

@@ -28,7 +28,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** The port for etcd's clients. */
@@ -38,6 +37,9 @@ public final class EtcdPort implements AutoCloseable {
 
     private static final long PROGRESS_SECONDS = 5;
     private static final long HEALTH_MILLIS = 200;
+
+    /** A server that starts hears of a running leader within this time. */
+    private static final long SEARCH_NANOS = 2_500_000_000L;
 
     private static final Set<String> FOR_OPERATORS = Set.of(
             "etcdserverpb.Cluster/MemberAdd",
@@ -87,16 +89,20 @@ public final class EtcdPort implements AutoCloseable {
                 new GrpcServer(
                         methods, MAX_MESSAGE_BYTES, Optional.empty(), meter, List.of(health.getHealthService())));
         ExecutorService helper = Executors.newSingleThreadExecutor(new DefaultThreadFactory("quorate-etcd", true));
-        BooleanSupplier isServing =
-                serve(methods, service, view, config.tls().isPresent(), FrontEndHost.of(port.thread()), helper);
+        FrontEnd frontEnd =
+                start(methods, service, view, config.tls().isPresent(), FrontEndHost.of(port.thread()), helper);
         methods.addPage(
                 "/metrics", query -> CompletableFuture.supplyAsync(() -> Page.text(200, metrics.get()), helper));
+        // A server that finds no leader must say so. One that has found one may replay its log for a minute.
+        long start = System.nanoTime();
+        port.holdWhile(() -> !frontEnd.hasServed()
+                && (view.status().leader().isPresent() || System.nanoTime() - start < SEARCH_NANOS));
         Runnable report = () -> health.setStatus(
                 HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
-                isServing.getAsBoolean() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
+                frontEnd.hasState() && frontEnd.hasLeader() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
         Future<?> unused = port.thread().scheduleWithFixedDelay(report, 0, HEALTH_MILLIS, TimeUnit.MILLISECONDS);
         try {
-            port.listen(config.bind(), config.tls());
+            port.listen(config.bind(), config.tls(), view::wasRemoved);
         } catch (IOException e) {
             port.close();
             throw e;
@@ -107,11 +113,19 @@ public final class EtcdPort implements AutoCloseable {
     /**
      * Adds all of etcd's methods, and begins to serve them. This is the whole port but its sockets.
      *
-     * @param isSecure whether clients need TLS
      * @param helper computes long answers
-     * @return tells the host's thread whether the server has data and a leader
      */
-    public static BooleanSupplier serve(
+    public static void serve(
+            Methods methods,
+            ReplicatedService<Submission, Answer, State> service,
+            ServerView view,
+            FrontEndHost host,
+            Executor helper) {
+        start(methods, service, view, false, host, helper);
+    }
+
+    /** @param isSecure whether clients need TLS */
+    private static FrontEnd start(
             Methods methods,
             ReplicatedService<Submission, Answer, State> service,
             ServerView view,
@@ -148,7 +162,7 @@ public final class EtcdPort implements AutoCloseable {
                 .scheduleWithFixedDelay(hub::notifyIdle, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
         frontEnd.addListeners(List.of(renewals, hub, claims, elections, required, pages));
         frontEnd.start();
-        return () -> frontEnd.hasState() && frontEnd.hasLeader();
+        return frontEnd;
     }
 
     /** Without TLS nobody has an identity, and so everybody is an operator. */
@@ -167,7 +181,7 @@ public final class EtcdPort implements AutoCloseable {
 
     @Override
     public void close() {
-        helper.shutdown();
         port.close();
+        helper.shutdown();
     }
 }

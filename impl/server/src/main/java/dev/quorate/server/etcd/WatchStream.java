@@ -51,7 +51,7 @@ final class WatchStream implements Receiver<WatchRequest> {
 
     @Override
     public void received(WatchRequest request) {
-        State state = hub.state().orElseThrow(Errors::noLeader);
+        State state = hub.state().orElseThrow(Errors::notServing);
         switch (request.getRequestUnionCase()) {
             case CREATE_REQUEST -> create(request.getCreateRequest(), state);
             case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());

@@ -203,6 +203,7 @@ final class GrpcCall implements Call {
             headers = new Metadata();
             server.unread.release(GrpcCall.this);
             receiver.closed();
+            receiver = late -> {};
         }
     }
 

@@ -242,7 +242,8 @@ public final class GrpcClient implements AutoCloseable {
             boolean wasDropped =
                     tls.isEmpty() && !(cause instanceof ConnectException) && !(cause instanceof NoRouteToHostException);
             return unreachable(
-                    server, wasDropped ? "the other side closed the connection; perhaps it requires TLS" : why);
+                    server,
+                    wasDropped ? "the other side closed the connection; perhaps it requires TLS, or is starting" : why);
         }
     }
 

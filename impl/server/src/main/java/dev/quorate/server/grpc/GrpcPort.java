@@ -3,6 +3,7 @@ package dev.quorate.server.grpc;
 import dev.quorate.server.peers.NettyChannels;
 import dev.quorate.server.peers.Port;
 import dev.quorate.server.peers.ProtocolDetection;
+import dev.quorate.server.peers.RevocationCheck;
 import dev.quorate.server.peers.Tls;
 import dev.quorate.server.peers.TlsContext;
 import io.netty.channel.Channel;
@@ -13,16 +14,25 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** A port for clients that speak gRPC, or JSON over HTTP 1. One thread serves all of them. */
 public final class GrpcPort implements AutoCloseable {
     private static final Duration HANDSHAKE = Duration.ofSeconds(10);
     private static final int MAX_CONNECTIONS = 10_000;
 
+    /** A connection waits for so many looks until a server has started. Then its client should try another one. */
+    private static final int START_LOOKS = 250;
+
+    private static final long LOOK_MILLIS = 20;
+
     private final Methods methods;
     private final GrpcServer grpc;
     private final Port port = new Port(1, "quorate-grpc");
+    private volatile BooleanSupplier isStarting = () -> false;
 
     /** Creates a port that does not listen yet. It closes the server when it is closed. */
     public GrpcPort(Methods methods, GrpcServer grpc) {
@@ -35,17 +45,24 @@ public final class GrpcPort implements AutoCloseable {
         return port.thread();
     }
 
+    /** Delays the handshake of gRPC while this holds. Clients spread their calls over all servers that have completed it. */
+    public void holdWhile(BooleanSupplier starts) {
+        isStarting = starts;
+    }
+
     /**
      * Starts to listen.
      *
+     * @param wasRemoved see {@link RevocationCheck}
      * @throws IOException if it cannot listen on the address or use a TLS file; the message says which and why
      */
-    public void listen(InetSocketAddress address, Optional<Tls> files) throws IOException {
+    public void listen(InetSocketAddress address, Optional<Tls> files, Predicate<Set<String>> wasRemoved)
+            throws IOException {
         Optional<TlsContext> tls = Tls.load(files);
-        port.listen(address, tls, channel -> accept(channel, tls));
+        port.listen(address, tls, channel -> accept(channel, tls, wasRemoved));
     }
 
-    private void accept(Channel channel, Optional<TlsContext> tls) {
+    private void accept(Channel channel, Optional<TlsContext> tls, Predicate<Set<String>> wasRemoved) {
         if (port.connections() >= MAX_CONNECTIONS) {
             grpc.log.warn("connections", "refused a connection, because there are " + MAX_CONNECTIONS + " already");
             NettyChannels.close(channel);
@@ -53,15 +70,31 @@ public final class GrpcPort implements AutoCloseable {
         }
 
         ChannelPipeline pipeline = channel.pipeline();
-        tls.ifPresent(context -> pipeline.addLast(context.acceptor(channel, HANDSHAKE)));
+        tls.ifPresent(context ->
+                pipeline.addLast(context.acceptor(channel, HANDSHAKE), new RevocationCheck(wasRemoved, grpc.log)));
         JsonConnection json = new JsonConnection(methods, grpc, channel);
-        pipeline.addLast(new ProtocolDetection(grpc::adopt), new HttpServerCodec(), json.aggregator(), json);
+        pipeline.addLast(
+                new ProtocolDetection(found -> adopt(found, START_LOOKS)),
+                new HttpServerCodec(),
+                json.aggregator(),
+                json);
         Runnable closeIfSilent = () -> {
             if (pipeline.get(ProtocolDetection.class) != null) {
                 NettyChannels.close(channel);
             }
         };
         var unused = thread().schedule(closeIfSilent, HANDSHAKE.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    private void adopt(Channel channel, int looks) {
+        boolean waits = isStarting.getAsBoolean();
+        if (!channel.isActive() || (waits && looks == 0)) {
+            NettyChannels.close(channel);
+        } else if (waits) {
+            var unused = thread().schedule(() -> adopt(channel, looks - 1), LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        } else {
+            grpc.adopt(channel);
+        }
     }
 
     /** The address that this port listens on. */
@@ -72,7 +105,8 @@ public final class GrpcPort implements AutoCloseable {
     /** Closes the port and all connections. */
     @Override
     public void close() {
-        // First, because the library lets open calls go on when a connection is asked to close.
+        // The library would cancel the open calls. etcd's Go client repeats a cancelled write, and gives up a watch.
+        port.abort();
         grpc.close();
         port.close();
     }

@@ -17,6 +17,9 @@ public final class ProtocolDetection extends ByteToMessageDecoder {
     /** Neither a request of HTTP 1 nor the frame of a peer starts like this. */
     private static final String HTTP2 = "PRI ";
 
+    /** Until the server has answered, flow control lets a client send only 64 kB of messages. */
+    private static final int MAX_WAITING_BYTES = 4 << 20;
+
     private final Consumer<Channel> grpc;
     private boolean isGrpc;
 
@@ -28,6 +31,9 @@ public final class ProtocolDetection extends ByteToMessageDecoder {
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (isGrpc) {
+            if (in.readableBytes() > MAX_WAITING_BYTES) {
+                NettyChannels.close(context);
+            }
             return;
         }
         ChannelPipeline pipeline = context.pipeline();

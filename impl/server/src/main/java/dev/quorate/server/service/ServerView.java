@@ -34,7 +34,17 @@ public interface ServerView {
         return members().stream().collect(Collectors.toMap(Member::name, Member::address));
     }
 
+    /** Whether one of these names is that of a removed server, and none is that of a member. */
+    default boolean wasRemoved(Set<String> names) {
+        return false;
+    }
+
     ReplicaStatus status();
+
+    /** See {@link dev.quorate.server.replica.Turns#isImpaired}. */
+    default boolean isImpaired() {
+        return false;
+    }
 
     /** How many other voters are connected to this server, and fully take part. */
     default long followers() {

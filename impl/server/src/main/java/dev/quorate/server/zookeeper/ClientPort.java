@@ -4,6 +4,7 @@ import dev.quorate.server.peers.ConnectionErrors;
 import dev.quorate.server.peers.NettyChannels;
 import dev.quorate.server.peers.Port;
 import dev.quorate.server.peers.RateLimitedLog;
+import dev.quorate.server.peers.RevocationCheck;
 import dev.quorate.server.peers.SharedMemory;
 import dev.quorate.server.peers.Tls;
 import dev.quorate.server.peers.TlsContext;
@@ -48,7 +49,7 @@ public final class ClientPort implements AutoCloseable {
     private static final long MAX_REQUEST_BYTES = 4L << 20;
 
     /** The memory for all lists, paths of events, and replies to multis that have not left yet. */
-    static final long MAX_REPLY_BYTES = Runtime.getRuntime().maxMemory() / 8;
+    static final long MAX_REPLY_BYTES = Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8);
 
     /**
      * The configuration of the port.
@@ -161,7 +162,8 @@ public final class ClientPort implements AutoCloseable {
             NettyChannels.close(channel);
             return;
         }
-        tls.ifPresent(context -> channel.pipeline().addLast(context.acceptor(channel, HANDSHAKE)));
+        tls.ifPresent(context -> channel.pipeline()
+                .addLast(context.acceptor(channel, HANDSHAKE), new RevocationCheck(view::wasRemoved, log)));
         ClientConnection connection = new ClientConnection(this);
         connections.add(connection);
         channel.closeFuture().addListener(closed -> connections.remove(connection));

@@ -122,7 +122,7 @@ class SnapshotStreamTest {
 
     @BeforeEach
     void serve() {
-        run(() -> EtcdPort.serve(methods, new Empty(), new OneServer(), false, FrontEndHost.of(thread), Runnable::run));
+        run(() -> EtcdPort.serve(methods, new Empty(), new OneServer(), FrontEndHost.of(thread), Runnable::run));
     }
 
     @AfterEach

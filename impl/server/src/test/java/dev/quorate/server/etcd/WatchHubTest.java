@@ -1,6 +1,7 @@
 package dev.quorate.server.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -30,8 +31,8 @@ import org.junit.jupiter.api.Test;
 /** A client watches a key, and the server reaches new states. */
 class WatchHubTest {
     private final EmbeddedChannel thread = new EmbeddedChannel();
-    private final FrontEnd frontEnd =
-            new FrontEnd(null, new OneServer(), FrontEndHost.of(thread.eventLoop()), Runnable::run);
+    private final OneServer server = new OneServer();
+    private final FrontEnd frontEnd = new FrontEnd(null, server, FrontEndHost.of(thread.eventLoop()), Runnable::run);
     private final WatchHub hub = new WatchHub(frontEnd);
     private final SlowCall call = new SlowCall();
     private final WatchStream stream = new WatchStream(hub, frontEnd, call);
@@ -98,6 +99,42 @@ class WatchHubTest {
         apply(Put.of("a", "second"));
         reach();
         assertEquals(List.of(2L, 4L), revisions());
+    }
+
+    @Test
+    void watchesBeginAndGoOnWhileASnapshotIsLoaded() {
+        apply(Put.of("b", "early"));
+        apply(Put.of("c", "early"));
+        reach();
+        hub.dropped();
+        stream.received(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("b"))
+                        .setStartRevision(1))
+                .build());
+        thread.runPendingTasks();
+        apply(Put.of("a", "in the snapshot"));
+        reach();
+        assertEquals(List.of(4L, 2L), revisions());
+    }
+
+    @Test
+    void aServerThatIsCutOffEndsAPatientWatchOnlyIfItIsSick() {
+        RequireLeader guard = new RequireLeader(frontEnd);
+        guard.check("etcdserverpb.Watch/Watch", true, call);
+        frontEnd.interrupted("a test");
+        thread.runPendingTasks();
+        for (int second = 0; second < 10; second++) {
+            guard.secondPassed();
+        }
+        server.isImpaired = true;
+        guard.secondPassed();
+        guard.secondPassed();
+        assertEquals(
+                Errors.notServing().getMessage(),
+                assertThrows(AssertionError.class, guard::secondPassed)
+                        .getCause()
+                        .getMessage());
     }
 
     /** The digits of each number say what happens next: a put, a compaction, or a turn of the port's thread. */

@@ -50,7 +50,7 @@ class GrpcPortTest {
         GrpcServer server =
                 new GrpcServer(methods, 1 << 17, Optional.empty(), (method, succeeded, nanos) -> {}, List.of());
         port = new GrpcPort(methods, server);
-        port.listen(Transport.Config.local(0), Optional.empty());
+        port.listen(Transport.Config.local(0), Optional.empty(), names -> false);
         channel = connect();
     }
 
@@ -109,6 +109,23 @@ class GrpcPortTest {
         CompletableFuture<Code> end = new CompletableFuture<>();
         begin("Echo", request, end).request(1);
         return end.join();
+    }
+
+    @Test
+    void aPortThatClosesCancelsNoCall() {
+        CompletableFuture<Code> end = new CompletableFuture<>();
+        begin("Wait", new byte[0], end);
+        waiting.join();
+        port.close();
+        assertEquals(Code.UNAVAILABLE, end.join());
+    }
+
+    @Test
+    void aConnectionWaitsUntilTheServerHasStarted() {
+        AtomicInteger looks = new AtomicInteger();
+        port.holdWhile(() -> looks.incrementAndGet() < 5);
+        assertEquals(Code.OK, echo(new byte[0]));
+        assertEquals(5, looks.get());
     }
 
     @Test

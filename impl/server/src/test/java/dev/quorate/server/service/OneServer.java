@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** A cluster of one server. */
 public class OneServer implements ServerView {
+    public boolean isImpaired;
+
     private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
 
     @Override
@@ -44,5 +46,10 @@ public class OneServer implements ServerView {
     @Override
     public CompletableFuture<?> transfer(String name) {
         return DONE;
+    }
+
+    @Override
+    public boolean isImpaired() {
+        return isImpaired;
     }
 }
