@@ -32,7 +32,10 @@ public final class RaftCodecBugs {
         changes.call(voted, event, after, out);
     }
 
-    @Bug(value = "A vote is written to disk only if the term changes in the same step.", method = "changes")
+    @Bug(
+            value = "A vote is written to disk only if the term changes in the same step.",
+            method = "changes",
+            simulate = "raft 5 chaos")
     public static void voteOnlyWithTerm(
             Original<Void> changes, RaftCodec codec, Node before, Event event, Node after, Encoder out) {
         if (before.currentTerm() == after.currentTerm()) {
