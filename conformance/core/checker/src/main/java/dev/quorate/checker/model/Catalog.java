@@ -132,7 +132,7 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
     private static boolean isSecondName(Path file) {
         return Files.isSymbolicLink(file)
                 && list(file.getParent()).stream()
-                        .anyMatch(other -> !Files.isSymbolicLink(other) && isSame(file, other));
+                        .anyMatch(other -> !Files.isSymbolicLink(other) && isSame(file, other) && isModel(other));
     }
 
     /** Whether two paths lead to one file. */

@@ -89,6 +89,8 @@ class CommandLineTest {
     @Test
     void noModelIsDroppedBecauseOfItsName() throws IOException {
         Path models = folder.resolve("specs/counter/models");
+        Files.createSymbolicLink(models.resolve("linked.cfg"), Files.writeString(models.resolve("text"), MODEL));
+        assertEnds(0, check(MODEL), "2 of 2 models");
         Files.writeString(models.resolve("large.CFG"), MODEL);
         assertEnds(2, check(MODEL), "large.CFG would not be checked");
         Files.writeString(models.resolve("Traces.cfg"), MODEL.replace("@expect verified", ""));
