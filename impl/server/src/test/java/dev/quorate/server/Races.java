@@ -32,13 +32,18 @@ public final class Races {
 
     /** The same under the machine's own scheduling. The model checker refuses paths, and is too slow for a whole turn. */
     public static void stress(Class<?> operations) {
+        stress(operations, 500);
+    }
+
+    /** @param repetitions how often each scenario runs */
+    public static void stress(Class<?> operations, int repetitions) {
         new StressOptions()
                 .threads(2)
                 .actorsPerThread(3)
                 .actorsBefore(0)
                 .actorsAfter(1)
                 .iterations(20)
-                .invocationsPerIteration(500)
+                .invocationsPerIteration(repetitions)
                 .minimizeFailedScenario(false)
                 .check(operations);
     }

@@ -27,12 +27,15 @@ public class ConflatingQueueRaceTest {
     private int revision;
 
     @Operation(nonParallelGroup = "replica")
-    public void apply(boolean compacts) {
-        if (compacts) {
-            kept.add(revision);
-            queue.keepLast();
-        }
+    public void apply() {
         queue.add(++revision);
+    }
+
+    @Operation(nonParallelGroup = "replica")
+    public void compact() {
+        kept.add(revision);
+        queue.keepLast();
+        apply();
     }
 
     @Operation(nonParallelGroup = "port")

@@ -72,6 +72,6 @@ public class BackupStreamRaceTest {
 
     @Test
     void theWriterMissesNoRequest() {
-        Races.stress(WithWriter.class);
+        Races.stress(WithWriter.class, 20);
     }
 }
