@@ -105,8 +105,7 @@ public final class GrpcPort implements AutoCloseable {
     /** Closes the port and all connections. */
     @Override
     public void close() {
-        // The library would cancel the open calls. etcd's Go client repeats a cancelled write, and gives up a watch.
-        port.abort();
+        // First, because the library lets open calls go on when a connection is asked to close.
         grpc.close();
         port.close();
     }

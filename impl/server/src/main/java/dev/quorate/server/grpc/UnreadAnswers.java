@@ -71,7 +71,7 @@ final class UnreadAnswers {
             streamsWaited = 0;
             Map<Channel, Long> byConnection =
                     all.values().stream().collect(Collectors.toMap(Unread::connection, Unread::bytes, Long::sum));
-            NettyChannels.abort(Collections.max(byConnection.entrySet(), Map.Entry.comparingByValue())
+            close(Collections.max(byConnection.entrySet(), Map.Entry.comparingByValue())
                     .getKey());
         }
     }
@@ -103,8 +103,15 @@ final class UnreadAnswers {
                 return false;
             }
             release(oldest.getKey());
-            NettyChannels.abort(unread.connection());
+            close(unread.connection());
         }
         return true;
+    }
+
+    /** Past all handlers, which would wait until the client has read everything. */
+    private static void close(Channel connection) {
+        if (connection.isOpen()) {
+            NettyChannels.close(connection.pipeline().firstContext());
+        }
     }
 }

@@ -78,10 +78,4 @@ public final class NettyChannels {
     static void later(EventExecutor executor, Runnable task, long nanos) {
         executor.schedule(task, nanos, TimeUnit.NANOSECONDS);
     }
-
-    /** Closes a socket past all handlers. They would say goodbye, and wait until the other side has read everything. */
-    public static void abort(Channel channel) {
-        Optional.ofNullable(channel.pipeline().firstContext())
-                .ifPresentOrElse(NettyChannels::close, () -> close(channel));
-    }
 }

@@ -11,7 +11,6 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -78,16 +77,6 @@ public final class Port implements AutoCloseable {
     /** The address that this port listens on. */
     public InetSocketAddress address() {
         return (InetSocketAddress) server.orElseThrow().localAddress();
-    }
-
-    /** Closes all sockets as a crash would, and waits for that. The threads go on, and must not call this. */
-    public void abort() {
-        if (!group.isShuttingDown()) {
-            server.ifPresent(socket -> socket.close().awaitUninterruptibly());
-            List<Channel> open = List.copyOf(connections);
-            open.forEach(NettyChannels::abort);
-            open.forEach(connection -> connection.closeFuture().awaitUninterruptibly());
-        }
     }
 
     /** Closes the port and all connections, and waits for that. Must not be called on one of its threads. */

@@ -111,6 +111,7 @@ class GrpcPortTest {
         return end.join();
     }
 
+    /** That depends on the library's version. etcd's Go client repeats a cancelled write, and gives up a cancelled watch. */
     @Test
     void aPortThatClosesCancelsNoCall() {
         CompletableFuture<Code> end = new CompletableFuture<>();
