@@ -145,7 +145,9 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
             return 0;
         }
         json.check();
-        Inputs.checkOutput("--log", log, ".ndjson", '{');
+        if (added().isEmpty()) {
+            Inputs.checkOutput("--log", log, ".ndjson", '{');
+        }
         Inputs.checkOutput("--history", history, ".jsonl", '{');
         if (walk) {
             return walk();

@@ -1,6 +1,12 @@
 package dev.quorate.conformance.server.cli;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.quorate.suite.cli.Run;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,5 +23,12 @@ class ReplicasOptionTest {
             """)
     void eachSimulationHasItsOwnOptions(String options, int status, String message) {
         Run.of(("simulate raft " + options).split(" ")).assertEnds(status, message);
+    }
+
+    @Test
+    void theLogsGoIntoAFolder(@TempDir Path folder) {
+        Run.of("simulate", "raft", "--replicas", "--seed", "1", "--run", "1", "--log", folder.toString())
+                .assertEnds(0, "conform");
+        assertTrue(Files.exists(folder.resolve("n3.ndjson")));
     }
 }
