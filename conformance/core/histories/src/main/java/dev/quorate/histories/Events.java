@@ -69,7 +69,7 @@ final class Events {
 
     /** Notes an event of a process that is not a client. It is usually a fault that Jepsen's nemesis has caused. */
     void fault(int line, String process, String function, Object value) {
-        if (process.matches("\\d+") || OF_CLIENTS.contains(function)) {
+        if (process.matches("\\d+") || (OF_CLIENTS.contains(function) && !process.matches(":?nemesis"))) {
             throw wrong(line, "expected a number as the process of a client, found \"" + shortened(process) + "\"");
         }
         skipped++;

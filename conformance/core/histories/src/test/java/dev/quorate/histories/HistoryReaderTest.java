@@ -170,6 +170,7 @@ class HistoryReaderTest {
     void anEventThatWouldBeMisunderstoodIsRejected() {
         String call = "{:process 0, :type :invoke, :f :write, :key 1, :value 1}\n";
         assertRefused(call + call.replace("process 0", "process \"1\""), "h:2: expected a number as the process");
+        assertRefused("{:process :nemesis, :type :info, :f :delete}", "found only 1 events of other processes");
         assertRefused(call.replace(":value", ":val"), "h:1: expected :value");
         assertRefused("{\"process\":0,\"type\":\"invoke\",\"f\":\"put\"}", "expected a field \"value\"");
         assertRefused(
