@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 /**
  * A note beside a backup or a data folder. Nothing in them shows that they were restored before, and the clock may be wrong.
  *
- * @param revision the highest at which such a cluster has begun; 0 if there was none
+ * @param revision the highest revision at which a restored cluster has begun; 0 before the first restore
  */
 record EarlierRestores(Path note, long revision) {
     static EarlierRestores of(Path source) throws IOException {

@@ -88,7 +88,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     private final List<Listener> listeners = new ArrayList<>();
 
-    /** The state that this server has reached. The replica's thread writes it. Null while there is none. */
+    /** The state that this server has reached. The replica's thread writes it. Null at the start, and during a load. */
     private final AtomicReference<State> latest = new AtomicReference<>();
 
     /** The last state that the listeners were shown. */

@@ -24,7 +24,7 @@ public final class GrpcPort implements AutoCloseable {
     private static final Duration HANDSHAKE = Duration.ofSeconds(10);
     private static final int MAX_CONNECTIONS = 10_000;
 
-    /** A connection waits for so many looks until a server has started. Then its client should try another one. */
+    /** A connection waits five seconds for a server that is starting. Then its client should try another one. */
     private static final int START_LOOKS = 250;
 
     private static final long LOOK_MILLIS = 20;
