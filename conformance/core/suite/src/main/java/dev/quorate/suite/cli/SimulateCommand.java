@@ -178,6 +178,7 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
 
     @Override
     public String find(Consumer<String> progress) {
+        UnusedOptions.refuse(command, "in a claim", "--walk");
         return simulated(options(), progress).finding();
     }
 
