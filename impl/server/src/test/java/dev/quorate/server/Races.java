@@ -35,7 +35,7 @@ public final class Races {
         stress(operations, 500);
     }
 
-    /** @param repetitions how often each scenario runs */
+    /** The same with another number of runs for each scenario. */
     public static void stress(Class<?> operations, int repetitions) {
         new StressOptions()
                 .threads(2)
