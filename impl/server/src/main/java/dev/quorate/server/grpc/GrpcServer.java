@@ -82,6 +82,7 @@ public final class GrpcServer implements AutoCloseable {
     private final EventLoopGroup group = new KeepingThreads();
     private final Map<Ends, Channel> connections = new ConcurrentHashMap<>();
     private final Server server;
+    private volatile boolean isClosed;
 
     /** Is told how long each call with one request has taken. */
     public interface Meter {
@@ -181,7 +182,11 @@ public final class GrpcServer implements AutoCloseable {
         Ends ends = new Ends(channel.localAddress(), channel.remoteAddress());
         connections.put(ends, channel);
         var unused = channel.closeFuture().addListener(closed -> connections.remove(ends, channel));
-        entrance.pipeline().fireChannelRead(channel);
+        if (isClosed) {
+            NettyChannels.abort(channel);
+        } else {
+            entrance.pipeline().fireChannelRead(channel);
+        }
     }
 
     private final class FindingConnections extends ServerTransportFilter {
@@ -266,9 +271,15 @@ public final class GrpcServer implements AutoCloseable {
         }
     }
 
-    /** Ends all calls and connections. Their threads must still run. */
+    /** Ends all calls and connections. Their threads must still run, and must not call this. */
     @Override
     public void close() {
+        isClosed = true;
+        // The library would cancel the calls. etcd's Go client repeats a cancelled write, and gives up a cancelled
+        // watch.
+        for (Channel connection : connections.values()) {
+            connection.eventLoop().submit(() -> NettyChannels.abort(connection)).awaitUninterruptibly();
+        }
         server.shutdownNow();
         group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
     }

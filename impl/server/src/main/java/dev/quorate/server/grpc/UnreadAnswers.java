@@ -71,7 +71,7 @@ final class UnreadAnswers {
             streamsWaited = 0;
             Map<Channel, Long> byConnection =
                     all.values().stream().collect(Collectors.toMap(Unread::connection, Unread::bytes, Long::sum));
-            close(Collections.max(byConnection.entrySet(), Map.Entry.comparingByValue())
+            NettyChannels.abort(Collections.max(byConnection.entrySet(), Map.Entry.comparingByValue())
                     .getKey());
         }
     }
@@ -103,15 +103,8 @@ final class UnreadAnswers {
                 return false;
             }
             release(oldest.getKey());
-            close(unread.connection());
+            NettyChannels.abort(unread.connection());
         }
         return true;
-    }
-
-    /** Past all handlers, which would wait until the client has read everything. */
-    private static void close(Channel connection) {
-        if (connection.isOpen()) {
-            NettyChannels.close(connection.pipeline().firstContext());
-        }
     }
 }

@@ -75,6 +75,13 @@ public final class NettyChannels {
         channel.close();
     }
 
+    /** Closes the socket past all handlers, which might send more, or wait for the other side. Only for its own thread. */
+    public static void abort(Channel channel) {
+        if (channel.isOpen()) {
+            channel.pipeline().firstContext().close();
+        }
+    }
+
     static void later(EventExecutor executor, Runnable task, long nanos) {
         executor.schedule(task, nanos, TimeUnit.NANOSECONDS);
     }

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,6 +39,7 @@ class GrpcPortTest {
     private final Methods methods = new Methods();
     private final AtomicInteger sent = new AtomicInteger();
     private final CompletableFuture<Call> waiting = new CompletableFuture<>();
+    private GrpcServer server;
     private GrpcPort port;
     private ManagedChannel channel;
     private CallOptions options = CallOptions.DEFAULT;
@@ -47,8 +49,7 @@ class GrpcPortTest {
         methods.add("test/Echo", PART, (request, call) -> call.reply(request))
                 .add("test/Wait", PART, (request, call) -> waiting.complete(call))
                 .addStream("test/Flood", PART, Flood::new);
-        GrpcServer server =
-                new GrpcServer(methods, 1 << 17, Optional.empty(), (method, succeeded, nanos) -> {}, List.of());
+        server = new GrpcServer(methods, 1 << 17, Optional.empty(), (method, succeeded, nanos) -> {}, List.of());
         port = new GrpcPort(methods, server);
         port.listen(Transport.Config.local(0), Optional.empty(), names -> false);
         channel = connect();
@@ -111,13 +112,13 @@ class GrpcPortTest {
         return end.join();
     }
 
-    /** That depends on the library's version. etcd's Go client repeats a cancelled write, and gives up a cancelled watch. */
-    @Test
-    void aPortThatClosesCancelsNoCall() {
+    /** The library does that by a race, about once in 50 times. */
+    @RepeatedTest(150)
+    void aServerThatClosesCancelsNoCall() {
         CompletableFuture<Code> end = new CompletableFuture<>();
         begin("Wait", new byte[0], end);
         waiting.join();
-        port.close();
+        server.close();
         assertEquals(Code.UNAVAILABLE, end.join());
     }
 
