@@ -113,14 +113,19 @@ final class SessionClient {
         frontEnd.submit(
                 request.getSessionId() == 0
                         ? new Transaction.OpenSession(newPassword(), timeout)
-                        : new Transaction.MoveSession(
-                                request.getSessionId(),
-                                Records.data(request.getPasswd())
-                                        .filter(text -> text.length() == PASSWORD_BYTES)
-                                        .orElse(""),
-                                timeout,
-                                frontEnd.host().random().nextLong()),
+                        : move(request, timeout),
                 this::connected);
+    }
+
+    private Transaction move(ConnectRequest request, int timeout) {
+        long id = request.getSessionId();
+        String password = Records.data(request.getPasswd())
+                .filter(text -> text.length() == PASSWORD_BYTES)
+                .orElse("");
+        // While commits are slow, the end of the session could overtake this transaction.
+        sessions().get(id).filter(open -> open.password().equals(password)).ifPresent(open -> frontEnd.touch(id));
+        return new Transaction.MoveSession(
+                id, password, timeout, frontEnd.host().random().nextLong());
     }
 
     private Sessions sessions() {

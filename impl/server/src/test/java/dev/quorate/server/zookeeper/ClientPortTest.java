@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ACL;
@@ -262,16 +263,31 @@ class ClientPortTest {
             first.send(1, OpCode.CREATE, create("/a", 1));
             first.header();
             first.read(new CreateResponse());
+            service.signsOfLife.clear();
             assertEquals(
                     0,
                     thief.connect(new ConnectRequest(0, 0, 1_000, opened.getSessionId(), new byte[16], false))
                             .getTimeOut());
+            assertEquals(Set.of(), service.signsOfLife);
             assertEquals(
                     opened,
                     second.connect(new ConnectRequest(0, 0, 1_000, opened.getSessionId(), opened.getPasswd(), false)));
             assertEquals(0, first.rest().length);
             second.send(1, OpCode.EXISTS, new ExistsRequest("/a", false));
             assertEquals(0, second.header().getErr());
+        }
+    }
+
+    @Test
+    void aReconnectIsASignOfLifeEvenIfItIsNeverCommitted() throws IOException {
+        try (RawClient first = new RawClient(port.address());
+                RawClient second = new RawClient(port.address())) {
+            ConnectResponse opened = first.connect(new ConnectRequest(0, 0, 2_000, 0, new byte[16], false));
+            service.signsOfLife.clear();
+            CompletableFuture<Void> lost = service.loseNext();
+            second.packet(new ConnectRequest(0, 0, 2_000, opened.getSessionId(), opened.getPasswd(), false));
+            lost.join();
+            assertEquals(Set.of(opened.getSessionId()), service.signsOfLife);
         }
     }
 

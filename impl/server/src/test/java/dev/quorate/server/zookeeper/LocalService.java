@@ -10,6 +10,7 @@ import dev.quorate.zookeeper.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -21,6 +22,8 @@ import java.util.function.IntPredicate;
 
 /** A cluster of one server, in memory. */
 final class LocalService implements ReplicatedService<Transaction, Outcome, State>, AutoCloseable {
+    final Set<Long> signsOfLife = ConcurrentHashMap.newKeySet();
+
     private volatile boolean isFull;
     private final AtomicBoolean losesNext = new AtomicBoolean();
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
@@ -121,6 +124,7 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
 
     @Override
     public void touch(long session) {
+        signsOfLife.add(session);
         heard.put(session, System.currentTimeMillis());
     }
 
