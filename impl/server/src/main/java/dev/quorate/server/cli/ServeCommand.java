@@ -198,6 +198,9 @@ final class ServeCommand implements Callable<Integer> {
             throw new UsageException(
                     "--zookeeper-superuser: expected USER:HASH and the option --zookeeper, found \"" + superuser + '"');
         }
+        if (zookeeper == null && command.commandLine().getParseResult().hasMatchedOption("--zookeeper-connections")) {
+            throw new UsageException("--zookeeper-connections: needs the option --zookeeper");
+        }
         UsageException.checkRange("--zookeeper-connections", zookeeperConnections, 1, ClientPort.MAX_CONNECTIONS);
         long heap = memory == null ? 0 : ByteSize.parse("--memory", memory);
         long bytes = quota == null ? defaultQuota() : ByteSize.parse("--quota", quota);
@@ -250,7 +253,13 @@ final class ServeCommand implements Callable<Integer> {
 
     /** The options that each server of {@code --local} gets, too. */
     private List<String> forEach() {
-        return Stream.of("--name", "--log", "--quota", "--zookeeper-superuser", "--zookeeper-connections")
+        return Stream.of(
+                        "--name",
+                        "--log",
+                        "--quota",
+                        "--compact-every",
+                        "--zookeeper-superuser",
+                        "--zookeeper-connections")
                 .filter(command.commandLine().getParseResult()::hasMatchedOption)
                 .map(option -> option + "=" + command.findOption(option).getValue())
                 .toList();

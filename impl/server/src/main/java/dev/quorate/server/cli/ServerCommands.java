@@ -26,7 +26,14 @@ public final class ServerCommands {
     /** Runs a command and returns its exit status. */
     public static int run(String... arguments) {
         CommandLine command = command(arguments[0]).setCommandName("quorate " + arguments[0]);
+        setVersion(command);
         return command.execute(Arrays.copyOfRange(arguments, 1, arguments.length));
+    }
+
+    private static void setVersion(CommandLine command) {
+        command.getCommandSpec()
+                .version("Quorate " + ServerCommands.class.getPackage().getImplementationVersion());
+        command.getSubcommands().values().forEach(ServerCommands::setVersion);
     }
 
     /** All commands, to be added to a larger command line. */
