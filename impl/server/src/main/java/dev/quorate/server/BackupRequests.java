@@ -29,7 +29,10 @@ final class BackupRequests {
 
     /** Answers when this server has all writes that were acknowledged before. Without a leader, it does not answer. */
     void begin(Consumer<Response> answer) {
-        service.sync(() -> answer.accept(new Response.BackupBegun(add(BackupStream.of(service.backup(cluster))))));
+        service.sync(() -> {
+            BackupStream backup = BackupStream.of(service.backup(cluster), service.roomForPresentState());
+            answer.accept(new Response.BackupBegun(add(backup)));
+        });
     }
 
     private long add(BackupStream backup) {
@@ -40,7 +43,7 @@ final class BackupRequests {
     }
 
     void next(long number, Consumer<Response> answer) {
-        Response gone = new Response.Refused(Cause.NOT_NOW, "the server has given up this backup");
+        Response gone = new Response.Refused(Cause.NOT_NOW, BackupStream.GIVEN_UP);
         BackupStream backup = backups.get(number);
         if (backup == null) {
             answer.accept(gone);

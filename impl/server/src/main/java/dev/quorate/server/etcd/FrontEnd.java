@@ -10,6 +10,8 @@ import dev.quorate.etcd.State;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.StatusException;
+import dev.quorate.server.service.Backup;
+import dev.quorate.server.service.BackupStream;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.FrontEndThread;
 import dev.quorate.server.service.ReplicatedService;
@@ -511,6 +513,10 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     RandomGenerator random() {
         return host.random();
+    }
+
+    BackupStream backUp(State present) {
+        return BackupStream.of(new Backup<>(view.cluster(), new EtcdMachine(), present), service.roomForPresentState());
     }
 
     boolean isFull() {

@@ -55,7 +55,7 @@ final class SnapshotStream implements Receiver<SnapshotRequest> {
             running.remove().close();
         }
         header = frontEnd.header(state.revision());
-        backup = Optional.of(BackupStream.of(new Backup<>(frontEnd.view().cluster(), new EtcdMachine(), state)));
+        backup = Optional.of(frontEnd.backUp(state));
         running.add(backup.get());
         ready();
     }

@@ -6,6 +6,7 @@ import dev.quorate.summary.StateSummary;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The state that a replica has reached by applying its log. One thread applies entries. Any thread may read the
@@ -27,6 +28,8 @@ public final class AppliedState<S, A> {
 
     /** The number of applied entries, where a long one counts for more. */
     private long weight;
+
+    private final LongAdder discarded = new LongAdder();
 
     /** The weight when the last snapshot was taken. */
     private long marked;
@@ -93,6 +96,11 @@ public final class AppliedState<S, A> {
         return summary.bytes();
     }
 
+    /** An estimate of all bytes that have left the state so far. Whoever holds an older state keeps them in memory. */
+    public long discardedBytes() {
+        return discarded.sum();
+    }
+
     /** The size and the digest of the state. */
     public StateSummary summary() {
         return summary;
@@ -111,6 +119,7 @@ public final class AppliedState<S, A> {
     /** Drops the state, so that it needs no memory while a snapshot that will replace it is loaded. */
     void drop() {
         loading = true;
+        discarded.add(bytes());
         state = machine.initial();
     }
 
@@ -152,7 +161,9 @@ public final class AppliedState<S, A> {
         weight += weight(command.get());
         commands++;
         Machine.Applied<S, A> next = machine.apply(state, command.get());
+        long withoutLoss = bytes() + weight(command.get()) * CHARACTERS;
         summary = machine.summary(next.state());
+        discarded.add(Math.max(0, withoutLoss - bytes()));
         digests.add(applied, summary.digest());
         state = next.state();
         listener.applied(command.get(), next.answer(), state);

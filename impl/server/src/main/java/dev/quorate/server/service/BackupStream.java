@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Hands out a backup piece by piece, as fast as its receiver asks. A thread of its own writes it from an immutable state.
@@ -16,6 +17,11 @@ public final class BackupStream implements AutoCloseable {
     /** Each backup takes a thread, and keeps an old state in memory. One more than this at a port ends the oldest. */
     public static final int MAX_AT_ONCE = 4;
 
+    /** What a receiver is told if its backup ends early. */
+    public static final String GIVEN_UP =
+            "the server has given up this backup, to free its memory; save it again, faster or while clients write less";
+
+    private static final long LOOK_MILLIS = 50;
     private static final int PIECE_BYTES = 1 << 18;
 
     /** A receiver that is silent for this long is gone. Its old state must not stay in memory. */
@@ -25,13 +31,16 @@ public final class BackupStream implements AutoCloseable {
     private CompletableFuture<byte[]> wanted = CompletableFuture.completedFuture(new byte[0]);
 
     private boolean isClosed;
+    private final BooleanSupplier hasRoom;
 
     /** A stream that nobody writes yet. */
-    BackupStream() {}
+    BackupStream(BooleanSupplier hasRoom) {
+        this.hasRoom = hasRoom;
+    }
 
-    /** Begins to write a backup. */
-    public static BackupStream of(Backup<?> backup) {
-        BackupStream stream = new BackupStream();
+    /** Begins to write a backup, and gives it up when there is no room for its state any more. */
+    public static BackupStream of(Backup<?> backup, BooleanSupplier hasRoom) {
+        BackupStream stream = new BackupStream(hasRoom);
         Thread writer = new Thread(() -> stream.write(backup), "backup");
         writer.setDaemon(true);
         writer.start();
@@ -64,13 +73,13 @@ public final class BackupStream implements AutoCloseable {
     private synchronized CompletableFuture<byte[]> awaitReceiver() throws IOException {
         long end = System.nanoTime() + SILENCE_NANOS;
         try {
-            while (wanted.isDone() && !isClosed && end - System.nanoTime() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+            while (wanted.isDone() && !isClosed && hasRoom.getAsBoolean() && end - System.nanoTime() > 0) {
+                wait(LOOK_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (wanted.isDone()) {
+        if (wanted.isDone() || !hasRoom.getAsBoolean()) {
             close();
             throw givenUp();
         }
@@ -78,7 +87,7 @@ public final class BackupStream implements AutoCloseable {
     }
 
     private static IOException givenUp() {
-        return new IOException("the server has given up this backup; save it again");
+        return new IOException(GIVEN_UP);
     }
 
     @Override

@@ -30,6 +30,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -209,6 +210,14 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     @Override
     public boolean isFull() {
         return machine.bytes() - rules.bytesUntilNextWrite(machine.state()) >= quota.getAsLong();
+    }
+
+    /** There is the free part of the quota, and a quarter more. A snapshot that is being loaded may fill the quota. */
+    @Override
+    public BooleanSupplier roomForPresentState() {
+        long before = machine.discardedBytes();
+        return () -> machine.discardedBytes() - before - quota.getAsLong() / 4
+                <= (machine.isLoading() ? 0 : Math.max(0, quota.getAsLong() - machine.bytes()));
     }
 
     // Events for the core, in the turns of the replica.

@@ -1,6 +1,7 @@
 package dev.quorate.server.service;
 
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -106,4 +107,9 @@ public interface ReplicatedService<C, A, S> {
 
     /** Whether the state has reached its quota. The front end should refuse commands that need more space. */
     boolean isFull();
+
+    /** Returns a test whether there is still memory for the present state, beside the later ones. Any thread may use it. */
+    default BooleanSupplier roomForPresentState() {
+        return () -> true;
+    }
 }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,9 +35,10 @@ class SnapshotStreamTest {
 
     private final DefaultEventExecutor thread = new DefaultEventExecutor();
     private final Methods methods = new Methods();
+    private volatile boolean hasRoom = true;
 
     /** A cluster without keys that answers at once. */
-    private static final class Empty implements ReplicatedService<Submission, Answer, State> {
+    private final class Empty implements ReplicatedService<Submission, Answer, State> {
         @Override
         public void listen(Listener<Submission, Answer, State> listener) {
             listener.serving(State.INITIAL);
@@ -61,6 +63,11 @@ class SnapshotStreamTest {
         @Override
         public boolean isFull() {
             return false;
+        }
+
+        @Override
+        public BooleanSupplier roomForPresentState() {
+            return () -> hasRoom;
         }
     }
 
@@ -137,6 +144,15 @@ class SnapshotStreamTest {
         client.ask();
         String outcome = client.outcome();
         assertTrue(outcome.contains("expected one message"), outcome);
+    }
+
+    @Test
+    void aBackupEndsWhenThereIsNoRoomForItsState() {
+        Client client = new Client();
+        client.ask();
+        hasRoom = false;
+        String outcome = client.outcome();
+        assertTrue(outcome.contains("given up"), outcome);
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("races")
 @Tag("full")
 public class BackupStreamRaceTest {
-    private final BackupStream stream = new BackupStream();
+    private final BackupStream stream = new BackupStream(() -> true);
     private final Queue<CompletableFuture<byte[]>> asked = new ConcurrentLinkedQueue<>();
     private volatile boolean isClosed;
 
@@ -47,9 +47,10 @@ public class BackupStreamRaceTest {
         Races.check(getClass());
     }
 
-    /** With the real thread that writes. It would wait for a minute if it missed a request. */
+    /** With the real thread that writes. */
     public static final class WithWriter {
-        private final BackupStream stream = BackupStream.of(new Backup<>("c", new EtcdMachine(), State.INITIAL));
+        private final BackupStream stream =
+                BackupStream.of(new Backup<>("c", new EtcdMachine(), State.INITIAL), () -> true);
         private boolean isAnswered = true;
 
         @Operation(nonParallelGroup = "receiver")

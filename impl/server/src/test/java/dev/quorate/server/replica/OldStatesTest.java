@@ -1,0 +1,67 @@
+package dev.quorate.server.replica;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.server.service.ForwardingService;
+import dev.quorate.server.zookeeper.TreeMachine;
+import dev.quorate.zookeeper.Acl;
+import dev.quorate.zookeeper.CreateMode;
+import dev.quorate.zookeeper.Identity;
+import dev.quorate.zookeeper.Operation;
+import dev.quorate.zookeeper.Transaction;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A backup holds an old state, which must not fill the heap. */
+class OldStatesTest {
+    private final Replicas cluster =
+            new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT.withQuota(1_000_000), 1, true);
+    private final ForwardingService<?, ?, ?> service = cluster.all().get(0).service;
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private void apply(Transaction transaction) {
+        service.machine().apply(Optional.of(TreeMachine.COMMANDS.write(transaction)));
+    }
+
+    /** Returns the session that holds the bytes. */
+    private long add(int bytes) {
+        apply(new Transaction.OpenSession("secret", 1_000));
+        long session = service.backup("c").revision();
+        Operation create = new Operation.Create(
+                "/" + session,
+                Optional.of("x".repeat(bytes)),
+                List.of(new Acl(Acl.READ, new Identity("world", "anyone"))),
+                CreateMode.EPHEMERAL,
+                -1);
+        apply(new Transaction.Write(session, session, 1, 0, List.of(), create));
+        return session;
+    }
+
+    @Test
+    void replacedDataCountsAndAddedDataDoesNot() {
+        long session = add(400_000);
+        BooleanSupplier hasRoom = service.roomForPresentState();
+        add(500_000);
+        apply(new Transaction.CloseSession(session, session));
+        assertTrue(hasRoom.getAsBoolean());
+        add(400_000);
+        assertFalse(hasRoom.getAsBoolean());
+        assertTrue(service.roomForPresentState().getAsBoolean());
+    }
+
+    @Test
+    void aSnapshotReplacesEverything() {
+        add(400_000);
+        BooleanSupplier hasRoom = service.roomForPresentState();
+        service.machine().drop();
+        assertFalse(hasRoom.getAsBoolean());
+    }
+}
