@@ -93,6 +93,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
+        port.frontEnd.packetArrived();
         packets.add((ByteBuf) message);
         handlePackets();
     }

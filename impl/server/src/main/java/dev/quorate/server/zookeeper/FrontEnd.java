@@ -41,18 +41,13 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     /** The usual memory of such a state. A larger one counts several times, so that all take about an eighth of the heap. */
     private static final long STATE_BYTES = Runtime.getRuntime().maxMemory() / 8 / MAX_BEHIND;
 
-    /**
-     * The events of one transaction may be checked against this many entries of access control lists. That takes about a second.
-     * Clients with further events are disconnected.
-     */
-    private static final long MAX_CHECKED = 5_000_000;
-
     /** The memory of the copy of a znode. A write copies all znodes on its path. */
     private static final int LEVEL_BYTES = 256;
 
     private final ReplicatedService<Transaction, Outcome, State> service;
     private final FrontEndHost host;
     private final FrontEndThread thread;
+    private final EventBudget budget;
     private final Map<Long, SessionClient> clients = new HashMap<>();
 
     /** The clients that wait for their session. After an interruption, that answer never comes. */
@@ -74,6 +69,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         this.service = service;
         this.host = host;
         thread = new FrontEndThread(host.thread());
+        budget = new EventBudget(host::nanos);
     }
 
     void listen() {
@@ -96,6 +92,9 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         thread.afterTurn(() -> {
             behind.addAndGet(-weight);
             show(transaction, outcome, applied);
+            if (behind.get() == 0) {
+                budget.renew();
+            }
         });
     }
 
@@ -162,16 +161,15 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
             watches.byConnection().keySet().forEach(SessionClient::disconnect);
             watches = Watches.none();
         }
-        long checked = 0;
+        budget.resume();
         for (Change change : outcome.changes()) {
             Fired<SessionClient> fired = watches.fire(change);
             Watches<SessionClient> before = watches;
             watches = fired.watches();
             for (Event<SessionClient> event : fired.events()) {
                 count(event.connection(), change.path(), before);
-                checked += change.acl().size();
-                if (checked > MAX_CHECKED) {
-                    event.connection().fail("one transaction has too many events");
+                if (!budget.allowsEvent()) {
+                    event.connection().fail("the events of all watches take too long to send");
                     watches = watches.close(event.connection());
                 } else {
                     event.connection().notify(event.change(), applied.zxid());
@@ -188,6 +186,11 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     private void leave(long session) {
         Optional.ofNullable(clients.get(session)).ifPresent(SessionClient::sessionLeft);
+    }
+
+    /** The thread has come to read its sockets. */
+    void packetArrived() {
+        budget.renew();
     }
 
     /** Lets clients connect from now on. */

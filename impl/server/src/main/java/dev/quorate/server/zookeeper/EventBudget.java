@@ -1,0 +1,40 @@
+package dev.quorate.server.zookeeper;
+
+import java.util.function.LongSupplier;
+
+/**
+ * Limits the time for which the port's thread sends events, and so reads no pings. Suppose that one write had a million events
+ * at each server. The sessions of all clients would expire, even of those without watches.
+ */
+final class EventBudget {
+    /** The shortest session lasts 4 s, and its client pings after a third of that. */
+    private static final long MAX_NANOS = 1_500_000_000;
+
+    /** No event takes longer. The process has paused, which is not the fault of a watch. */
+    private static final long LONGEST_EVENT_NANOS = 50_000_000;
+
+    private final LongSupplier nanos;
+    private long spent;
+    private long lastAt;
+
+    EventBudget(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /** The thread reads its sockets, or is about to. */
+    void renew() {
+        spent = 0;
+    }
+
+    /** The events of another transaction begin. */
+    void resume() {
+        lastAt = nanos.getAsLong();
+    }
+
+    boolean allowsEvent() {
+        long now = nanos.getAsLong();
+        spent += Math.min(now - lastAt, LONGEST_EVENT_NANOS);
+        lastAt = now;
+        return spent <= MAX_NANOS;
+    }
+}

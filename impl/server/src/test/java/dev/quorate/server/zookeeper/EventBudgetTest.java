@@ -1,0 +1,35 @@
+package dev.quorate.server.zookeeper;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+class EventBudgetTest {
+    private long millis;
+    private final EventBudget budget = new EventBudget(() -> millis * 1_000_000);
+
+    /** Returns how many events of a transaction are sent. */
+    private int send(int events, int millisForEach) {
+        budget.resume();
+        int sent = 0;
+        while (sent < events && budget.allowsEvent()) {
+            millis += millisForEach;
+            sent++;
+        }
+        return sent;
+    }
+
+    @Test
+    void transactionsShareTheTimeUntilTheSocketsAreRead() {
+        assertEquals(1_001, send(1_001, 1));
+        assertEquals(501, send(1_000, 1));
+        assertEquals(0, send(1, 1));
+        budget.renew();
+        assertEquals(1_000, send(1_000, 1));
+    }
+
+    @Test
+    void aPauseDisconnectsNobody() {
+        assertEquals(3, send(3, 5_000));
+    }
+}
