@@ -89,6 +89,11 @@ record ClusterView(
     }
 
     @Override
+    public boolean isRefused() {
+        return membership.isRefused();
+    }
+
+    @Override
     public long followers() {
         return members().stream()
                 .filter(member -> !member.isLearner())

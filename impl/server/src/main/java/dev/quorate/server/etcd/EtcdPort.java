@@ -93,14 +93,14 @@ public final class EtcdPort implements AutoCloseable {
                 start(methods, service, view, config.tls().isPresent(), FrontEndHost.of(port.thread()), helper);
         methods.addPage(
                 "/metrics", query -> CompletableFuture.supplyAsync(() -> Page.text(200, metrics.get()), helper));
-        // A server that finds no leader must say so. One that has found one may replay its log for a minute.
         long start = System.nanoTime();
-        port.holdWhile(() -> !frontEnd.hasServed()
-                && (view.status().leader().isPresent() || System.nanoTime() - start < SEARCH_NANOS));
+        port.holdWhile(() -> (view.isRefused() && !frontEnd.hasLeader())
+                || (!frontEnd.hasServed() && (mayCatchUp(view) || System.nanoTime() - start < SEARCH_NANOS)));
         Runnable report = () -> health.setStatus(
                 HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
                 frontEnd.hasState() && frontEnd.hasLeader() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
         Future<?> unused = port.thread().scheduleWithFixedDelay(report, 0, HEALTH_MILLIS, TimeUnit.MILLISECONDS);
+        unused = port.thread().scheduleWithFixedDelay(port::secondPassed, 1, 1, TimeUnit.SECONDS);
         try {
             port.listen(config.bind(), config.tls(), view::wasRemoved);
         } catch (IOException e) {
@@ -108,6 +108,12 @@ public final class EtcdPort implements AutoCloseable {
             throw e;
         }
         return new EtcdPort(port, helper);
+    }
+
+    /** A server that finds no cluster must say so. With Zab, one that fetches a snapshot has no leader yet. */
+    private static boolean mayCatchUp(ServerView view) {
+        return view.status().leader().isPresent()
+                || view.followers() >= Math.max(1, view.members().size() / 2);
     }
 
     /**

@@ -12,7 +12,7 @@ import java.util.Set;
  * Fails the calls of clients that would rather try another server than wait at one without a leader. They say so in a
  * header. As in etcd, a new call fails at once, and a running stream when an election should have been over.
  *
- * <p>A sick server also sends away the other clients that wait for news. With a full disk, etcd would exit. Suppose that they stayed.
+ * <p>A sick or removed server also sends away the other clients that wait for news. With a full disk, etcd would exit. Suppose that they stayed.
  * One would get a lock without hearing of it, and keep its lease alive at another server.
  */
 final class RequireLeader implements Methods.Guard, FrontEnd.Listener {
@@ -57,7 +57,10 @@ final class RequireLeader implements Methods.Guard, FrontEnd.Listener {
         if (secondsWithout >= PATIENCE_SECONDS) {
             failAll(streams, Errors.noLeader());
         }
-        secondsSick = secondsWithout > 0 && frontEnd.view().isImpaired() ? secondsSick + 1 : 0;
+        secondsSick = secondsWithout > 0
+                        && (frontEnd.view().isImpaired() || frontEnd.view().isRefused())
+                ? secondsSick + 1
+                : 0;
         if (secondsSick >= PATIENCE_SECONDS) {
             failAll(awaitingNews, Errors.notServing());
         }

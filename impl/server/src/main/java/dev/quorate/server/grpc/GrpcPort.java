@@ -24,15 +24,17 @@ public final class GrpcPort implements AutoCloseable {
     private static final Duration HANDSHAKE = Duration.ofSeconds(10);
     private static final int MAX_CONNECTIONS = 10_000;
 
-    /** A connection waits five seconds for a server that is starting. Then its client should try another one. */
-    private static final int START_LOOKS = 250;
+    /** A connection waits five seconds for a port that is held. Then its client should try another one. */
+    private static final int HELD_LOOKS = 250;
 
     private static final long LOOK_MILLIS = 20;
+    private static final int PATIENCE_SECONDS = 3;
 
     private final Methods methods;
     private final GrpcServer grpc;
     private final Port port = new Port(1, "quorate-grpc");
-    private volatile BooleanSupplier isStarting = () -> false;
+    private volatile BooleanSupplier isHeld = () -> false;
+    private int secondsHeld;
 
     /** Creates a port that does not listen yet. It closes the server when it is closed. */
     public GrpcPort(Methods methods, GrpcServer grpc) {
@@ -45,9 +47,20 @@ public final class GrpcPort implements AutoCloseable {
         return port.thread();
     }
 
-    /** Delays the handshake of gRPC while this holds. Clients spread their calls over all servers that have completed it. */
-    public void holdWhile(BooleanSupplier starts) {
-        isStarting = starts;
+    /**
+     * Delays the handshake of gRPC while a condition holds, and after some seconds closes the older connections, too. Clients
+     * spread their calls over all servers that have completed it.
+     */
+    public void holdWhile(BooleanSupplier condition) {
+        isHeld = condition;
+    }
+
+    /** Must be called once a second, on the port's thread. The answer to a server's own removal must still leave. */
+    public void secondPassed() {
+        secondsHeld = isHeld.getAsBoolean() ? secondsHeld + 1 : 0;
+        if (secondsHeld > PATIENCE_SECONDS) {
+            grpc.disconnectAll();
+        }
     }
 
     /**
@@ -74,7 +87,7 @@ public final class GrpcPort implements AutoCloseable {
                 pipeline.addLast(context.acceptor(channel, HANDSHAKE), new RevocationCheck(wasRemoved, grpc.log)));
         JsonConnection json = new JsonConnection(methods, grpc, channel);
         pipeline.addLast(
-                new ProtocolDetection(found -> adopt(found, START_LOOKS)),
+                new ProtocolDetection(found -> adopt(found, HELD_LOOKS)),
                 new HttpServerCodec(),
                 json.aggregator(),
                 json);
@@ -87,7 +100,7 @@ public final class GrpcPort implements AutoCloseable {
     }
 
     private void adopt(Channel channel, int looks) {
-        boolean waits = isStarting.getAsBoolean();
+        boolean waits = isHeld.getAsBoolean();
         if (!channel.isActive() || (waits && looks == 0)) {
             NettyChannels.close(channel);
         } else if (waits) {

@@ -167,6 +167,11 @@ public final class GrpcServer implements AutoCloseable {
         return service.startCall(call, headers);
     }
 
+    /** Closes all connections. Only if they have one thread, and for that. */
+    void disconnectAll() {
+        connections.values().forEach(NettyChannels::abort);
+    }
+
     /** How many connections are open. */
     public int connections() {
         return connections.size();

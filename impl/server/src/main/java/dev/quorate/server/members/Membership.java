@@ -73,7 +73,7 @@ public final class Membership implements Service, Transport.Handler {
     private final Map<NodeId, Notice> heard = new TreeMap<>();
 
     /** The servers that refuse this one, and why. */
-    private final Map<NodeId, String> refusals = new TreeMap<>();
+    private final Map<NodeId, String> refusals = new ConcurrentSkipListMap<>();
 
     /** New servers that were refused, and wait until somebody admits them. */
     private final Map<NodeId, Introduction> applicants = new ConcurrentSkipListMap<>();
@@ -196,6 +196,11 @@ public final class Membership implements Service, Transport.Handler {
     /** Why this server does not take part, or why others refuse it; empty if all is well. Any thread may ask. */
     public String trouble() {
         return trouble;
+    }
+
+    /** Whether another server refuses this one, because it is no member or has other data. Any thread may ask. */
+    public boolean isRefused() {
+        return !refusals.isEmpty();
     }
 
     /** The code of the cluster that this server could found now, if any. Any thread may ask. */

@@ -46,6 +46,11 @@ public interface ServerView {
         return false;
     }
 
+    /** Whether others refuse this server: it was removed, or waits to be added. */
+    default boolean isRefused() {
+        return false;
+    }
+
     /** How many other voters are connected to this server, and fully take part. */
     default long followers() {
         return 0;

@@ -131,6 +131,19 @@ class GrpcPortTest {
     }
 
     @Test
+    void aPortThatStaysHeldSendsItsClientsAway() {
+        CompletableFuture<Code> end = new CompletableFuture<>();
+        begin("Wait", new byte[0], end);
+        waiting.join();
+        port.holdWhile(() -> true);
+        for (int second = 0; second < 4; second++) {
+            assertEquals(Code.OK, echo(new byte[0]));
+            port.thread().submit(port::secondPassed).syncUninterruptibly();
+        }
+        assertEquals(Code.UNAVAILABLE, end.join());
+    }
+
+    @Test
     void aStreamWaitsForASlowClientAndOthersDoNot() {
         CompletableFuture<Code> end = new CompletableFuture<>();
         ClientCall<?, ?> slow = begin("Flood", new byte[0], end);
