@@ -38,6 +38,9 @@ final class WatchHub implements FrontEnd.Listener {
     /** The watches that advance together look at about this many events, in all, before the thread reads its sockets again. */
     private static final long MAX_TOGETHER = 1_000_000;
 
+    /** Sending costs much more than looking. After this time, the remaining watches fall behind, so that leases are renewed. */
+    private static final long TOGETHER_NANOS = 250_000_000;
+
     /** They may always look at this many, even if others have used up the budget. */
     private static final long FEW_EVENTS = 100;
 
@@ -106,7 +109,8 @@ final class WatchHub implements FrontEnd.Listener {
         keepToBudget(reached);
         Watches.Advanced<ClientWatch> advanced = current.advance(reached);
         current = advanced.watches();
-        advanced.events().forEach(this::send);
+        long start = frontEnd.nanos();
+        advanced.events().forEach((watch, events) -> send(watch, events, frontEnd.nanos() - start > TOGETHER_NANOS));
         messages.clear();
         if (!owed.isEmpty() || budget < MAX_TOGETHER - MAX_TOGETHER / 100) {
             schedule();
@@ -142,8 +146,8 @@ final class WatchHub implements FrontEnd.Listener {
         return current.byKey().getOrDefault(key, Empty.set());
     }
 
-    private void send(ClientWatch watch, List<Event> events) {
-        OptionalLong left = watch.stream.send(watch, events);
+    private void send(ClientWatch watch, List<Event> events, boolean isLate) {
+        OptionalLong left = isLate ? OptionalLong.of(events.get(0).revision()) : watch.stream.send(watch, events);
         // A connection that was closed to make room has lost its watches.
         if (left.isPresent() && current.byId().containsKey(watch)) {
             fallBehind(watch);
