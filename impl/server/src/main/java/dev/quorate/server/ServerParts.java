@@ -99,7 +99,14 @@ public final class ServerParts {
         try {
             membership = membership();
             comparison = new StateComparison(
-                    config.id(), () -> membership.roster().present().keySet(), machine, quota, peers);
+                    config.id(),
+                    () -> membership.roster().present().keySet(),
+                    () -> membership.connected().stream()
+                            .filter(membership::takesPart)
+                            .toList(),
+                    machine,
+                    quota,
+                    peers);
             addresses = new ClientAddresses(
                     config.id(), () -> membership.roster().present().keySet(), peers);
             participant = new Participant(membership, mailbox, silent(), this::begin);
@@ -138,7 +145,7 @@ public final class ServerParts {
                 peers,
                 () -> participant.status(),
                 tickMillis,
-                quota::bytes,
+                quota,
                 host.random()::nextLong,
                 host.millis());
     }

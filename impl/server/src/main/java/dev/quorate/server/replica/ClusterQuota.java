@@ -19,6 +19,7 @@ public final class ClusterQuota {
     private final Supplier<Set<NodeId>> voters;
     private final Map<NodeId, Long> known = new TreeMap<>();
     private volatile long bytes;
+    private volatile long forWrites;
     private long ofMajority;
     private long rounds;
 
@@ -27,6 +28,7 @@ public final class ClusterQuota {
         this.voters = voters;
         this.own = own;
         bytes = own;
+        forWrites = own;
         ofMajority = own;
         known.put(self, own);
     }
@@ -35,7 +37,12 @@ public final class ClusterQuota {
         return own;
     }
 
-    /** The quota. Any thread may ask. */
+    /** The quota for new data. It heeds a smaller server at once, because seconds are enough to fill its heap. Any thread may ask. */
+    public long forWrites() {
+        return forWrites;
+    }
+
+    /** The quota by which history is forgotten, which cannot be undone. Any thread may ask. */
     public long bytes() {
         return bytes;
     }
@@ -54,17 +61,18 @@ public final class ClusterQuota {
     /** A voter that was not heard in two rounds may be down, so the majority must do without it. */
     private void update() {
         Set<NodeId> all = voters.get();
-        if (rounds <= 2 && !known.keySet().containsAll(all)) {
-            return;
-        }
-        ofMajority = all.stream()
+        long ofKnown = all.stream()
                 .filter(known::containsKey)
                 .map(known::get)
                 .sorted(Comparator.reverseOrder())
                 .limit(all.size() / 2 + 1)
                 .reduce(Math::min)
                 .orElse(own);
-        bytes = Math.min(own, ofMajority);
+        forWrites = Math.min(own, ofKnown);
+        if (rounds > 2 || known.keySet().containsAll(all)) {
+            ofMajority = ofKnown;
+            bytes = forWrites;
+        }
     }
 
     /** Machines of one kind differ a little in their memory. */

@@ -32,6 +32,7 @@ public final class StateComparison implements Service {
 
     private final NodeId self;
     private final Supplier<Set<NodeId>> members;
+    private final Supplier<List<NodeId>> listening;
     private final AppliedState<?, ?> machine;
     private final ClusterQuota quota;
     private final Replica.Network network;
@@ -43,6 +44,9 @@ public final class StateComparison implements Service {
     private final Map<NodeId, Difference> differences = new TreeMap<>();
     private volatile int differing;
     private long next;
+
+    /** The servers that could hear this one in the last turn. One that is new must learn the quota before it takes writes. */
+    private List<NodeId> told = List.of();
 
     private record Reached(long index, long digest) {}
 
@@ -67,15 +71,18 @@ public final class StateComparison implements Service {
      * Creates a comparison with the other servers.
      *
      * @param members all servers of the cluster, including this one
+     * @param listening the other members that are connected
      */
     public StateComparison(
             NodeId self,
             Supplier<Set<NodeId>> members,
+            Supplier<List<NodeId>> listening,
             AppliedState<?, ?> machine,
             ClusterQuota quota,
             Replica.Network network) {
         this.self = self;
         this.members = members;
+        this.listening = listening;
         this.machine = machine;
         this.quota = quota;
         this.network = network;
@@ -108,18 +115,27 @@ public final class StateComparison implements Service {
                 compare(one.getKey(), one.getValue());
             }
         }
+        List<NodeId> present = listening.get();
         if (now >= next) {
             next = now + EVERY_MICROS;
-            byte[] message = Kind.DIGESTS
-                    .begin(encoder)
-                    .number(machine.applied())
-                    .number(machine.summary().digest())
-                    .number(quota.own())
-                    .toBytes();
             quota.beginRound();
-            members.get().stream().filter(to -> !to.equals(self)).forEach(to -> network.send(to, message));
+            members.get().stream().filter(to -> !to.equals(self)).forEach(this::tell);
+        } else if (quota.own() < Long.MAX_VALUE && !present.equals(told)) {
+            present.stream().filter(to -> !told.contains(to)).forEach(this::tell);
         }
+        told = present;
         return next;
+    }
+
+    private void tell(NodeId to) {
+        network.send(
+                to,
+                Kind.DIGESTS
+                        .begin(encoder)
+                        .number(machine.applied())
+                        .number(machine.summary().digest())
+                        .number(quota.own())
+                        .toBytes());
     }
 
     private void compare(NodeId peer, Reached theirs) {

@@ -10,6 +10,7 @@ import dev.quorate.forwarding.Message;
 import dev.quorate.forwarding.Node;
 import dev.quorate.forwarding.View;
 import dev.quorate.server.replica.AppliedState;
+import dev.quorate.server.replica.ClusterQuota;
 import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Input.Priority;
 import dev.quorate.server.replica.Mailbox;
@@ -72,7 +73,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private final ForwardingCodec peers;
     private final Supplier<ReplicaStatus> status;
     private final long timeout;
-    private final LongSupplier quota;
+    private final ClusterQuota quota;
     private final LongSupplier millis;
     private final ClientMachine<C, A, S> rules;
     private final AppliedState<S, Executed<C, A>> machine;
@@ -138,7 +139,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
      * @param status the status of the replica after its last turn
      * @param tickMillis a session's timeout is at least two ticks. So clients are cut off after one tick without a leader,
      *     before another leader can end their sessions. For a stall of this server, see {@link Listener#contact}
-     * @param quota maximum size of the state in bytes
+     * @param quota maximum size of the state
      * @param random the source of random numbers. It must not repeat those of an earlier process
      * @param millis the time of day, in milliseconds since 1970
      */
@@ -149,7 +150,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
             Replica.Network network,
             Supplier<ReplicaStatus> status,
             int tickMillis,
-            LongSupplier quota,
+            ClusterQuota quota,
             LongSupplier random,
             LongSupplier millis) {
         this.self = self;
@@ -160,7 +161,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         peers = new ForwardingCodec(network);
         this.rules = rules;
         machine = new AppliedState<>(rules, new Applying());
-        chores = rules.chores(quota);
+        chores = rules.chores(quota::bytes);
         timeout = tickMillis * 1000L;
         core = new Forwarding(timeout);
         node = core.step(core.initial(self), new Event.Restart(self, random.getAsLong()))
@@ -209,15 +210,15 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
 
     @Override
     public boolean isFull() {
-        return machine.bytes() - rules.bytesUntilNextWrite(machine.state()) >= quota.getAsLong();
+        return machine.bytes() - rules.bytesUntilNextWrite(machine.state()) >= quota.forWrites();
     }
 
     /** There is the free part of the quota, and a quarter more. A snapshot that is being loaded may fill the quota. */
     @Override
     public BooleanSupplier roomForPresentState() {
         long before = machine.discardedBytes();
-        return () -> machine.discardedBytes() - before - quota.getAsLong() / 4
-                <= (machine.isLoading() ? 0 : Math.max(0, quota.getAsLong() - machine.bytes()));
+        return () -> machine.discardedBytes() - before - quota.bytes() / 4
+                <= (machine.isLoading() ? 0 : Math.max(0, quota.bytes() - machine.bytes()));
     }
 
     // Events for the core, in the turns of the replica.
@@ -386,7 +387,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         resendAt = now + RETRY;
         askAt = now;
         lookedFor = Optional.empty();
-        chores = rules.chores(quota);
+        chores = rules.chores(quota::bytes);
     }
 
     /** A look visits every session. With many, the leader would do nothing else. */

@@ -241,4 +241,19 @@ class AlarmsTest {
                             .toList());
         }
     }
+
+    @Test
+    void aLargerServerHeedsASmallerOneRightAfterItsStart() {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT.withQuota(400), 1)) {
+            NodeId larger = TestAdapters.NODES.get(0);
+            cluster.stop(larger);
+            cluster.stop(TestAdapters.NODES.get(1));
+            cluster.pass(Replicas.SECOND);
+            cluster.quotas.put(larger, 4_000L);
+            cluster.start(larger);
+            cluster.pass(Replicas.SECOND);
+            assertEquals(400, cluster.at(larger).quota.forWrites());
+            assertEquals(4_000, cluster.at(larger).quota.bytes(), "the third server may be large, too");
+        }
+    }
 }

@@ -174,7 +174,7 @@ final class Replicas implements AutoCloseable {
                     network,
                     this::status,
                     2000,
-                    quota::bytes,
+                    quota,
                     () -> ++lives,
                     () -> now / 1000);
             AppliedState<?, ?> applied = tree ? service.machine() : machine;
@@ -190,8 +190,16 @@ final class Replicas implements AutoCloseable {
                 AppliedState<?, ?> applied,
                 Mailbox<Input> mailbox,
                 Replica.Network network) {
-            StateComparison comparison =
-                    new StateComparison(id, () -> Set.copyOf(TestAdapters.NODES), applied, quota, network);
+            StateComparison comparison = new StateComparison(
+                    id,
+                    () -> Set.copyOf(TestAdapters.NODES),
+                    () -> all().stream()
+                            .map(Replicas.this::id)
+                            .filter(other -> !other.equals(id))
+                            .toList(),
+                    applied,
+                    quota,
+                    network);
             return new Replica<>(
                     id,
                     adapter,

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.quorate.core.NodeId;
 import dev.quorate.forwarding.Message;
 import dev.quorate.server.Races;
+import dev.quorate.server.replica.ClusterQuota;
 import dev.quorate.server.replica.Input;
 import dev.quorate.server.replica.Mailbox;
 import dev.quorate.server.replica.ReplicaStatus;
@@ -40,7 +41,7 @@ public class ForwardingServiceRaceTest {
             (to, payload) -> sent(payload),
             () -> STATUS,
             2000,
-            () -> Long.MAX_VALUE,
+            new ClusterQuota(SELF, Long.MAX_VALUE, Set::of),
             () -> 1,
             () -> 0);
     private final Set<Long> reported = new HashSet<>();
