@@ -146,6 +146,7 @@ public final class ServerParts {
                 () -> participant.status(),
                 tickMillis,
                 quota,
+                config.replica().memory(),
                 host.random()::nextLong,
                 host.millis());
     }

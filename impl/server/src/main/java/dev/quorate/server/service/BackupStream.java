@@ -19,7 +19,7 @@ public final class BackupStream implements AutoCloseable {
 
     /** What a receiver is told if its backup ends early. */
     public static final String GIVEN_UP =
-            "the server has given up this backup, to free its memory; save it again, faster or while clients write less";
+            "the server has given up this backup, because it was too slow or memory ran short; save it again";
 
     private static final long LOOK_MILLIS = 50;
     private static final int PIECE_BYTES = 1 << 18;

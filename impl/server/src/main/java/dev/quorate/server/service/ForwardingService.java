@@ -74,6 +74,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private final Supplier<ReplicaStatus> status;
     private final long timeout;
     private final ClusterQuota quota;
+    private final long memory;
     private final LongSupplier millis;
     private final ClientMachine<C, A, S> rules;
     private final AppliedState<S, Executed<C, A>> machine;
@@ -140,6 +141,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
      * @param tickMillis a session's timeout is at least two ticks. So clients are cut off after one tick without a leader,
      *     before another leader can end their sessions. For a stall of this server, see {@link Listener#contact}
      * @param quota maximum size of the state
+     * @param memory see {@link Replica.Options#memory}
      * @param random the source of random numbers. It must not repeat those of an earlier process
      * @param millis the time of day, in milliseconds since 1970
      */
@@ -151,12 +153,14 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
             Supplier<ReplicaStatus> status,
             int tickMillis,
             ClusterQuota quota,
+            long memory,
             LongSupplier random,
             LongSupplier millis) {
         this.self = self;
         this.mailbox = mailbox;
         this.status = status;
         this.quota = quota;
+        this.memory = memory;
         this.millis = millis;
         peers = new ForwardingCodec(network);
         this.rules = rules;
@@ -213,12 +217,13 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         return machine.bytes() - rules.bytesUntilNextWrite(machine.state()) >= quota.forWrites();
     }
 
-    /** There is the free part of the quota, and a quarter more. A snapshot that is being loaded may fill the quota. */
+    /** The later states need half as much again for their log and their snapshots. One that is being loaded may be the largest. */
     @Override
     public BooleanSupplier roomForPresentState() {
         long before = machine.discardedBytes();
-        return () -> machine.discardedBytes() - before - quota.bytes() / 4
-                <= (machine.isLoading() ? 0 : Math.max(0, quota.bytes() - machine.bytes()));
+        long ofAllBackups = BackupStream.MAX_AT_ONCE * machine.bytes();
+        return () -> Math.min(machine.discardedBytes() - before, ofAllBackups)
+                <= Math.max(memory / 8, memory - (machine.isLoading() ? memory / 2 : machine.bytes()) / 2 * 3);
     }
 
     // Events for the core, in the turns of the replica.

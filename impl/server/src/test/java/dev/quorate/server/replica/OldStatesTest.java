@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** A backup holds an old state, which must not fill the heap. */
 class OldStatesTest {
     private final Replicas cluster =
-            new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT.withQuota(1_000_000), 1, true);
+            new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT.withMemory(1_500_000), 1, true);
     private final ForwardingService<?, ?, ?> service = cluster.all().get(0).service;
 
     @AfterEach

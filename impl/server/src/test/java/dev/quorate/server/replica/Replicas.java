@@ -175,6 +175,7 @@ final class Replicas implements AutoCloseable {
                     this::status,
                     2000,
                     quota,
+                    options.memory(),
                     () -> ++lives,
                     () -> now / 1000);
             AppliedState<?, ?> applied = tree ? service.machine() : machine;

@@ -72,7 +72,7 @@ public class BackupStreamRaceTest {
     }
 
     @Test
-    void theWriterMissesNoRequest() {
+    void eachRequestIsAnswered() {
         Races.stress(WithWriter.class, 20);
     }
 }

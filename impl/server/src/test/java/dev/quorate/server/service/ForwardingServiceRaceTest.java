@@ -42,6 +42,7 @@ public class ForwardingServiceRaceTest {
             () -> STATUS,
             2000,
             new ClusterQuota(SELF, Long.MAX_VALUE, Set::of),
+            Long.MAX_VALUE,
             () -> 1,
             () -> 0);
     private final Set<Long> reported = new HashSet<>();
