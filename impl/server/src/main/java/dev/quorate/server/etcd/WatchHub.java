@@ -109,10 +109,13 @@ final class WatchHub implements FrontEnd.Listener {
         keepToBudget(reached);
         Watches.Advanced<ClientWatch> advanced = current.advance(reached);
         current = advanced.watches();
+        // With little work, it is a pause of the process that takes long.
+        boolean isMuch = budget < MAX_TOGETHER - MAX_TOGETHER / 100;
         long start = frontEnd.nanos();
-        advanced.events().forEach((watch, events) -> send(watch, events, frontEnd.nanos() - start > TOGETHER_NANOS));
+        advanced.events()
+                .forEach((watch, events) -> send(watch, events, isMuch && frontEnd.nanos() - start > TOGETHER_NANOS));
         messages.clear();
-        if (!owed.isEmpty() || budget < MAX_TOGETHER - MAX_TOGETHER / 100) {
+        if (!owed.isEmpty() || isMuch) {
             schedule();
         }
     }

@@ -1,5 +1,6 @@
 package dev.quorate.server.zookeeper;
 
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
@@ -14,14 +15,16 @@ final class EventBudget {
     private static final long LONGEST_EVENT_NANOS = 50_000_000;
 
     private final LongSupplier nanos;
+    private final Executor afterSockets;
     private long spent;
     private long lastAt;
 
-    EventBudget(LongSupplier nanos) {
+    EventBudget(LongSupplier nanos, Executor afterSockets) {
+        this.afterSockets = afterSockets;
         this.nanos = nanos;
     }
 
-    /** The thread reads its sockets, or is about to. */
+    /** The thread reads its sockets. */
     void renew() {
         spent = 0;
     }
@@ -33,7 +36,11 @@ final class EventBudget {
 
     boolean allowsEvent() {
         long now = nanos.getAsLong();
+        boolean wasFresh = spent < LONGEST_EVENT_NANOS;
         spent += Math.min(now - lastAt, LONGEST_EVENT_NANOS);
+        if (wasFresh && spent >= LONGEST_EVENT_NANOS) {
+            afterSockets.execute(this::renew);
+        }
         lastAt = now;
         return spent <= MAX_NANOS;
     }

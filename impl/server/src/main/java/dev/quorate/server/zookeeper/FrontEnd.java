@@ -69,7 +69,12 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         this.service = service;
         this.host = host;
         thread = new FrontEndThread(host.thread());
-        budget = new EventBudget(host::nanos);
+        budget = new EventBudget(host::nanos, this::afterSockets);
+    }
+
+    /** Unlike an ordinary task, this one runs only after the thread has read its sockets. */
+    private void afterSockets(Runnable task) {
+        var unused = host.thread().schedule(task, 0, TimeUnit.NANOSECONDS);
     }
 
     void listen() {
@@ -92,9 +97,6 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         thread.afterTurn(() -> {
             behind.addAndGet(-weight);
             show(transaction, outcome, applied);
-            if (behind.get() == 0) {
-                budget.renew();
-            }
         });
     }
 

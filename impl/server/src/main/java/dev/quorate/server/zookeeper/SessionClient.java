@@ -341,7 +341,8 @@ final class SessionClient {
 
     void fail(String why) {
         if (connection.isOpen()) {
-            connection.fail(new IOException(why));
+            port.log.warn("events", "closed the connection of " + connection.address() + ": " + why);
+            connection.close();
         }
     }
 

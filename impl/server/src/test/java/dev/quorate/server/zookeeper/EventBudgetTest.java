@@ -2,11 +2,14 @@ package dev.quorate.server.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EventBudgetTest {
     private long millis;
-    private final EventBudget budget = new EventBudget(() -> millis * 1_000_000);
+    private final List<Runnable> afterSockets = new ArrayList<>();
+    private final EventBudget budget = new EventBudget(() -> millis * 1_000_000, afterSockets::add);
 
     /** Returns how many events of a transaction are sent. */
     private int send(int events, int millisForEach) {
@@ -24,7 +27,7 @@ class EventBudgetTest {
         assertEquals(1_001, send(1_001, 1));
         assertEquals(501, send(1_000, 1));
         assertEquals(0, send(1, 1));
-        budget.renew();
+        afterSockets.forEach(Runnable::run);
         assertEquals(1_000, send(1_000, 1));
     }
 
