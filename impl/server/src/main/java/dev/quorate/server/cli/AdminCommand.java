@@ -128,10 +128,7 @@ final class AdminCommand {
 
     @Command(mixinStandardHelpOptions = true, description = "Remove a server. Only for Raft.")
     int remove(@Mixin AdminOptions options, @Parameters(paramLabel = "ID") String id) {
-        return change(
-                options,
-                changes -> changes.remove(new NodeId(id)),
-                "server " + id + " was removed; you can stop it now");
+        return change(options, changes -> changes.remove(new NodeId(id)), "server " + id + " was removed; stop it now");
     }
 
     private static int change(AdminOptions options, Consumer<MemberChanges> change, String done) {

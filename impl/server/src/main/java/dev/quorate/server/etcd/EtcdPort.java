@@ -112,8 +112,9 @@ public final class EtcdPort implements AutoCloseable {
 
     /** A server that finds no cluster must say so. With Zab, one that fetches a snapshot has no leader yet. */
     private static boolean mayCatchUp(ServerView view) {
-        return view.status().leader().isPresent()
-                || view.followers() >= Math.max(1, view.members().size() / 2);
+        long voters =
+                view.members().stream().filter(member -> !member.isLearner()).count();
+        return view.status().leader().isPresent() || view.followers() >= Math.max(1, voters / 2);
     }
 
     /**

@@ -167,7 +167,7 @@ public final class GrpcServer implements AutoCloseable {
         return service.startCall(call, headers);
     }
 
-    /** Closes all connections. Only if they have one thread, and for that. */
+    /** Closes all connections. Must run on the one thread that they all have. */
     void disconnectAll() {
         connections.values().forEach(NettyChannels::abort);
     }

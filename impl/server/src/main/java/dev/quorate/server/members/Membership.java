@@ -592,6 +592,7 @@ public final class Membership implements Service, Transport.Handler {
             applicants.remove(id);
         }
         if (now.isRemoved()) {
+            forgetRefusal(id);
             network.disconnect(id);
             return;
         }

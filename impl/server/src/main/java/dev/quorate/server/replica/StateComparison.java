@@ -71,7 +71,7 @@ public final class StateComparison implements Service {
      * Creates a comparison with the other servers.
      *
      * @param members all servers of the cluster, including this one
-     * @param listening the other members that are connected
+     * @param listening the other members that are connected, and take part
      */
     public StateComparison(
             NodeId self,

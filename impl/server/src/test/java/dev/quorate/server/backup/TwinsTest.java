@@ -1,18 +1,19 @@
 package dev.quorate.server.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.server.Server;
 import dev.quorate.server.etcd.EtcdClient;
 import dev.quorate.server.etcd.EtcdMethod;
-import dev.quorate.server.grpc.CallException;
 import dev.quorate.testing.Await;
 import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.MemberListResponse;
-import io.etcd.jetcd.api.MemberRemoveRequest;
-import io.etcd.jetcd.api.MemberRemoveResponse;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,7 +49,7 @@ class TwinsTest {
     /** A server that has replaced another one is the hard case: the second cluster might have missed that. */
     @Tag("full")
     @Test
-    void aServerOfTheFirstClusterCannotDisturbTheSecond() throws IOException {
+    void aServerOfTheFirstClusterCannotDisturbTheSecond() throws IOException, InterruptedException {
         try (Site first = twin("first", 3);
                 Site second = twin("second", 3).atTheAddressesOf(first)) {
             first.restore(0, backup);
@@ -68,10 +69,12 @@ class TwinsTest {
                     "it is refused",
                     Site.PATIENCE,
                     () -> first.server(3).trouble().contains("another cluster with the same name"));
-            try (EtcdClient stray = first.client(3);
-                    EtcdClient client = second.client(1)) {
+            try (EtcdClient client = second.client(1)) {
                 EtcdClient.await(client.put("k", "v"));
-                assertThrows(CallException.class, () -> removeServer2(stray));
+                HttpResponse<String> answer =
+                        remove(first.server(3), members(client).getMembers(1).getID());
+                assertEquals(400, answer.statusCode(), answer.body());
+                assertTrue(answer.body().contains("the server that asks is not a member"), answer.body());
                 assertEquals(3, members(client).getMembersCount());
                 assertEquals(Optional.of("v"), EtcdClient.await(client.get("k")));
             }
@@ -84,13 +87,13 @@ class TwinsTest {
                 MemberListRequest.getDefaultInstance());
     }
 
-    /** The server that gets this request passes it on to the addresses of its members. */
-    private static void removeServer2(EtcdClient client) {
-        client.await(
-                new EtcdMethod<>("Cluster/MemberRemove", false, MemberRemoveResponse.parser()),
-                MemberRemoveRequest.newBuilder()
-                        .setID(members(client).getMembers(1).getID())
-                        .build());
+    /** The server passes this request on to the addresses of its members. As it is refused, it takes only JSON. */
+    private static HttpResponse<String> remove(Server at, long member) throws IOException, InterruptedException {
+        URI page = URI.create(
+                "http://127.0.0.1:" + at.etcdAddress().orElseThrow().getPort() + "/v3/cluster/member/remove");
+        var body = HttpRequest.BodyPublishers.ofString("{\"ID\": \"" + Long.toUnsignedString(member) + "\"}");
+        return HttpClient.newHttpClient()
+                .send(HttpRequest.newBuilder(page).POST(body).build(), HttpResponse.BodyHandlers.ofString());
     }
 
     /** Lua's cjson, and so APISIX, writes numbers with 14 digits. */
