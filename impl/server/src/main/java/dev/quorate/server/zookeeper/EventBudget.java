@@ -11,8 +11,8 @@ final class EventBudget {
     /** The shortest session lasts 4 s, and its client pings after a third of that. */
     private static final long MAX_NANOS = 1_500_000_000;
 
-    /** No event takes longer. The process has paused, which is not the fault of a watch. */
-    private static final long LONGEST_EVENT_NANOS = 50_000_000;
+    /** One change rarely takes longer. More likely the process has paused, which is not the fault of a watch. */
+    private static final long LONGEST_CHANGE_NANOS = 200_000_000;
 
     private final LongSupplier nanos;
     private final Executor afterSockets;
@@ -34,11 +34,11 @@ final class EventBudget {
         lastAt = nanos.getAsLong();
     }
 
-    boolean allowsEvent() {
+    boolean allowsChange() {
         long now = nanos.getAsLong();
-        boolean wasFresh = spent < LONGEST_EVENT_NANOS;
-        spent += Math.min(now - lastAt, LONGEST_EVENT_NANOS);
-        if (wasFresh && spent >= LONGEST_EVENT_NANOS) {
+        boolean wasFresh = spent < LONGEST_CHANGE_NANOS;
+        spent += Math.min(now - lastAt, LONGEST_CHANGE_NANOS);
+        if (wasFresh && spent >= LONGEST_CHANGE_NANOS) {
             afterSockets.execute(this::renew);
         }
         lastAt = now;

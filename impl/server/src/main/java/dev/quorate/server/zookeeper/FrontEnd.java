@@ -158,24 +158,21 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     private void show(Transaction transaction, Outcome outcome, State applied) {
         state = Optional.of(applied);
-        if (behind.get() > MAX_BEHIND && !watches.byConnection().isEmpty()) {
-            LOG.warn("closed the connections with watches, because their events come faster than they can be sent");
-            watches.byConnection().keySet().forEach(SessionClient::disconnect);
-            watches = Watches.none();
+        if (behind.get() > MAX_BEHIND) {
+            disconnectWatchers();
         }
         budget.resume();
         for (Change change : outcome.changes()) {
+            // Even the watches that do not fire take time.
+            if (!budget.allowsChange()) {
+                disconnectWatchers();
+            }
             Fired<SessionClient> fired = watches.fire(change);
             Watches<SessionClient> before = watches;
             watches = fired.watches();
             for (Event<SessionClient> event : fired.events()) {
                 count(event.connection(), change.path(), before);
-                if (!budget.allowsEvent()) {
-                    event.connection().fail("the events of all watches take too long to send");
-                    watches = watches.close(event.connection());
-                } else {
-                    event.connection().notify(event.change(), applied.zxid());
-                }
+                event.connection().notify(event.change(), applied.zxid());
             }
         }
         if (outcome.answer() instanceof Answer.Connected connected) {
@@ -183,6 +180,14 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
             leave(connected.session());
         } else if (outcome.answer() instanceof Answer.Closed && transaction instanceof Transaction.CloseSession close) {
             leave(close.session());
+        }
+    }
+
+    private void disconnectWatchers() {
+        if (!watches.byConnection().isEmpty()) {
+            LOG.warn("closed the connections with watches, because changes come faster than their events can be sent");
+            watches.byConnection().keySet().forEach(SessionClient::disconnect);
+            watches = Watches.none();
         }
     }
 

@@ -339,13 +339,6 @@ final class SessionClient {
         }
     }
 
-    void fail(String why) {
-        if (connection.isOpen()) {
-            port.log.warn("events", "closed the connection of " + connection.address() + ": " + why);
-            connection.close();
-        }
-    }
-
     void disconnect() {
         connection.close();
     }

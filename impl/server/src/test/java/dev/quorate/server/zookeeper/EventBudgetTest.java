@@ -11,11 +11,11 @@ class EventBudgetTest {
     private final List<Runnable> afterSockets = new ArrayList<>();
     private final EventBudget budget = new EventBudget(() -> millis * 1_000_000, afterSockets::add);
 
-    /** Returns how many events of a transaction are sent. */
-    private int send(int events, int millisForEach) {
+    /** Returns how many changes of a transaction are sent. */
+    private int send(int changes, int millisForEach) {
         budget.resume();
         int sent = 0;
-        while (sent < events && budget.allowsEvent()) {
+        while (sent < changes && budget.allowsChange()) {
             millis += millisForEach;
             sent++;
         }
