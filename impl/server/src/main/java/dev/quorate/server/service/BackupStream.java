@@ -6,7 +6,8 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 
 /**
  * Hands out a backup piece by piece, as fast as its receiver asks. A thread of its own writes it from an immutable state.
@@ -19,7 +20,10 @@ public final class BackupStream implements AutoCloseable {
 
     /** What a receiver is told if its backup ends early. */
     public static final String GIVEN_UP =
-            "the server has given up this backup, because it was too slow or memory ran short; save it again";
+            "the server has given up this backup, because it was too slow or memory ran short";
+
+    /** The backups of this process, which share its heap. */
+    private static final AtomicInteger RUNNING = new AtomicInteger();
 
     private static final long LOOK_MILLIS = 50;
     private static final int PIECE_BYTES = 1 << 18;
@@ -31,15 +35,15 @@ public final class BackupStream implements AutoCloseable {
     private CompletableFuture<byte[]> wanted = CompletableFuture.completedFuture(new byte[0]);
 
     private boolean isClosed;
-    private final BooleanSupplier hasRoom;
+    private final IntPredicate hasRoom;
 
     /** A stream that nobody writes yet. */
-    BackupStream(BooleanSupplier hasRoom) {
+    BackupStream(IntPredicate hasRoom) {
         this.hasRoom = hasRoom;
     }
 
     /** Begins to write a backup, and gives it up when there is no room for its state any more. */
-    public static BackupStream of(Backup<?> backup, BooleanSupplier hasRoom) {
+    public static BackupStream of(Backup<?> backup, IntPredicate hasRoom) {
         BackupStream stream = new BackupStream(hasRoom);
         Thread writer = new Thread(() -> stream.write(backup), "backup");
         writer.setDaemon(true);
@@ -58,6 +62,7 @@ public final class BackupStream implements AutoCloseable {
     }
 
     private void write(Backup<?> backup) {
+        RUNNING.incrementAndGet();
         try {
             OutputStream pieces = new BufferedOutputStream(new Pieces(), PIECE_BYTES);
             backup.write(pieces);
@@ -66,6 +71,7 @@ public final class BackupStream implements AutoCloseable {
         } catch (IOException e) {
             // The receiver is gone.
         } finally {
+            RUNNING.decrementAndGet();
             close();
         }
     }
@@ -73,13 +79,13 @@ public final class BackupStream implements AutoCloseable {
     private synchronized CompletableFuture<byte[]> awaitReceiver() throws IOException {
         long end = System.nanoTime() + SILENCE_NANOS;
         try {
-            while (wanted.isDone() && !isClosed && hasRoom.getAsBoolean() && end - System.nanoTime() > 0) {
+            while (wanted.isDone() && !isClosed && hasRoom.test(RUNNING.get()) && end - System.nanoTime() > 0) {
                 wait(LOOK_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (wanted.isDone() || !hasRoom.getAsBoolean()) {
+        if (wanted.isDone() || !hasRoom.test(RUNNING.get())) {
             close();
             throw givenUp();
         }

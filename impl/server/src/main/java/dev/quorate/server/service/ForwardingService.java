@@ -31,8 +31,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -217,13 +217,19 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         return machine.bytes() - rules.bytesUntilNextWrite(machine.state()) >= quota.forWrites();
     }
 
-    /** The later states need half as much again for their log and their snapshots. One that is being loaded may be the largest. */
+    /**
+     * Long values waste a sixth of the heap. The later states need half as much again for their log and their snapshots. One that is
+     * being loaded may be the largest.
+     */
     @Override
-    public BooleanSupplier roomForPresentState() {
+    public IntPredicate roomForPresentState() {
         long before = machine.discardedBytes();
-        long ofAllBackups = BackupStream.MAX_AT_ONCE * machine.bytes();
-        return () -> Math.min(machine.discardedBytes() - before, ofAllBackups)
-                <= Math.max(memory / 8, memory - (machine.isLoading() ? memory / 2 : machine.bytes()) / 2 * 3);
+        long size = machine.bytes();
+        return backups -> {
+            long later = machine.isLoading() ? memory / 2 : machine.bytes();
+            long room = Math.max(memory / 8, memory / 6 * 5 - later / 2 * 3);
+            return Math.min(machine.discardedBytes() - before, backups * size) <= room;
+        };
     }
 
     // Events for the core, in the turns of the replica.

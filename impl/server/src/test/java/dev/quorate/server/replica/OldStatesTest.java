@@ -12,14 +12,14 @@ import dev.quorate.zookeeper.Operation;
 import dev.quorate.zookeeper.Transaction;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A backup holds an old state, which must not fill the heap. */
 class OldStatesTest {
     private final Replicas cluster =
-            new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT.withMemory(1_500_000), 1, true);
+            new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT.withMemory(1_800_000), 1, true);
     private final ForwardingService<?, ?, ?> service = cluster.all().get(0).service;
 
     @AfterEach
@@ -48,20 +48,32 @@ class OldStatesTest {
     @Test
     void replacedDataCountsAndAddedDataDoesNot() {
         long session = add(400_000);
-        BooleanSupplier hasRoom = service.roomForPresentState();
+        IntPredicate hasRoom = service.roomForPresentState();
         add(500_000);
         apply(new Transaction.CloseSession(session, session));
-        assertTrue(hasRoom.getAsBoolean());
+        assertTrue(hasRoom.test(1));
         add(400_000);
-        assertFalse(hasRoom.getAsBoolean());
-        assertTrue(service.roomForPresentState().getAsBoolean());
+        assertFalse(hasRoom.test(1));
+        assertTrue(service.roomForPresentState().test(1));
+    }
+
+    @Test
+    void aBackupHoldsNoMoreThanItsOwnState() {
+        add(400_000);
+        IntPredicate hasRoom = service.roomForPresentState();
+        for (int i = 0; i < 4; i++) {
+            long session = add(400_000);
+            apply(new Transaction.CloseSession(session, session));
+        }
+        assertTrue(hasRoom.test(1));
+        assertFalse(hasRoom.test(3));
     }
 
     @Test
     void aSnapshotReplacesEverything() {
         add(400_000);
-        BooleanSupplier hasRoom = service.roomForPresentState();
+        IntPredicate hasRoom = service.roomForPresentState();
         service.machine().drop();
-        assertFalse(hasRoom.getAsBoolean());
+        assertFalse(hasRoom.test(1));
     }
 }
