@@ -3,9 +3,11 @@ package dev.quorate.prover;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.verdict.Failure;
 import dev.quorate.prover.logic.Solver;
+import dev.quorate.prover.logic.Sort;
 import dev.quorate.prover.logic.Structure;
 import dev.quorate.prover.logic.Term;
 import dev.quorate.prover.spec.Spec;
+import dev.quorate.prover.spec.Theorem;
 import dev.quorate.prover.translation.Steps.Step;
 import dev.quorate.prover.translation.Symbolic;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Looks for small concrete states, with the constants of the proof's model. The solver proposes them from the translated
@@ -27,18 +30,22 @@ record Examples(Proof proof, Solver solver) {
     private static final List<Size> SIZES = List.of(new Size(1, 1), new Size(2, 2), new Size(3, 3), new Size(5, 4));
     private static final Optional<Value> TRUE = Optional.of(Value.of(true));
 
-    /** Whether some state allows an action to change it. For Init: whether there is an initial state. */
-    boolean isPossible(String action) {
-        List<Step> steps = proof.actions().get(action);
-        boolean isInit = action.equals("Init");
+    /** An ASSUME about an operator is tried with the integers up to this one. */
+    private static final int SAMPLED = 20;
+
+    /** Whether a small state allows an action, and the action changes it unless it never does. */
+    boolean isPossible(Proof.Action action) {
+        boolean isInit = action.given().isEmpty();
+        boolean isIdle =
+                isInit || action.steps().stream().allMatch(step -> changes(step).isFalse());
         Function<Step, Term> isTaken =
-                step -> isInit ? step.guard() : step.guard().and(changes(step));
-        List<Term> formulas = new ArrayList<>(proof.before(action));
-        formulas.add(Term.or(steps.stream().map(isTaken).toList()));
+                step -> isIdle ? step.guard() : step.guard().and(changes(step));
+        List<Term> formulas = proof.facts(action.given(), Optional.empty());
+        formulas.add(Term.or(action.steps().stream().map(isTaken).toList()));
         return SIZES.stream()
-                .anyMatch(size -> find(formulas, size)
-                        .filter(found -> isInit || holds(List.of("Inductive"), found))
-                        .filter(found -> steps.stream()
+                .anyMatch(size -> find(formulas, size, proof.signature().structure())
+                        .filter(found -> holds(action.given(), found))
+                        .filter(found -> action.steps().stream()
                                 .anyMatch(step -> found.valueOf(isTaken.apply(step), Map.of())
                                                 .equals(TRUE.get())
                                         && isStep(isInit, step, found)))
@@ -55,66 +62,116 @@ record Examples(Proof proof, Solver solver) {
 
     /** The report on a smallest state that refutes one of some obligations. */
     Optional<String> refute(List<Obligation> open) {
+        for (Size size : SIZES) {
+            Optional<String> report = open.stream()
+                    .filter(each -> each.kind() != Obligation.Kind.DEFINED)
+                    .flatMap(each -> refute(each, size).stream())
+                    .findFirst();
+            if (report.isPresent()) {
+                return report;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** With {@code Ballot <- Few}, TLC would confirm that there is a last ballot. */
+    private Optional<String> refute(Obligation obligation, Size size) {
+        return find(against(obligation), size, proof.signature().structure())
+                .filter(found -> holds(obligation.given(), found) && isRefuted(obligation, found))
+                .filter(found -> spec().overrides().isEmpty()
+                        || (holdsWithoutBounds(obligation.goal().not(), found)
+                                && against(obligation).stream().allMatch(each -> holdsAsFarAsKnown(each, found))))
+                .map(found -> "It is false that " + obligation + ", and TLC's evaluator confirms it.\n"
+                        + report(obligation, found));
+    }
+
+    /** The report on a state that seems to refute an obligation, although TLC does not confirm it. It may have other constants. */
+    Optional<String> suspect(Obligation obligation) {
+        return seemingly(obligation, proof.signature()::structure)
+                .map(found -> "It seems false that " + obligation
+                        + ", but TLC does not confirm it. Is a function applied outside its domain?\n"
+                        + report(obligation, found))
+                .or(() -> seemingly(obligation, Structure::new).map(found -> {
+                    List<String> lines = new ArrayList<>(List.of("It seems false that " + obligation
+                            + ", with other constants than the model's. Is an ASSUME missing?"));
+                    values(proof.signature().constants(), found)
+                            .forEach((name, value) -> show(name, value, Optional.empty(), lines));
+                    return String.join("\n", lines) + "\n" + report(obligation, found);
+                }));
+    }
+
+    private Optional<Structure> seemingly(Obligation obligation, Supplier<Structure> constants) {
         return SIZES.stream()
-                .flatMap(size -> open.stream().flatMap(obligation -> refute(obligation, size).stream()))
+                .limit(3)
+                .flatMap(size -> find(against(obligation), size, constants.get()).stream())
+                .filter(found -> holdsWithoutBounds(obligation.goal().not(), found))
                 .findFirst();
     }
 
-    private Optional<String> refute(Obligation obligation, Size size) {
-        List<Term> formulas = new ArrayList<>(obligation.allFacts());
-        formulas.add(obligation.goal().not());
-        return find(formulas, size)
-                .filter(found -> holds(obligation.given(), found) && isRefuted(obligation, found))
-                .map(found -> report(obligation, found));
+    /** Whether the model's constants satisfy the ASSUMEs as they are written, without the model's bounds. */
+    boolean satisfiesAssumptions() {
+        Structure constants = proof.signature().structure();
+        constants.add(Sort.INT, Value.of(SAMPLED));
+        return proof.assumptions().stream().allMatch(each -> holdsAsFarAsKnown(each, constants));
     }
 
-    private Optional<Structure> find(List<Term> formulas, Size size) {
-        Structure structure = proof.signature().structure();
-        boolean isFound = solver.satisfy(formulas, structure, size.elements(), size.largest());
-        return isFound ? Optional.of(structure) : Optional.empty();
+    /** What a formula says about an operator can only be sampled. */
+    private boolean holdsAsFarAsKnown(Term formula, Structure found) {
+        return found.isPartial(formula)
+                ? !found.evaluate(formula, Map.of()).isFalse()
+                : holdsWithoutBounds(formula, found);
+    }
+
+    private boolean holdsWithoutBounds(Term formula, Structure found) {
+        return solver.holdsForAllIntegers(formula, found) || solver.proves(List.of(), formula, Solver.LITTLE_WORK);
+    }
+
+    private List<Term> against(Obligation obligation) {
+        List<Term> formulas = proof.facts(obligation.given(), obligation.step());
+        formulas.add(obligation.goal().not());
+        return formulas;
+    }
+
+    private Optional<Structure> find(List<Term> formulas, Size size, Structure structure) {
+        return Optional.of(structure)
+                .filter(any -> solver.satisfy(formulas, structure, size.elements(), size.largest()));
     }
 
     private boolean holds(List<String> names, Structure found) {
-        Map<String, Value> state = values(proof.state(), found);
+        Map<String, Value> state = names.isEmpty() ? Map.of() : values(proof.state(), found);
         return names.stream()
                 .allMatch(name -> spec().value(name, List.of(), state).equals(TRUE));
     }
 
     private boolean isStep(boolean isInit, Step step, Structure found) {
-        return (isInit ? spec().initialStates() : spec().successors(values(proof.state(), found)))
-                .orElse(List.of())
-                .contains(values(step.next(), found));
+        Theorem theorem = proof.theorem();
+        return spec().allows(
+                        isInit ? theorem.init() : theorem.next(),
+                        isInit ? Map.of() : values(proof.state(), found),
+                        values(step.next(), found))
+                .orElse(false);
     }
 
+    /** An error of TLC confirms nothing: it cannot go through an infinite set, either. */
     private boolean isRefuted(Obligation obligation, Structure found) {
-        Map<String, Value> state = values(obligation.step().map(Step::next).orElse(proof.state()), found);
-        String claim = obligation.claim();
-        return switch (obligation.kind()) {
-            case INITIAL, KEPT ->
-                isStep(
-                                obligation.kind() == Obligation.Kind.INITIAL,
-                                obligation.step().orElseThrow(),
-                                found)
-                        && !spec().value(claim, List.of(), state).equals(TRUE);
-            case IMPLIED -> !spec().value(claim, List.of(), state).equals(TRUE);
-            case DEFINED ->
-                proof.actions().containsKey(claim)
-                        ? (claim.equals("Init") ? spec().initialStates() : spec().successors(state)).isEmpty()
-                        : spec().definition(claim).isPresent()
-                                && spec().value(claim, List.of(), state).isEmpty();
-        };
+        Map<String, Value> before =
+                obligation.kind() == Obligation.Kind.ALLOWED ? values(proof.state(), found) : Map.of();
+        Map<String, Value> after = values(obligation.step().map(Step::next).orElse(proof.state()), found);
+        return spec().definition(obligation.claim()).isPresent()
+                && obligation.step().stream()
+                        .allMatch(step -> isStep(obligation.kind() == Obligation.Kind.INITIAL, step, found))
+                && !spec().allows(obligation.claim(), before, after).orElse(true);
     }
 
     private String report(Obligation obligation, Structure found) {
         List<String> lines = new ArrayList<>();
-        lines.add("It is false that " + obligation + ", and TLC's evaluator confirms it.");
         Map<String, Value> before = obligation.given().isEmpty() ? Map.of() : values(proof.state(), found);
         if (!before.isEmpty()) {
             lines.add("In this state, which need not be reachable, "
                     + switch (obligation.kind()) {
-                        case DEFINED -> "TLC cannot evaluate it:";
+                        case DEFINED -> "it has no value:";
                         case IMPLIED -> "the invariant holds, but " + obligation.claim() + " does not:";
-                        case INITIAL, KEPT -> "the invariant holds:";
+                        case INITIAL, KEPT, ALLOWED -> "the invariant holds:";
                     });
             before.forEach((name, value) -> show(name, value, Optional.empty(), lines));
         }
@@ -122,7 +179,10 @@ record Examples(Proof proof, Solver solver) {
             lines.add(step.action() + (step.parameters().isEmpty() ? "" : " with"));
             step.parameters()
                     .forEach(each -> show(each.getKey(), each.getValue().in(found, Map.of()), Optional.empty(), lines));
-            lines.add("leads to a state in which " + obligation.claim() + " does not hold:");
+            lines.add(
+                    obligation.kind() == Obligation.Kind.ALLOWED
+                            ? "takes a step that " + obligation.claim() + " does not allow:"
+                            : "leads to a state in which " + obligation.claim() + " does not hold:");
             values(step.next(), found)
                     .forEach((name, value) -> show(name, value, Optional.ofNullable(before.get(name)), lines));
         });

@@ -10,11 +10,19 @@ import java.util.Optional;
  * One formula that the solver must show.
  *
  * @param claim the name of the formula or action that it is about
- * @param given the names of the formulas that hold in the state
+ * @param given the names of the invariants that hold in the state
  * @param step the step after which the claim must hold, if it is not about the state itself
  * @param facts what may be used: perhaps first a selection, then all that is known
+ * @param guess implies the goal, and may be easier to show; often false
  */
-record Obligation(Kind kind, String claim, List<String> given, Optional<Step> step, List<List<Term>> facts, Term goal) {
+record Obligation(
+        Kind kind,
+        String claim,
+        List<String> given,
+        Optional<Step> step,
+        List<List<Term>> facts,
+        Term goal,
+        Term guess) {
     enum Kind {
         /** TLA+ fixes the value of the claim. */
         DEFINED,
@@ -22,8 +30,14 @@ record Obligation(Kind kind, String claim, List<String> given, Optional<Step> st
         INITIAL,
         /** The claim holds after a step. */
         KEPT,
+        /** A step is one that the claim allows. */
+        ALLOWED,
         /** The claim follows from the invariant. */
         IMPLIED
+    }
+
+    Obligation guessing(Term stronger) {
+        return new Obligation(kind, claim, given, step, facts, goal, stronger);
     }
 
     List<Term> allFacts() {
@@ -36,12 +50,16 @@ record Obligation(Kind kind, String claim, List<String> given, Optional<Step> st
      * @param limit on the work for each attempt
      */
     Optional<Obligation> attempt(Solver solver, long limit) {
+        if (!guess.isFalse()
+                && Solver.open(allFacts(), guess).stream().allMatch(part -> solver.proves(facts.get(0), part, limit))) {
+            return Optional.empty();
+        }
         List<Term> open = Solver.open(allFacts(), goal).stream()
                 .filter(part -> facts.stream().noneMatch(some -> solver.proves(some, part, limit)))
                 .toList();
         return open.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Obligation(kind, claim, given, step, facts, Term.and(open)));
+                : Optional.of(new Obligation(kind, claim, given, step, facts, Term.and(open), guess));
     }
 
     @Override
@@ -49,7 +67,7 @@ record Obligation(Kind kind, String claim, List<String> given, Optional<Step> st
         return switch (kind) {
             case DEFINED -> "TLA+ fixes the value of " + claim;
             case INITIAL -> "Init implies " + claim;
-            case KEPT -> step.orElseThrow().action() + " keeps " + claim;
+            case KEPT, ALLOWED -> step.orElseThrow().action() + " keeps " + claim;
             case IMPLIED -> "the invariant implies " + claim;
         };
     }

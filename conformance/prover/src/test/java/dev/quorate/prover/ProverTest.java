@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole proofs. Each test changes a few lines of one tiny spec, mostly to get a wrong "proved". */
 class ProverTest {
@@ -79,9 +82,169 @@ class ProverTest {
         assertEnds(Status.FAILED, "Vote keeps TypeOK", prove("TypeOK == vote \\in [Node -> 0..1] /\\ count \\in Int"));
     }
 
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "(\\E n \\in Node : TRUE) /\\ (\\A n \\in Node : vote[n] = 1) => Chosen(1)",
+                "\\A n \\in Nat : \\E m \\in Nat : m > n",
+                "\\E i \\in Int : i + 1 = count",
+                "\\A n \\in Node : \\E S \\in SUBSET Node : n \\in S",
+                "\\E S \\in SUBSET Node : S = {}",
+                "\\A S \\in SUBSET Node : Cardinality(S) <= Cardinality(Node)",
+                "\\A i \\in 0..Limit - 1 : (i + 1) % Limit < Limit",
+                "\\A n \\in Node \\ {\"none\"} : n # \"none\""
+            })
+    void aTrueClaimIsProved(String claim) {
+        assertProved("Claim == " + claim);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\\A S \\in SUBSET Nat : Cardinality(S) >= 0 \\/ Cardinality(S) < 0",
+                "IsFiniteSet(Nat)",
+                "\\A i \\in 2..3 : i \\notin {d \\in 1..3 : 7 % d = 1}",
+                "(count + Limit) % Limit = count",
+                "\"none\" \\notin Node",
+                "\\A <<a, b>> \\in {<<1, 2, 3>>} : a < b"
+            })
+    void aClaimThatIsFalseOrHasNoValueIsNotProved(String claim) {
+        assertFalse(prove("Claim == " + claim).passed());
+    }
+
+    @Tag("long")
     @Test
-    void aTrueClaimThatNeedsCountingIsUndecided() {
-        assertUndecided("Claim == (\\E n \\in Node : TRUE) /\\ (\\A n \\in Node : vote[n] = 1) => Chosen(1)");
+    void majoritiesMeetIfOneNodeJoinsButNotIfTwoDo() {
+        String most = "Most(S) == {Q \\in SUBSET S : 2 * Cardinality(Q) > Cardinality(S)}";
+        String claim =
+                "Claim == \\A S \\in SUBSET Node, a, b \\in Node : \\A P \\in Most(S), Q \\in Most(S \\cup {a, %s}) : P \\cap Q # {}";
+        assertProved(most, claim.formatted("a"));
+        assertEnds(
+                Status.FAILED,
+                "implies Claim",
+                prove(modules.model("proof", write(most, claim.formatted("b")), "Node = {n1, n2, n3} Limit = 2")));
+    }
+
+    @Test
+    void anInvariantMayBeTheOnlyReasonWhyASetIsFinite() {
+        assertProved(
+                "Once(n) == \\A m \\in Node : vote[m] = 0", "Counted == Cardinality({n \\in Node : vote[n] > 0}) <= 1");
+    }
+
+    @Test
+    void aStepMayUseAndTestTheValuesThatItHasGiven() {
+        String next = "Next == \\E n \\in Node : vote' \\in [Node -> 0..1] /\\ count' = vote'[n]";
+        assertProved(next + " /\\ count' > 0");
+        assertEnds(Status.FAILED, "Next keeps Counted", prove(next));
+    }
+
+    @Test
+    void aPropertyOfStepsIsProvedOrRefuted() {
+        assertProved("StepSafety == count = 0 /\\ [][count' > count]_count");
+        assertEnds(
+                Status.FAILED,
+                "Init implies StepSafety",
+                prove("StepSafety == count = 1 /\\ [][count' > count]_count"));
+        assertEnds(
+                Status.FAILED, "a step that StepSafety does not allow", prove("StepSafety == [][count' < count]_vote"));
+    }
+
+    @Test
+    void anActionThatIsIdleOrLateStopsNoProof() {
+        Result result = prove(
+                "Done == UNCHANGED <<vote, count>>  Late == count = 99 /\\ count' = 1 /\\ UNCHANGED vote",
+                "Next == Done \\/ Late");
+        assertEquals(Status.OK, result.status());
+        assertEquals("[no small state was found that allows Late]", result.fact("notes"));
+    }
+
+    @Test
+    void aMissingAssumptionIsSuspected() {
+        assertEnds(Status.UNDECIDED, "Is an ASSUME missing?\n    Limit = 0", prove("Claim == Limit > 0"));
+    }
+
+    @Test
+    void neitherAnErrorOfTlcNorABoundMakesATrueClaimFalse() {
+        String claim = "Claim == \\E i \\in Numbers : i - 40 > count";
+        assertUndecided("Numbers == Nat", claim);
+        assertEquals(Status.UNDECIDED, prove(bounded(claim)).status());
+        assertEquals(
+                Status.FAILED,
+                prove(bounded("Claim == \\A i \\in Numbers : i <= count")).status());
+    }
+
+    @Test
+    void anAssumptionThatHoldsOnlyWithABoundProvesNothing() {
+        assertTrue(rejection(bounded("ASSUME \\A i \\in Numbers : i <= 3")).contains("imply FALSE"));
+        assertEnds(
+                Status.UNDECIDED, "as they are written", prove(bounded("ASSUME \\A i \\in Numbers : i - 40 <= Limit")));
+    }
+
+    @Test
+    void aFalseAssumptionAboutAHiddenDefinitionProvesNothing() {
+        assertEnds(
+                Status.UNDECIDED,
+                "as they are written",
+                prove("F(i) == i + 7  Hidden == {\"F\"}  ASSUME \\A i \\in Nat : F(i) \\in 0..9"));
+        assertTrue(rejection(bounded("B == Numbers  Hidden == {\"B\"}  ASSUME B \\subseteq 0..3"))
+                .contains("replaces a part"));
+    }
+
+    @Test
+    void aReplacementCannotReachIntoABase() {
+        modules.write("Rules", "VARIABLE x  Act == x' = x");
+        modules.write("LowProof", "VARIABLE x  R == INSTANCE Rules  Inductive == TRUE  Spec == x = 0 /\\ [][R!Act]_x");
+        Path layer = modules.write(
+                "TinyProof", "EXTENDS Rules  Base == INSTANCE LowProof  Init == x = 0  Next == Act  Bad == x' = 1");
+        assertTrue(rejection(modules.model("proof", layer, "Act <- Bad")).contains("no model replaces a part"));
+    }
+
+    private Model bounded(String change) {
+        return modules.model("proof", write("Numbers == Nat  Few == 0..3", change), CONSTANTS + "Numbers <- Few");
+    }
+
+    @Test
+    void whatTheModelSaysIsUsedOrListed() {
+        Path module = write("Crash == count' = -1 /\\ UNCHANGED vote");
+        assertEquals(
+                "the proof fails with Next <- Crash",
+                prove(modules.model("proof", module, CONSTANTS + "Next <- Crash"))
+                        .fact("found"));
+        Model more = modules.model(
+                "proof",
+                write("Two == 2  Zero == count = 0"),
+                CONSTANTS + "Two = 3 CONSTRAINT Zero INVARIANTS Claim Zero");
+        assertEquals(
+                "[the model's Two = 3, CONSTRAINT Zero, INVARIANT Zero]",
+                prove(more).fact("ignored"));
+    }
+
+    @Test
+    void aLayerUsesItsBaseOnlyIfThatIsProvedAndKept() {
+        String spec = "Spec == Init /\\ [][Next]_<<vote, count>>";
+        String assumed = "IsFiniteSet(Node) /\\ Limit \\in Nat";
+        assertEquals(Status.OK, proveLayer(model(spec), assumed, "Base!Next").status());
+        assertEnds(
+                Status.FAILED, "keeps Base!Spec", proveLayer(model(spec), assumed, "count' = -1 /\\ UNCHANGED vote"));
+        assertEnds(
+                Status.UNDECIDED,
+                "the ASSUME at TinyProof",
+                proveLayer(model(spec), "IsFiniteSet(Node) /\\ Limit \\in Int", "Base!Next"));
+        assertEnds(
+                Status.UNDECIDED,
+                "builds on TinyProof, which is not proved",
+                proveLayer(model("Counted == count = 0", spec), assumed, "Base!Next"));
+    }
+
+    private Result proveLayer(Model base, String assumed, String next) {
+        Path module = modules.write("UpperProof", """
+        EXTENDS Integers, FiniteSets CONSTANTS Node, Limit VARIABLES vote, count
+        Base == INSTANCE TinyProof  ASSUME %s
+        Init == Base!Init  Next == %s  Inductive == TRUE  Safety == count >= 0""".formatted(assumed, next));
+        Model layer = ModelFile.readPlain(base.file(), "upper", module, Expectation.VERIFIED);
+        return new Prover(modules.catalog(base, layer), 0).prove(layer, any -> {});
     }
 
     @Test
@@ -104,18 +267,18 @@ class ProverTest {
         assertRejected("an ASSUME of TinyProof does not hold", "ASSUME Limit = 2 /\\ Limit # 2");
     }
 
-    /** TLC does not check axioms. */
+    /** TLC's own check leaves out axioms. */
     @Test
     void aContradictoryAxiomProvesNothing() {
-        assertEnds(Status.UNDECIDED, "vacuous", prove("AXIOM Limit < Limit", "Claim == FALSE"));
+        assertRejected("does not hold", "AXIOM Limit < Limit", "Claim == FALSE");
     }
 
     @Test
     void aValueOutsideTheDomainProvesNothing() {
-        assertEnds(Status.FAILED, "implies Claim", prove("Claim == [i \\in 1..2 |-> 0][count] = 0"));
-        assertEnds(Status.FAILED, "fixes the value of Counted", prove("Counted == <<0>>[count + 1] = 0"));
-        assertEnds(Status.FAILED, "fixes the value of Vote", prove("Once(n) == <<0>>[count + 1] = 0"));
-        assertEnds(Status.FAILED, "implies Claim", prove("Claim == [a |-> 1].b = 2"));
+        assertEnds(Status.UNDECIDED, "implies Claim", prove("Claim == [i \\in 1..2 |-> 0][count] = 0"));
+        assertEnds(Status.UNDECIDED, "fixes the value of Counted", prove("Counted == <<0>>[count + 1] = 0"));
+        assertEnds(Status.UNDECIDED, "fixes the value of Vote", prove("Once(n) == <<0>>[count + 1] = 0"));
+        assertEnds(Status.UNDECIDED, "implies Claim", prove("Claim == [a |-> 1].b = 2"));
     }
 
     @Test
@@ -123,7 +286,7 @@ class ProverTest {
         assertEquals(
                 Status.OK, prove("Claim == (CHOOSE i \\in 1..3 : i > 1) >= 2").status());
         assertUndecided("Claim == (CHOOSE i \\in 1..3 : i > 1) = 2");
-        assertEnds(Status.FAILED, "implies Claim", prove("Claim == (CHOOSE i \\in 1..Limit : i > 5) > 5"));
+        assertEnds(Status.UNDECIDED, "implies Claim", prove("Claim == (CHOOSE i \\in 1..Limit : i > 5) > 5"));
     }
 
     /** Taken for a candidate, the missing field would show that 5 is in 1..Limit. */
@@ -217,10 +380,13 @@ class ProverTest {
     }
 
     @Test
-    void aSpecThatAllowsMoreThanInitAndNextIsRejected() {
-        assertRejected("Spec must have", "Spec == Init /\\ [][Next \\/ count' = -1]_<<vote, count>>");
+    void theProofIsAboutSpecIfThatAllowsMoreThanInitAndNext() {
+        assertEnds(
+                Status.FAILED,
+                "keeps Counted",
+                prove("Spec == Init /\\ [][Next \\/ (count' = -1 /\\ vote' = vote)]_<<vote, count>>"));
         assertRejected("Spec must have", "Spec == Init /\\ [][Next]_vote");
-        assertRejected("Spec must have", "Spec == TypeOK /\\ [][Next]_<<vote, count>>");
+        assertEnds(Status.FAILED, "Init implies Counted", prove("Spec == TypeOK /\\ [][Next]_<<vote, count>>"));
         assertEquals(
                 Status.OK,
                 prove("Spec == Init /\\ [][Next]_<<vote, <<count>>>> /\\ WF_vote(Next)")
@@ -248,7 +414,9 @@ class ProverTest {
 
     @Test
     void aLocalDefinitionCannotPassForAClaim() {
-        assertRejected("must be the name of a definition", "Safety == LET Wrong == TRUE IN Wrong", "Wrong == FALSE");
+        assertEquals(
+                "proved Safety",
+                prove("Safety == LET Wrong == TRUE IN Wrong", "Wrong == FALSE").fact("found"));
     }
 
     @ParameterizedTest
@@ -264,33 +432,27 @@ class ProverTest {
     @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
-            Claim == §count * count >= 0;                                  can neither multiply nor count
-            Claim == §Cardinality(Node) >= 0;                              can neither multiply nor count
-            Claim == §count % 2 < 2;                                       does not know %
+            Claim == §count * count >= 0;                                  multiplies only by a fixed number
+            Claim == §2 \\div count < 2;                                   divides only by a fixed positive number
+            Claim == §RandomElement(0..1) < 2;                             does not know RandomElement
+            Claim == §RandomSubset(1, Node) # {};                          which TLC computes in Java
+            Inductive == §Counted;                                         must give the type of count
             Claim == §\\A x : x = x;                                       does not know UnboundedForall
-            Claim == §\\A <<a, b>> \\in {<<1, 2>>} : a < b;                a tuple of bound names
-            Claim == §[a, b \\in Node |-> 1] = <<>>;                       a function of several arguments
             Claim == §LET RECURSIVE F(_) F(i) == F(i) IN F(1);             the recursive operator F
             Claim == LET §f[i \\in Nat] == f[i] IN f[1];                   a recursive function
             Claim == §SelectSeq(<<1>>, LAMBDA i : TRUE) = <<>>;            does not know SelectSeq
             Claim == §ENABLED Next;                                        does not know ENABLED
-            Claim == §[](count >= 0);                                      does not know []
+            StepSafety == §[](count >= 0);                                 of temporal formulas
             Claim == §count' = count;                                      knows a prime only
             Claim == §count # "none";                                      needs a number here, but this is a string
             Claim == §1 \\notin Node;                                      needs an element of a constant here
             Claim == §Len(vote) >= 0;                                      needs a sequence here
-            Claim == §IsFiniteSet(1..count);                               IsFiniteSet only as an ASSUME
-            Claim == §2 * Cardinality({}) > Cardinality(Nat);              only majorities of a constant
             Claim == §\\A f \\in [Node -> Nat] : f = f;                    cannot go through a set of functions
             Claim == \\A i \\in Nat : i = §CHOOSE j \\in Nat : j = i;      CHOOSE that depends on a quantified name
             Claim == (§IF count = 0 THEN [a |-> 1] ELSE [b |-> 1]) # <<>>; the same fields
-            Safety == Claim /\\ §count >= 0;                               must be the name of a definition
-            Inductive == §Counted /\\ TypeOK;                              must give the type of count
             TypeOK == count \\in Int /\\ vote \\in [1..§count -> Nat];     depends on the variable count
-            Init == count = 0 /\\ vote = [n \\in Node |-> §count];         depends on the variable count
             Next == §count' = 1;                                           Next gives vote no value
-            Next == UNCHANGED vote /\\ §count' > count;                    needs x' = e or x' \\in S
-            Next == UNCHANGED <<vote, count>> /\\ §count' = 1;             only one value
+            Next == UNCHANGED vote /\\ §count' > count;                    count, which has no value here
             Hidden == {§"Init"};                                           name constant definitions
             """)
     void aRefusalNamesFileLineAndColumn(String marked, String reason) {
@@ -303,8 +465,15 @@ class ProverTest {
 
     @Test
     void aFormulaThatIsNoTypeIsNotTakenForOne() {
-        assertRejected("the type of On", "On(n) == TRUE", "Hidden == {\"On\"}", "ASSUME \\A n \\in Node : On(n)");
-        assertRejected("depends on i", "F(i) == i", "Hidden == {\"F\"}", "ASSUME \\A i \\in 1..2 : F(i) \\in {i}");
+        assertRejected(
+                "the type of On",
+                "On(n) == TRUE",
+                "Hidden == {\"On\"}",
+                "ASSUME \\A n \\in Node : On(n)",
+                "Claim == \\A n \\in Node : On(n)");
+        assertTrue(prove("F(i) == i", "Hidden == {\"F\"}", "ASSUME \\A i \\in 1..2 : F(i) \\in {i}")
+                .fact("ignored")
+                .contains("depends on i"));
     }
 
     /** A change takes the place of the line that defines the same name. A new line comes before the next change. */
@@ -319,7 +488,7 @@ class ProverTest {
             }
             lines.add(place, changes[i]);
         }
-        return "EXTENDS Integers, Sequences, FiniteSets CONSTANTS Node, Limit VARIABLES vote, count\n"
+        return "EXTENDS Integers, Sequences, FiniteSets, TLC, Randomization CONSTANTS Node, Limit VARIABLES vote, count\n"
                 + String.join("\n", lines);
     }
 
@@ -345,6 +514,11 @@ class ProverTest {
 
     private String rejection(Model model) {
         return assertThrows(BadInputException.class, () -> prove(model)).getMessage();
+    }
+
+    private void assertProved(String... changes) {
+        Result result = prove(changes);
+        assertEquals(Status.OK, result.status(), result.problems().toString());
     }
 
     private void assertRejected(String reason, String... changes) {

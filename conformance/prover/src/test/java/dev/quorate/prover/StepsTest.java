@@ -13,7 +13,9 @@ import dev.quorate.prover.logic.Choices;
 import dev.quorate.prover.logic.Structure;
 import dev.quorate.prover.logic.Term;
 import dev.quorate.prover.spec.Expr;
+import dev.quorate.prover.spec.Operator;
 import dev.quorate.prover.spec.Spec;
+import dev.quorate.prover.spec.Theorem;
 import dev.quorate.prover.translation.Bug;
 import dev.quorate.prover.translation.Definedness;
 import dev.quorate.prover.translation.Scope;
@@ -35,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +83,7 @@ class StepsTest {
         Model small = ModelFile.readPlain(file, model.spec(), model.module(), model.expectation());
         int states = model.spec().equals("raft-rules") ? MOST_STATES_OF_RAFT : Integer.MAX_VALUE;
         Search search = search(small, Translator::new, states, true);
-        assertEquals(search.proof.actions().keySet(), search.taken);
+        assertEquals(search.proof.actions().stream().map(Proof.Action::name).collect(Collectors.toSet()), search.taken);
     }
 
     @Tag("long")
@@ -98,8 +101,15 @@ class StepsTest {
 
     private static Search search(Model model, Function<Spec, Translator> translator, int states, boolean isThorough) {
         return Spec.with(model, CATALOG.library(), Map.of(), spec -> {
-            Search search = new Search(spec, translator.apply(spec), isThorough);
-            search.run(model.configuration().constraints(), states);
+            Search search = new Search(spec, Theorem.ofProofModule(spec, model), translator.apply(spec), isThorough);
+            search.run(
+                    ModelFile.sections(model)
+                            .getOrDefault("CONSTRAINT", "")
+                            .lines()
+                            .flatMap(line -> Stream.of(line.split(" ")))
+                            .filter(name -> !name.isEmpty())
+                            .toList(),
+                    states);
             return search;
         });
     }
@@ -128,18 +138,20 @@ class StepsTest {
         /** The states that wait, by the action that led to them. */
         private final Map<String, List<Map<String, Value>>> open = new TreeMap<>();
 
-        Search(Spec spec, Translator translator, boolean isThorough) {
+        Search(Spec spec, Theorem theorem, Translator translator, boolean isThorough) {
             this.spec = spec;
             this.isThorough = isThorough;
-            proof = new Proof(spec, translator);
+            proof = new Proof(spec, theorem, translator);
             conjuncts = Stream.of("Inductive", "Lemmas", "Safety")
                     .flatMap(name -> spec.definition(name).stream())
                     .flatMap(list -> list.conjuncts().stream())
+                    .filter(claim -> claim.is(Operator.DEFINITION))
                     .toList();
             claims = translate(proof.state(), translator::formula);
             defined = translate(proof.state(), new Definedness(translator)::of);
-            for (Step step :
-                    proof.actions().values().stream().flatMap(List::stream).toList()) {
+            for (Step step : proof.actions().stream()
+                    .flatMap(action -> action.steps().stream())
+                    .toList()) {
                 Map<String, Term> after = translate(step.next(), translator::formula);
                 List<Term> terms = Stream.concat(step.unknowns().stream(), after.values().stream())
                         .toList();

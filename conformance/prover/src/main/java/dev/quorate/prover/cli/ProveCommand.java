@@ -1,8 +1,9 @@
 package dev.quorate.prover.cli;
 
-import dev.quorate.checker.check.ParallelTasks;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.Project;
 import dev.quorate.checker.model.Size;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
@@ -12,11 +13,14 @@ import dev.quorate.suite.cli.Console;
 import dev.quorate.suite.cli.Home;
 import dev.quorate.suite.cli.JsonReport;
 import dev.quorate.suite.report.Results;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,14 +30,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "prove",
         mixinStandardHelpOptions = true,
-        description = "Prove that the rules of Paxos, Raft and Zab are safe for any number of nodes.")
+        description = "Prove invariants for any size: those of Paxos, Raft and Zab, or your own.")
 final class ProveCommand implements Callable<Integer>, ClaimDecider {
     static final String NO_SOLVER = "not run, because the native library of z3 does not load on this machine";
 
     @Parameters(
-            paramLabel = "SPEC[/MODEL]",
+            paramLabel = "SPEC[/MODEL]|FILE",
             description = "A spec that has a proof. With a model, the proof is tried with that model's planted fault."
-                    + " Default: all proofs.")
+                    + " Or a module, a configuration or a folder of your own. Default: all proofs.")
     private List<String> selectors = List.of();
 
     @Option(
@@ -41,6 +45,9 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
             defaultValue = "0",
             description = "Seed for the solver's random choices. Default: ${DEFAULT-VALUE}.")
     private int seed;
+
+    @ArgGroup(exclusive = false, heading = "%nFor a FILE of your own:%n")
+    private PlainSpecs plain = new PlainSpecs();
 
     @Mixin
     private Home home;
@@ -53,8 +60,8 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
         Console console = new Console();
         Results results = new Results();
         json.check();
-        Prover prover = prover();
-        List<Model> models = models(prover);
+        Proofs proofs = proofs();
+        List<Model> models = proofs.models();
         if (Prover.solver().isEmpty()) {
             models.forEach(model -> results.add(notRun(model)));
             json.write("prove", results);
@@ -62,20 +69,24 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
             return Status.UNDECIDED.exitStatus();
         }
         int width = Console.width(models, Model::id);
-        ParallelTasks.run(
-                models, model -> prover.prove(model, what -> console.progress(model.spec() + ": " + what)), result -> {
-                    results.add(result);
-                    console.print(result, width);
-                    if (result.passed()) {
-                        ((List<?>) result.facts().get("trusted")).forEach(each -> console.line("    trusts  %s", each));
-                    }
-                });
+        for (Model model : models) {
+            Result result = proofs.prover().apply(model, what -> console.progress(model.spec() + ": " + what));
+            results.add(result);
+            console.print(result, width);
+            print(console, "trusts", result.passed() ? result.facts().get("trusted") : List.of());
+            print(console, "ignores", result.facts().get("ignored"));
+            print(console, "note", result.facts().get("notes"));
+        }
         json.write("prove", results);
         if (results.count(Status.OK) > 0) {
             console.line("All proofs trust %s, %s.", Prover.solver().get(), Prover.TRUSTED);
         }
         console.line("prove: %s, %.1f s", results.status().word(), results.seconds());
         return results.status().exitStatus();
+    }
+
+    private static void print(Console console, String label, Object list) {
+        ((List<?>) list).forEach(each -> console.line("    %-7s %s", label, each));
     }
 
     static Result notRun(Model model) {
@@ -92,13 +103,12 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
 
     @Override
     public String find(Consumer<String> progress) {
-        Prover prover = prover();
-        List<Model> models = models(prover);
+        Proofs proofs = proofs();
         if (Prover.solver().isEmpty()) {
             return NO_SOLVER;
         }
-        return models.stream()
-                .map(model -> prover.prove(model, progress).fact("found"))
+        return proofs.models().stream()
+                .map(model -> proofs.prover().apply(model, progress).fact("found"))
                 .collect(Collectors.joining("; "));
     }
 
@@ -107,18 +117,35 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
         return Prover.solver().isPresent();
     }
 
-    private Prover prover() {
+    private record Proofs(List<Model> models, BiFunction<Model, Consumer<String>, Result> prover) {}
+
+    private Proofs proofs() {
         BadInputException.checkRange("--seed", seed, 0, Integer.MAX_VALUE);
-        return new Prover(home.catalog(), seed);
+        List<Path> files = home.files(selectors);
+        if (!files.isEmpty()) {
+            return new Proofs(
+                    files.stream().flatMap(file -> plain.models(file).stream()).toList(),
+                    (model, progress) -> Prover.prove(
+                            model,
+                            Project.libraryInThisJvm(model.module(), home.library()),
+                            plain.theorem(model),
+                            seed,
+                            progress));
+        } else if (plain.isGiven()) {
+            throw new BadInputException(
+                    "--invariant, --lemma, --implies, --init, --next and --config are for a file, such as Spec.tla");
+        }
+        Catalog catalog = home.catalog();
+        return new Proofs(models(catalog), new Prover(catalog, seed)::prove);
     }
 
-    private List<Model> models(Prover prover) {
+    private List<Model> models(Catalog catalog) {
         if (selectors.isEmpty()) {
-            return proofs(prover.catalog().models(), prover.catalog().root().toString());
+            return proofs(catalog.models(), catalog.root().toString());
         }
         return selectors.stream()
                 .flatMap(selector -> {
-                    List<Model> named = prover.catalog().select(List.of(selector), Size.LARGE);
+                    List<Model> named = catalog.select(List.of(selector), Size.LARGE);
                     return (selector.contains("/") ? named : proofs(named, selector)).stream();
                 })
                 .distinct()

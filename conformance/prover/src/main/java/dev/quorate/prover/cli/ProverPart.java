@@ -30,11 +30,12 @@ public final class ProverPart implements Part {
         /** One proof after the other. Each uses all cores, and a second one would spin while it waits for them. */
         @Override
         public List<Result> run() {
+            Prover prover = new Prover(catalog, 0);
             return proofs.stream()
                     .flatMap(model -> Prover.solver()
                             .map(solver -> cache.proof(model, Prover.class, solver))
                             .map(stored -> stored.results().orElseGet(() -> {
-                                List<Result> found = List.of(new Prover(catalog, 0).prove(model, any -> {}));
+                                List<Result> found = List.of(prover.prove(model, any -> {}));
                                 stored.store(found);
                                 return found;
                             }))

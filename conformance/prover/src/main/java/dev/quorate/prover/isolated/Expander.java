@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import tla2sany.semantic.AtNode;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.FormalParamNode;
@@ -26,6 +28,7 @@ import tla2sany.semantic.StringNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
+import tla2sany.semantic.ThmOrAssumpDefNode;
 import tla2sany.st.Location;
 
 /**
@@ -33,9 +36,14 @@ import tla2sany.st.Location;
  *
  * @param hidden the constant definitions that stay unexpanded
  * @param replacements the definitions that take the place of others
+ * @param isNative whether TLC runs Java code in the place of a body. Its text may then be a mere stand-in
  */
-record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements) {
-    static final Set<String> STANDARD = Set.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets");
+record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements, Predicate<SemanticNode> isNative) {
+    static final Set<String> STANDARD = Set.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets", "TLC");
+
+    /** Of the operators that TLC implements in Java, these have their true definitions. */
+    private static final Set<String> FAITHFUL = Set.of(":>", "@@", "Print", "PrintT");
+
     private static final Object AT = new Object();
 
     /** What a name stands for: an expression, or an operator that makes one of its arguments. */
@@ -76,8 +84,7 @@ record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements) {
     }
 
     private Expr expand(SemanticNode node, Scope scope) {
-        Location location = node.getLocation();
-        Rewriter here = new Rewriter(location.source() + ".tla:" + location.beginLine() + ":" + location.beginColumn());
+        Rewriter here = placeOf(node);
         if (node instanceof NumeralNode number && number.useVal()) {
             return here.literal(Value.of(number.val()));
         } else if (node instanceof StringNode string) {
@@ -94,15 +101,29 @@ record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements) {
             }
             return expand(let.getBody(), inner);
         } else if (node instanceof SubstInNode instance) {
-            Scope inner = scope;
-            for (Subst substitution : instance.getSubsts()) {
-                inner = inner.with(substitution.getOp(), argument(substitution.getExpr(), scope, here));
-            }
-            return expand(instance.getBody(), inner);
+            return expand(instance.getBody(), inside(instance, scope, here));
         } else if (node instanceof OpApplNode application) {
             return application(application, scope, here);
         }
         return here.unknown("this expression");
+    }
+
+    private Scope inside(SubstInNode instance, Scope scope, Rewriter here) {
+        Scope inner = scope;
+        for (Subst substitution : instance.getSubsts()) {
+            inner = inner.with(substitution.getOp(), argument(substitution.getExpr(), scope, here));
+        }
+        return inner;
+    }
+
+    /** A formula of a module, as it reads in an INSTANCE of that module. */
+    Expr expandInside(SubstInNode instance, SemanticNode node) {
+        return expand(node, inside(instance, Scope.EMPTY, placeOf(instance)));
+    }
+
+    static Rewriter placeOf(SemanticNode node) {
+        Location at = node.getLocation();
+        return new Rewriter(at.source() + ".tla:" + at.beginLine() + ":" + at.beginColumn());
     }
 
     private Expr application(OpApplNode node, Scope scope, Rewriter here) {
@@ -150,26 +171,51 @@ record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements) {
                 Operator.EXCEPT, function, path.get(0), except(old, path.subList(1, path.size()), value, scope, here));
     }
 
-    private Expr binder(Operator operator, OpApplNode node, Scope scope, Rewriter here) {
-        List<Expr> names = new ArrayList<>();
-        List<Expr> sets = new ArrayList<>();
-        Scope inner = scope;
-        for (int i = 0; i < node.getBdedQuantBounds().length; i++) {
-            if (node.isBdedQuantATuple()[i]) {
-                return here.unknown("a tuple of bound names");
+    /** One name, or a tuple of names, that ranges over a set. */
+    private record Binding(List<FormalParamNode> names, boolean isTuple, Expr set) {
+        String name() {
+            String all = names.stream().map(each -> each.getName().toString()).collect(Collectors.joining(", "));
+            return isTuple ? "<<" + all + ">>" : all;
+        }
+
+        Scope bind(Expr element, Scope outer, Rewriter here) {
+            Scope inner = outer;
+            for (int i = 0; i < names.size(); i++) {
+                inner = inner.with(names.get(i), Meaning.of(isTuple ? here.part(element, i) : element));
             }
+            return inner;
+        }
+    }
+
+    private List<Binding> bindings(OpApplNode node, Scope scope) {
+        List<Binding> all = new ArrayList<>();
+        for (int i = 0; i < node.getBdedQuantBounds().length; i++) {
             Expr set = expand(node.getBdedQuantBounds()[i], scope);
-            for (FormalParamNode parameter : node.getBdedQuantSymbolLists()[i]) {
-                Expr name = here.named(Operator.BOUND, parameter.getName().toString(), List.of());
-                inner = inner.with(parameter, Meaning.of(name));
-                names.add(name);
-                sets.add(set);
+            List<FormalParamNode> names = List.of(node.getBdedQuantSymbolLists()[i]);
+            if (node.isBdedQuantATuple()[i]) {
+                all.add(new Binding(names, true, placeOf(node).ofTuples(set, names.size())));
+            } else {
+                names.forEach(name -> all.add(new Binding(List.of(name), false, set)));
             }
         }
-        if (operator == Operator.FUNCTION && names.size() > 1) {
-            return here.unknown("a function of several arguments");
+        return all;
+    }
+
+    private Expr binder(Operator operator, OpApplNode node, Scope scope, Rewriter here) {
+        List<Binding> bindings = bindings(node, scope);
+        List<Expr> sets = bindings.stream().map(Binding::set).toList();
+        List<Expr> names = bindings.stream()
+                .map(each -> here.named(Operator.BOUND, each.name(), List.of()))
+                .toList();
+        boolean hasSeveralArguments = operator == Operator.FUNCTION && names.size() > 1;
+        Scope inner = scope;
+        for (int i = 0; i < names.size(); i++) {
+            inner = bindings.get(i).bind(hasSeveralArguments ? here.part(names.get(0), i) : names.get(i), inner, here);
         }
         Expr body = expand(node.getArgs()[0], inner);
+        if (hasSeveralArguments) {
+            return here.of(operator, names.get(0), here.named(Operator.PRODUCT, "", sets), body);
+        }
         for (int i = names.size() - 1; i >= 0; i--) {
             body = here.of(operator, names.get(i), sets.get(i), body);
             body = operator == Operator.MAP && i < names.size() - 1 ? here.of(Operator.FLATTEN, body) : body;
@@ -191,8 +237,14 @@ record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements) {
             Operator operator =
                     symbol.getLevel() == LevelConstants.ConstantLevel ? Operator.CONSTANT : Operator.VARIABLE;
             return arguments -> here.named(operator, name, values(arguments));
+        } else if (symbol instanceof ThmOrAssumpDefNode statement && statement.getArity() == 0) {
+            return arguments -> expand(statement.getBody(), scope);
         } else if (!(symbol instanceof OpDefNode definition)) {
             return arguments -> here.unknown(name);
+        } else if (FAITHFUL.contains(name)
+                && isBuiltIn(definition.getBody())
+                && !replacements.containsKey(definition)) {
+            return defined(definition, scope, here);
         } else if (isBuiltIn(definition.getBody())) {
             return arguments ->
                     Arrays.stream(definition.getParams() == null ? new FormalParamNode[0] : definition.getParams())
@@ -201,6 +253,8 @@ record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements) {
                             : here.builtIn(name, values(arguments));
         } else if (replacements.containsKey(definition)) {
             return defined(replacements.get(definition), scope, here);
+        } else if (isNative.test(withoutInstances(definition.getBody()))) {
+            return arguments -> here.unknown(name + ", which TLC computes in Java");
         } else {
             return defined(definition, scope, here);
         }
@@ -208,9 +262,12 @@ record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements) {
 
     /** The standard modules have stand-ins, such as {@code Nat == {}}. An INSTANCE must not bring them in. */
     private static boolean isBuiltIn(SemanticNode body) {
-        return body instanceof SubstInNode instance
-                ? isBuiltIn(instance.getBody())
-                : body == null || STANDARD.contains(body.getLocation().source());
+        return body == null
+                || STANDARD.contains(withoutInstances(body).getLocation().source());
+    }
+
+    static SemanticNode withoutInstances(SemanticNode body) {
+        return body instanceof SubstInNode instance ? withoutInstances(instance.getBody()) : body;
     }
 
     private Meaning defined(OpDefNode definition, Scope scope, Rewriter here) {

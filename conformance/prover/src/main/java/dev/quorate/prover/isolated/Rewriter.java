@@ -37,6 +37,8 @@ record Rewriter(String place) {
                         atMost(number(1), of(Operator.LENGTH, left)),
                         of(Operator.SUBSEQUENCE, left, number(2), of(Operator.LENGTH, left)));
             case "UNCHANGED" -> unchanged(left.body());
+            case "$SquareAct" -> of(Operator.STUTTERING, left, right, unchanged(right.body()));
+            case "Assert" -> of(Operator.PROVIDED, left, left);
             case "$Case" -> cases(operands);
             default ->
                 Operator.named(name)
@@ -90,6 +92,20 @@ record Rewriter(String place) {
         }
         Expr arm = of(Operator.PROVIDED, named(AND, "", others), arms.get(1));
         return of(Operator.CASE, arms.get(0), arm, cases(arms.subList(2, arms.size())));
+    }
+
+    /** The part of a tuple that one of the names in {@code <<a, b>>} stands for. */
+    Expr part(Expr tuple, int index) {
+        return of(Operator.APPLY, tuple, number(index + 1L));
+    }
+
+    /** A set, provided that all its elements are tuples of a length. */
+    Expr ofTuples(Expr set, int length) {
+        Expr each = of(Operator.BOUND);
+        return of(
+                Operator.PROVIDED,
+                of(Operator.FORALL, each, set, of(EQUAL, of(Operator.LENGTH, each), number(length))),
+                set);
     }
 
     private Expr number(long value) {

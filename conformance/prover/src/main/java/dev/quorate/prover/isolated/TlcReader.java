@@ -12,7 +12,9 @@ import dev.quorate.prover.spec.Operator;
 import dev.quorate.prover.spec.Spec;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tla2sany.semantic.ASTConstants;
@@ -29,23 +32,29 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
 import tla2sany.st.Location;
 import tla2sany.st.SyntaxTreeConstants;
 import tla2sany.st.TreeNode;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.ModelConfig;
+import tlc2.util.Vect;
+import tlc2.value.impl.OpValue;
 
-/** Reads a proof module with TLC's parser, and asks TLC's evaluator about its model. */
+/** Reads a module with TLC's parser, and asks TLC's evaluator about its model. */
 final class TlcReader implements Spec.Reader, Spec {
     private final Map<String, Optional<Expr>> definitions = new HashMap<>();
+    private final Map<OpDefNode, OpDefNode> replaced = new HashMap<>();
+    private final Set<OpDefNode> hidden = new HashSet<>();
+    private Optional<Base> base = Optional.empty();
     private SpecEvaluator evaluator;
     private ModuleNode module;
     private Expander expander;
 
     @Override
     public Spec read(Model model, List<Path> library, Map<String, String> replacements) {
-        library.forEach(TlcReader::refuseStandardNames);
-        refuseStandardNames(model.module().getParent());
-        evaluator = SpecEvaluator.read(model, library);
-        ModuleNode root = evaluator.root();
+        ModuleNode root = open(model, library);
         List<ModuleNode> proofs = Stream.concat(Stream.of(root), root.getExtendedModuleSet().stream())
                 .filter(each -> each.getName().toString().endsWith(SUFFIX))
                 .filter(each -> !each.getName().toString().startsWith("MC"))
@@ -54,13 +63,146 @@ final class TlcReader implements Spec.Reader, Spec {
             throw new BadInputException("%s: %s must extend one module whose name ends in \"%s\", but extends %d"
                     .formatted(model, root.getName(), SUFFIX, proofs.size()));
         }
-        module = proofs.get(0);
-        Map<OpDefNode, OpDefNode> replaced = new HashMap<>();
-        replacements.forEach((name, by) -> replaced.put(defined(module, name), defined(root, by)));
-        expander = new Expander(Set.of(), replaced);
-        expander = new Expander(hidden(replaced.keySet()), replaced);
+        replacements.forEach((name, by) -> replaced.put(defined(proofs.get(0), name), defined(root, by)));
+        choose(proofs.get(0));
+        hide();
         definitions.clear();
+        base = Optional.ofNullable(module.getOpDef("Base!Inductive")).map(this::base);
         return this;
+    }
+
+    @Override
+    public Spec readPlain(Model model, List<Path> library) {
+        choose(open(model, library));
+        return this;
+    }
+
+    private ModuleNode open(Model model, List<Path> library) {
+        library.forEach(TlcReader::refuseStandardNames);
+        refuseStandardNames(model.module().getParent());
+        evaluator = SpecEvaluator.read(model, library);
+        return evaluator.root();
+    }
+
+    private void choose(ModuleNode chosen) {
+        module = chosen;
+        evaluator.tool().getModelConfig().getOverrides().forEach((name, by) -> {
+            OpDefNode old = module.getOpDef(name);
+            boolean readsState = usesVariable(evaluator.root().getOpDef(by));
+            if (old != null && (readsState || usesVariable(old))) {
+                replaced.put(old, defined(evaluator.root(), by));
+            } else if (readsState && evaluator.root().getOpDef(name) == null) {
+                throw new BadInputException(
+                        name + " <- " + by + ": the prover needs a constant in the place of a constant");
+            }
+        });
+        outsiders().forEach(hidden::add);
+        int tool = evaluator.tool().getId();
+        expander = new Expander(hidden, replaced, body -> body.getToolObject(tool) instanceof OpValue);
+    }
+
+    /** The definitions of the form {@code CHOOSE x : x \notin S}. No set has all values, so each is a constant outside S. */
+    private Stream<OpDefNode> outsiders() {
+        Set<String> sets = new HashSet<>();
+        return Arrays.stream(module.getOpDefs())
+                .filter(each -> each.getArity() == 0 && excluded(each).isPresent())
+                .filter(each -> !usesVariable(each) && !replaced.containsKey(each))
+                // Two with the same set are equal, but a model gives them different values.
+                .filter(each -> sets.add(text(excluded(each).orElseThrow())));
+    }
+
+    private static Optional<SemanticNode> excluded(OpDefNode definition) {
+        return definition.getBody() instanceof OpApplNode choice
+                        && is(choice, "$UnboundedChoose")
+                        && choice.getUnbdedQuantSymbols().length == 1
+                        && !text(choice).matches("CHOOSE ?<<.*")
+                        && choice.getArgs()[0] instanceof OpApplNode test
+                        && is(test, "\\notin")
+                        && test.getArgs()[0] instanceof OpApplNode name
+                        && name.getOperator().equals(choice.getUnbdedQuantSymbols()[0])
+                ? Optional.of(test.getArgs()[1])
+                : Optional.empty();
+    }
+
+    private static boolean is(OpApplNode node, String operator) {
+        return node.getOperator().getName().toString().equals(operator);
+    }
+
+    /** The base's proof says nothing about a replaced definition, or about an expression in the place of a variable. */
+    private Base base(OpDefNode invariant) {
+        Set<SemanticNode> seen = new HashSet<>();
+        if (!(invariant.getBody() instanceof SubstInNode instance)
+                || invariant.getArity() > 0
+                || Arrays.stream(module.getOpDefs())
+                        .filter(each -> each.getName().toString().startsWith("Base!"))
+                        .anyMatch(each -> reaches(each, replaced::containsKey, seen))) {
+            throw new BadInputException(
+                    name() + ": Base must be an INSTANCE without parameters, of which no model replaces a part");
+        }
+        List<Expr> constants = new ArrayList<>();
+        for (Subst each : instance.getSubsts()) {
+            Expr value = expander.expand(each.getExpr());
+            boolean isConstant = each.getOp().getKind() == ASTConstants.ConstantDeclKind;
+            if (isConstant
+                    ? value.uses(Operator.VARIABLE) || value.uses(Operator.UNKNOWN)
+                    : !value.is(Operator.VARIABLE)) {
+                throw new BadInputException(value.place()
+                        + ": Base needs a plain constant for each constant, and a variable for each variable");
+            } else if (isConstant) {
+                constants.add(value);
+            }
+        }
+        ModuleNode below = instance.getInstantiatedModule();
+        return new Base(
+                below.getName().toString(),
+                constants,
+                Arrays.stream(below.getAssumptions())
+                        .map(each -> expander.expandInside(instance, each.getAssume()))
+                        .toList());
+    }
+
+    @Override
+    public Optional<Base> base() {
+        return base;
+    }
+
+    @Override
+    public Map<String, String> replacements() {
+        Map<String, String> names = new TreeMap<>();
+        replaced.forEach(
+                (old, by) -> names.put(old.getName().toString(), by.getName().toString()));
+        return names;
+    }
+
+    @Override
+    public List<String> overrides() {
+        Map<String, String> all = changedDefinitions();
+        all.keySet().removeAll(replacements().keySet());
+        hidden.forEach(each -> all.remove(each.getName().toString()));
+        ModelConfig model = evaluator.tool().getModelConfig();
+        Stream<String> inModules = Stream.<Map<?, ?>>of(model.getModOverrides(), model.getModConstants())
+                .flatMap(byModule -> byModule.keySet().stream())
+                .map(name -> "the changes to the module " + name)
+                .sorted();
+        return Stream.concat(all.values().stream(), inModules).distinct().toList();
+    }
+
+    private boolean isChanged(SemanticNode node) {
+        return node instanceof OpDefNode definition
+                && changedDefinitions().containsKey(definition.getName().toString());
+    }
+
+    /** What the model says about each definition of the module that it changes. */
+    private Map<String, String> changedDefinitions() {
+        ModelConfig model = evaluator.tool().getModelConfig();
+        Map<String, String> all = new TreeMap<>();
+        model.getOverrides().forEach((name, by) -> all.put(name, name + " <- " + by));
+        for (int i = 0; i < model.getConstants().size(); i++) {
+            Vect<?> line = (Vect<?>) model.getConstants().elementAt(i);
+            all.put(line.firstElement().toString(), line.firstElement() + " = " + line.lastElement());
+        }
+        all.keySet().removeIf(name -> evaluator.root().getOpDef(name) == null);
+        return all;
     }
 
     /** The prover would give the operators of such a module their usual meaning, whatever its text says. */
@@ -78,9 +220,8 @@ final class TlcReader implements Spec.Reader, Spec {
                 .orElseThrow(() -> new BadInputException(module.getName() + " does not define " + name));
     }
 
-    /** The definitions that {@code Hidden} names. The ASSUMEs about one would not hold for its replacement. */
-    private Set<OpDefNode> hidden(Set<OpDefNode> replaced) {
-        Set<OpDefNode> hidden = new HashSet<>();
+    /** Hides the definitions that {@code Hidden} names. The ASSUMEs about one would not hold for its replacement. */
+    private void hide() {
         definition("Hidden").map(Expr::body).ifPresent(names -> {
             for (Expr name : names.is(Operator.SET) ? names.operands() : List.of(names)) {
                 OpDefNode definition = name.is(Operator.LITERAL) && name.value() instanceof Value.Str
@@ -88,32 +229,41 @@ final class TlcReader implements Spec.Reader, Spec {
                         : null;
                 if (definition == null
                         || definition.getLevel() != LevelConstants.ConstantLevel
-                        || usesVariable(definition, new HashSet<>())
-                        || replaced.contains(definition)
+                        || usesVariable(definition)
+                        || reaches(definition, this::isChanged, new HashSet<>())
                         || Arrays.stream(definition.getParams()).anyMatch(each -> each.getArity() > 0)) {
                     throw new BadInputException(
                             name.place()
-                                    + ": Hidden must be a set of strings that name constant definitions, which no model replaces");
+                                    + ": Hidden must be a set of strings that name constant definitions, of which no model replaces a part");
                 }
                 hidden.add(definition);
             }
         });
-        return hidden;
     }
 
     /** The parser takes {@code 2 * x} for a constant, because the module Naturals says {@code a * b == TRUE}. */
-    private static boolean usesVariable(SemanticNode node, Set<SemanticNode> seen) {
+    private static boolean usesVariable(SemanticNode node) {
+        return reaches(node, each -> each.getKind() == ASTConstants.VariableDeclKind, new HashSet<>());
+    }
+
+    private static boolean reaches(SemanticNode node, Predicate<SemanticNode> isWanted, Set<SemanticNode> seen) {
         if (node == null || !seen.add(node)) {
             return false;
+        } else if (node instanceof SubstInNode instance) {
+            // A definition may use only some of the names that an INSTANCE replaces.
+            return reaches(instance.getBody(), isWanted, seen)
+                    || Arrays.stream(instance.getSubsts())
+                            .filter(each -> seen.contains(each.getOp()))
+                            .anyMatch(each -> reaches(each.getExpr(), isWanted, seen));
         }
         SemanticNode operator = node instanceof OpApplNode application
                 ? application.getOperator()
                 : node instanceof OpArgNode argument ? argument.getOp() : null;
-        return node.getKind() == ASTConstants.VariableDeclKind
-                || usesVariable(operator, seen)
+        return isWanted.test(node)
+                || reaches(operator, isWanted, seen)
                 || Stream.ofNullable(node.getChildren())
                         .flatMap(Arrays::stream)
-                        .anyMatch(child -> usesVariable(child, seen));
+                        .anyMatch(child -> reaches(child, isWanted, seen));
     }
 
     @Override
@@ -131,9 +281,19 @@ final class TlcReader implements Spec.Reader, Spec {
 
     @Override
     public List<Assumption> assumptions() {
-        return Arrays.stream(module.getAssumptions())
-                .map(each -> new Assumption(expander.expand(each.getAssume()), text(each.getAssume())))
+        Stream<Assumption> written = Arrays.stream(module.getAssumptions())
+                .map(each -> new Assumption(expander.expand(each.getAssume()), text(each.getAssume())));
+        return Stream.concat(written, outsiders().map(this::isOutside).sorted(Comparator.comparing(Assumption::text)))
                 .toList();
+    }
+
+    private Assumption isOutside(OpDefNode outsider) {
+        Rewriter here = Expander.placeOf(outsider);
+        String name = outsider.getName().toString();
+        SemanticNode set = excluded(outsider).orElseThrow();
+        return new Assumption(
+                here.builtIn("\\notin", List.of(here.named(Operator.CONSTANT, name, List.of()), expander.expand(set))),
+                name + " \\notin " + text(set));
     }
 
     /** The source of a formula, in one line. */
@@ -169,8 +329,25 @@ final class TlcReader implements Spec.Reader, Spec {
     }
 
     @Override
-    public synchronized boolean assumptionsHold() {
-        return evaluator.assumptionsHold();
+    public synchronized Optional<Boolean> assumptionsHold() {
+        List<Optional<Boolean>> all = Arrays.stream(evaluator.root().getAssumptions())
+                .map(each -> attempt(() -> evaluator.tool().isValid(each.getAssume())))
+                .toList();
+        return all.contains(Optional.of(false))
+                ? Optional.of(false)
+                : Optional.of(true).filter(any -> !all.contains(Optional.empty()));
+    }
+
+    @Override
+    public synchronized Optional<Boolean> allows(String name, Map<String, Value> before, Map<String, Value> after) {
+        OpDefNode definition = defined(module, name);
+        return attempt(() -> new TlcStep(
+                        evaluator.tool(), state(before.isEmpty() ? after : before), state(after), before.isEmpty())
+                .isAllowedBy(replaced.getOrDefault(definition, definition).getBody()));
+    }
+
+    private TLCState state(Map<String, Value> values) {
+        return (TLCState) evaluator.state(values).state();
     }
 
     @Override

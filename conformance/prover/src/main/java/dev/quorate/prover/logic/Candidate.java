@@ -5,8 +5,8 @@ import dev.quorate.prover.logic.Term.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +31,7 @@ final class Candidate {
     private final Map<Term, Universal> byName;
     private final ToIntFunction<Term> cost;
     private final Map<Term, Long> model = new HashMap<>();
-    private final Set<Term> needed = new HashSet<>();
+    private final Set<Term> needed = new LinkedHashSet<>();
     private final List<Universal> universals = new ArrayList<>();
 
     /** The values of functions, by a hash of the function and its arguments. */
@@ -99,7 +99,7 @@ final class Candidate {
     }
 
     private static boolean isApplication(Term term) {
-        return term.kind() == Kind.APPLICATION || term.kind() == Kind.MEMBER;
+        return term.kind() == Kind.APPLICATION || term.kind() == Kind.MEMBER || term.kind() == Kind.SIZE;
     }
 
     private static long key(Term application, ToLongFunction<Term> values) {
@@ -130,6 +130,13 @@ final class Candidate {
         return universals;
     }
 
+    /** All terms of a sort that occur. */
+    List<Term> terms(Sort sort) {
+        return needed.stream()
+                .filter(each -> each.sort().key().equals(sort.key()))
+                .toList();
+    }
+
     /** The values of a sort, the cheapest first. */
     List<Element> range(Sort sort) {
         return ranges.computeIfAbsent(
@@ -151,6 +158,8 @@ final class Candidate {
         work++;
         if (term.isQuantifier()) {
             return quantified(term);
+        } else if (term.kind() == Kind.SET_OF) {
+            return setLike(term);
         } else if (term.operands().isEmpty()) {
             Element element = term.isLiteral() ? null : assignment.get(term.symbol());
             return element == null ? inModel(term) : element.value();
@@ -159,6 +168,17 @@ final class Candidate {
         }
         long key = key(term, here);
         return key == UNKNOWN ? UNKNOWN : table.getOrDefault(key, term.sort() == Sort.BOOL ? FALSE : UNKNOWN);
+    }
+
+    /** A set that occurs, and has the same elements. */
+    private long setLike(Term described) {
+        Term variable = described.operand(0);
+        for (Element set : range(described.sort())) {
+            if (value(variable.isIn(set.term()).isEqualTo(described.operand(1)).forAll(List.of(variable))) == TRUE) {
+                return set.value();
+            }
+        }
+        return UNKNOWN;
     }
 
     private long quantified(Term formula) {
@@ -202,6 +222,8 @@ final class Candidate {
                     case AT_MOST -> first <= second ? TRUE : FALSE;
                     case PLUS -> first + second;
                     case MINUS -> first - second;
+                    case TIMES -> first * second;
+                    case QUOTIENT -> Math.floorDiv(first, second);
                     default -> second;
                 };
     }

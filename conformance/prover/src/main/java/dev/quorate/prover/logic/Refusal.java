@@ -4,7 +4,7 @@ import dev.quorate.checker.model.BadInputException;
 import java.io.Serial;
 
 /** A formula is outside the part of TLA+ that the prover knows. */
-public final class Refusal extends BadInputException {
+public class Refusal extends BadInputException {
     @Serial
     private static final long serialVersionUID = 1L;
 

@@ -5,6 +5,7 @@ import dev.quorate.prover.logic.Term.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ final class Refutation {
     private final Set<Symbol> symbols = new HashSet<>();
     private final Map<Term, Term> grounded = new HashMap<>();
     private final Map<Term, Term> switches = new HashMap<>();
+    private final Map<Object, Term> sets = new HashMap<>();
+    private final Map<Object, Sort> sortsOfSets = new LinkedHashMap<>();
+    private final Set<Object> counted = new HashSet<>();
     private final Map<Term, Universal> universals = new HashMap<>();
     private final Map<Term, Integer> costs = new HashMap<>();
 
@@ -41,6 +45,10 @@ final class Refutation {
     private void addAxioms(Term term) {
         if (term.kind() == Kind.APPLICATION && symbols.add(term.symbol())) {
             term.symbol().axioms().forEach(this::assume);
+        } else if (term.kind() == Kind.SIZE && counted.add(term.function())) {
+            Counting.axioms(term.operand(0).sort()).forEach(this::assume);
+        } else if (term.isQuantifier() && term.operand(0).sort().element().isPresent()) {
+            sortsOfSets.put(term.operand(0).sort().key(), term.operand(0).sort());
         }
         term.operands().forEach(this::addAxioms);
     }
@@ -53,6 +61,7 @@ final class Refutation {
     /** Whether a contradiction is found within a limit on the work of looking for instances. */
     boolean succeeds(long limit) {
         long work = 0;
+        boolean hasNeighbours = false;
         while (work < limit) {
             Z3.Answer answer = z3.check();
             if (answer != Z3.Answer.SATISFIABLE) {
@@ -60,13 +69,35 @@ final class Refutation {
             }
             Candidate candidate = new Candidate(z3, facts, universals, this::cost);
             List<Instance> broken = new InstanceSearch(candidate, limit - work).next();
-            if (broken.isEmpty()) {
+            if (broken.isEmpty() && hasNeighbours) {
                 return false;
+            } else if (broken.isEmpty()) {
+                hasNeighbours = true;
+                addNeighbours(candidate);
             }
             broken.forEach(this::add);
             work += candidate.work();
         }
         return false;
+    }
+
+    /** When the terms that occur are used up, a witness may still be the next number, or a very small set. */
+    private void addNeighbours(Candidate candidate) {
+        for (Term number : candidate.terms(Sort.INT)) {
+            mention(number.plus(Term.of(1)));
+            mention(number.minus(Term.of(1)));
+        }
+        for (Sort sort : sortsOfSets.values()) {
+            Term variable = Symbol.variable(sort.element().orElseThrow());
+            mention(Term.FALSE.setOf(variable));
+            candidate
+                    .terms(variable.sort())
+                    .forEach(one -> mention(variable.isEqualTo(one).setOf(variable)));
+        }
+    }
+
+    private void mention(Term term) {
+        state(Symbol.variable(term.sort()).isEqualTo(exact(term, 0)));
     }
 
     private void add(Instance instance) {
@@ -90,7 +121,7 @@ final class Refutation {
      * @param cost that of the new constants
      */
     private Term ground(Term formula, int cost) {
-        if (!formula.uses(Kind.FORALL) && !formula.uses(Kind.EXISTS)) {
+        if (formula.isGround()) {
             return formula;
         } else if (!grounded.containsKey(formula)) {
             grounded.put(
@@ -122,7 +153,7 @@ final class Refutation {
 
     /** Whether a term has no quantifier and no bound variable. Collects such parts, unless they are formulas. */
     private static boolean isClosed(Term term, List<Term> bound, Set<Term> found) {
-        if (term.isQuantifier()) {
+        if (term.binds()) {
             bound.add(term.operand(0));
         }
         boolean isClosed = !term.operands().isEmpty() || !bound.contains(term);
@@ -137,7 +168,9 @@ final class Refutation {
 
     /** A term of the same value without quantifiers. Inside a term, a quantifier may be needed as true or as false. */
     private Term exact(Term term, int cost) {
-        if (!term.isQuantifier()) {
+        if (term.kind() == Kind.SET_OF) {
+            return named(term, cost);
+        } else if (!term.isQuantifier()) {
             return term.map(each -> exact(each, cost));
         } else if (!switches.containsKey(term)) {
             Term holds = Symbol.variable(Sort.BOOL);
@@ -145,6 +178,20 @@ final class Refutation {
             state(holds.select(ground(term, cost), ground(term.not(), cost)));
         }
         return switches.get(term);
+    }
+
+    /** A constant with the elements of a set. */
+    private Term named(Term set, int cost) {
+        Object form = set.form();
+        if (!sets.containsKey(form)) {
+            Term name = Symbol.variable(set.sort());
+            Term element = Symbol.variable(set.operand(0).sort());
+            Term isElement = set.instance(element);
+            sets.put(form, name);
+            costs.put(name, cost);
+            state(ground(element.isIn(name).select(isElement, isElement.not()).forAll(List.of(element)), cost));
+        }
+        return sets.get(form);
     }
 
     /** How far a term is from the formulas that were given: each instantiation and each function adds to it. */

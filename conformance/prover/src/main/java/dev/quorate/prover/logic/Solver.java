@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Proves formulas, and finds small structures for them. All limits count steps, so no answer depends on the machine.
@@ -17,6 +18,12 @@ import java.util.Set;
  * @param seed for z3's random choices, and for the order in which it gets the facts
  */
 public record Solver(int seed) {
+    /** A limit on the work for what is either plain or not worth the time. */
+    public static final long LITTLE_WORK = 50_000;
+
+    /** The limit on the terms that are written out for a structure. It is worth some seconds. */
+    private static final long WRITTEN_OUT = 20_000_000;
+
     /** The name and version of the solver; empty if its native library does not load on this machine. */
     public static Optional<String> version() {
         try {
@@ -58,9 +65,36 @@ public record Solver(int seed) {
      * @param largest the limit for the integers that z3 chooses
      */
     public boolean satisfy(List<Term> formulas, Structure structure, int elements, int largest) {
+        return withinLimit(structure, () -> complete(formulas, structure, elements, largest));
+    }
+
+    /** Whether a formula is shown to hold in a structure when its quantifiers range over all integers. */
+    public boolean holdsForAllIntegers(Term formula, Structure structure) {
+        return !structure.isPartial(formula)
+                && withinLimit(structure, () -> {
+                    try (Z3 z3 = new Z3(true, seed)) {
+                        z3.add(structure.strengthened(formula, Map.of()).not());
+                        return z3.check() == Z3.Answer.UNSATISFIABLE;
+                    }
+                });
+    }
+
+    private static boolean withinLimit(Structure structure, Supplier<Boolean> search) {
+        structure.limit(WRITTEN_OUT);
+        try {
+            return search.get();
+        } catch (Structure.TooLarge e) {
+            return false;
+        } finally {
+            structure.limit(Long.MAX_VALUE);
+        }
+    }
+
+    private boolean complete(List<Term> formulas, Structure structure, int elements, int largest) {
         List<Symbol> unknowns = structure.unknowns(formulas);
         structure.add(Sort.INT, Value.of(largest));
         unknowns.forEach(symbol -> symbol.parameters().forEach(sort -> structure.populate(sort, elements)));
+        unknowns.forEach(symbol -> structure.populate(symbol.result(), elements));
         try (Z3 z3 = new Z3(true, seed)) {
             List<Term> cells = new ArrayList<>();
             for (Symbol symbol : unknowns) {

@@ -8,7 +8,8 @@ import java.util.Optional;
  *
  * <p>An opaque sort stands for all TLA+ values. The solver knows only whether two of them are equal. The elements of
  * each constant get an opaque sort of their own, because the solver tries fewer terms then. Two such sorts become one as
- * soon as a formula compares them. That changes no meaning, since both stand for all values.
+ * soon as a formula compares them. That changes no meaning, since both stand for all values. So does
+ * the sort of strings: the solver knows only that different literals are not equal.
  */
 public final class Sort {
     public static final Sort BOOL = new Sort(false, null);
@@ -47,9 +48,11 @@ public final class Sort {
     boolean join(Sort other) {
         Sort one = root();
         Sort two = other.root();
-        if (one != two && one.isOpaque && two.isOpaque) {
+        if (one != two && one.isOpaque && (two.isOpaque || two == STRING)) {
             one.joined = two;
             return true;
+        } else if (one == STRING && two.isOpaque) {
+            return two.join(one);
         }
         return one == two || (one.element != null && two.element != null && one.element.join(two.element));
     }

@@ -1,6 +1,7 @@
 package dev.quorate.prover.logic;
 
 import dev.quorate.checker.value.Value;
+import java.io.Serial;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,6 +23,23 @@ import java.util.stream.LongStream;
 public final class Structure {
     /** Beyond this distance from 0, the window has only the integers that were added, and none between them. */
     private static final int DENSE = 32;
+
+    /** No more subsets of more values are listed. */
+    private static final int MOST_ELEMENTS = 16;
+
+    private static final int MOST_ASSIGNMENTS = 200_000;
+
+    /** A structure is too large to work with. */
+    static final class TooLarge extends Refusal {
+        @Serial
+        private static final long serialVersionUID = 1L;
+
+        TooLarge() {
+            super("the model is too large for the search for examples; give its constants smaller values");
+        }
+    }
+
+    private long workLeft = Long.MAX_VALUE;
 
     private final Map<Symbol, Map<List<Value>, Value>> tables = new HashMap<>();
     private final Map<Symbol, Function<List<Value>, Value>> computed = new HashMap<>();
@@ -64,8 +82,9 @@ public final class Structure {
     /** Gives some values to an opaque sort, unless it has any. */
     void populate(Sort sort, int count) {
         if (sort.isOpaque() && !carriers.containsKey(sort.key())) {
-            LongStream.range(0, count).forEach(i -> add(sort, Value.of(i)));
+            LongStream.range(0, count).forEach(i -> add(sort, Value.model("e" + (i + 1))));
         }
+        sort.element().ifPresent(element -> populate(element, count));
     }
 
     /** The values over which a quantifier ranges. Integers reach one beyond those that were added. */
@@ -96,6 +115,9 @@ public final class Structure {
                     .mapToObj(Value::of)
                     .toList();
         } else if (sort.element().isPresent()) {
+            if (values(sort.element().get()).size() > MOST_ELEMENTS) {
+                throw new TooLarge();
+            }
             List<Value> subsets = new ArrayList<>(List.of(Value.set(List.of())));
             for (Value element : values(sort.element().get())) {
                 for (Value subset : List.copyOf(subsets)) {
@@ -115,6 +137,9 @@ public final class Structure {
     public List<Map<Term, Term>> assignments(List<Term> variables, Map<Term, Term> outer) {
         List<Map<Term, Term>> all = List.of(outer);
         for (Term variable : variables) {
+            if ((long) all.size() * range(variable.sort()).size() > MOST_ASSIGNMENTS) {
+                throw new TooLarge();
+            }
             all = all.stream()
                     .flatMap(known -> range(variable.sort()).stream().map(value -> with(known, variable, value)))
                     .toList();
@@ -139,6 +164,9 @@ public final class Structure {
 
     /** A term without quantifiers and interpreted symbols. It is a literal if all symbols are interpreted. */
     public Term evaluate(Term term, Map<Term, Term> assignment) {
+        if (--workLeft < 0) {
+            throw new TooLarge();
+        }
         return switch (term.kind()) {
             case AND, OR -> junction(term.kind() == Term.Kind.AND, term.operands(), each -> evaluate(each, assignment));
             case FORALL, EXISTS ->
@@ -150,9 +178,66 @@ public final class Structure {
                 assignment.containsKey(term)
                         ? assignment.get(term)
                         : applied(term.map(each -> evaluate(each, assignment)));
+            case SIZE -> size(term.operand(0), assignment);
             case MEMBER -> applied(term.map(each -> evaluate(each, assignment)));
             default -> term.map(each -> evaluate(each, assignment));
         };
+    }
+
+    private Term size(Term set, Map<Term, Term> assignment) {
+        Term size = Term.of(0);
+        for (Term element : range(set.sort().element().orElseThrow())) {
+            Term isElement = set.binds()
+                    ? evaluate(set.operand(1), with(assignment, set.operand(0), element))
+                    : evaluate(element.isIn(set), assignment);
+            size = size.plus(isElement.select(Term.of(1), Term.of(0)));
+        }
+        return size;
+    }
+
+    /** Limits the number of terms that are evaluated from now on. */
+    void limit(long work) {
+        workLeft = work;
+    }
+
+    /** A formula without quantifiers. If it holds for all values of its constants, the given one holds beyond the window, too. */
+    Term strengthened(Term formula, Map<Term, Term> assignment) {
+        Term.Kind kind = formula.kind();
+        if (!needsAllIntegers(formula)) {
+            return evaluate(formula, assignment);
+        } else if (kind == Term.Kind.AND || kind == Term.Kind.OR) {
+            return junction(kind == Term.Kind.AND, formula.operands(), each -> strengthened(each, assignment));
+        } else if (!formula.isQuantifier()) {
+            return Term.FALSE;
+        }
+        Term variable = formula.operand(0);
+        Function<Term, Term> body = value -> strengthened(formula.operand(1), with(assignment, variable, value));
+        if (kind == Term.Kind.EXISTS || !isOfIntegers(variable.sort())) {
+            return junction(kind == Term.Kind.FORALL, range(variable.sort()), body);
+        }
+        return variable.sort() == Sort.INT ? body.apply(Symbol.variable(Sort.INT)) : Term.FALSE;
+    }
+
+    private static boolean needsAllIntegers(Term term) {
+        return (term.binds() && isOfIntegers(term.operand(0).sort()))
+                || term.operands().stream().anyMatch(Structure::needsAllIntegers);
+    }
+
+    private static boolean isOfIntegers(Sort sort) {
+        return sort == Sort.INT
+                || sort.element().filter(Structure::isOfIntegers).isPresent();
+    }
+
+    /** Whether a formula may apply an operator to all integers. TLC computes it only for those in the window. */
+    public boolean isPartial(Term formula) {
+        return needsAllIntegers(formula) && usesOperator(formula);
+    }
+
+    private boolean usesOperator(Term term) {
+        return (term.kind() == Term.Kind.APPLICATION
+                        && computed.containsKey(term.symbol())
+                        && term.symbol().parameters().contains(Sort.INT))
+                || term.operands().stream().anyMatch(this::usesOperator);
     }
 
     private static Term junction(boolean isAnd, List<Term> parts, Function<Term, Term> evaluate) {
@@ -175,7 +260,7 @@ public final class Structure {
         }
         for (Term open : term.operands()) {
             if (!open.isLiteral()) {
-                Term cases = null;
+                Term cases = open.sort() == Sort.INT ? range(term.sort()).get(0) : null;
                 for (Term value : range(open.sort())) {
                     Term then = applied(term.map(each -> each.equals(open) ? value : each));
                     cases = cases == null ? then : open.isEqualTo(value).select(then, cases);
@@ -208,7 +293,7 @@ public final class Structure {
 
     private void collect(Term term, Set<Term> outer, Set<Symbol> unknowns) {
         Set<Term> bound = outer;
-        if (term.kind() == Term.Kind.FORALL || term.kind() == Term.Kind.EXISTS) {
+        if (term.binds()) {
             bound = new HashSet<>(outer);
             bound.add(term.operand(0));
         } else if (term.isLiteral() && (term.sort() == Sort.STRING || (term.sort() == Sort.INT && term.number() < 0))) {

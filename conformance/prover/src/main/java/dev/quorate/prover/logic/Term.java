@@ -17,7 +17,7 @@ public final class Term {
     public static final Term TRUE = new Term(Kind.LITERAL, Sort.BOOL, Value.of(true), List.of());
     public static final Term FALSE = new Term(Kind.LITERAL, Sort.BOOL, Value.of(false), List.of());
 
-    /** A quantifier's operands are its variable and its body. */
+    /** The operands of a quantifier and of SET_OF are its variable and its body. */
     enum Kind {
         LITERAL,
         APPLICATION,
@@ -30,8 +30,12 @@ public final class Term {
         AT_MOST,
         PLUS,
         MINUS,
+        TIMES,
+        QUOTIENT,
         IF,
-        MEMBER;
+        MEMBER,
+        SET_OF,
+        SIZE;
 
         @SuppressWarnings("EnumOrdinal") // Any distinct bits would do.
         private final int bit = 1 << ordinal();
@@ -168,14 +172,33 @@ public final class Term {
         if (areNumbers(other)) {
             return folded(number() + other.number());
         }
-        return equals(of(0)) ? other : other.equals(of(0)) ? this : sum(Kind.PLUS, other);
+        return equals(of(0)) ? other : other.equals(of(0)) ? this : arithmetic(Kind.PLUS, other);
     }
 
     public Term minus(Term other) {
         if (areNumbers(other)) {
             return folded(number() - other.number());
         }
-        return other.equals(of(0)) ? this : sum(Kind.MINUS, other);
+        return other.equals(of(0)) ? this : arithmetic(Kind.MINUS, other);
+    }
+
+    /** The product. One factor must be a literal. */
+    public Term times(Term other) {
+        if (areNumbers(other)) {
+            return folded(
+                    Math.abs((double) number() * other.number()) > 0x1p62 ? Long.MAX_VALUE : number() * other.number());
+        } else if (!isLiteral() && !other.isLiteral()) {
+            throw new Refusal("the prover multiplies only by a fixed number");
+        }
+        return arithmetic(Kind.TIMES, other);
+    }
+
+    /** The quotient, rounded down. The divisor must be a positive literal. */
+    public Term dividedBy(Term other) {
+        if (!other.expect(Sort.INT).isLiteral() || other.number() < 1) {
+            throw new Refusal("the prover divides only by a fixed positive number");
+        }
+        return areNumbers(other) ? of(Math.floorDiv(number(), other.number())) : arithmetic(Kind.QUOTIENT, other);
     }
 
     /** Two numbers within this limit have a sum that does not overflow. */
@@ -191,8 +214,8 @@ public final class Term {
         return expect(Sort.INT).isLiteral() && other.isLiteral();
     }
 
-    private Term sum(Kind sign, Term other) {
-        return new Term(sign, Sort.INT, null, List.of(this, other));
+    private Term arithmetic(Kind operator, Term other) {
+        return new Term(operator, Sort.INT, null, List.of(this, other));
     }
 
     /** Whether this is an element of a term of a sort of sets. */
@@ -201,6 +224,23 @@ public final class Term {
         return isLiteral() && set.head instanceof Value.SetValue known
                 ? of(known.elements().contains(value()))
                 : formula(Kind.MEMBER, this, set);
+    }
+
+    /** The set of the values of a variable for which this formula holds. */
+    public Term setOf(Term variable) {
+        return new Term(Kind.SET_OF, variable.sort.sets(), null, List.of(variable, expect(Sort.BOOL)));
+    }
+
+    /** The number of elements of this set; negative if it is infinite. */
+    public Term size() {
+        return head instanceof Value.SetValue known
+                ? of(known.elements().size())
+                : new Term(Kind.SIZE, Sort.INT, null, List.of(this));
+    }
+
+    /** Whether the size of a set occurs in this term. */
+    public boolean counts() {
+        return uses(Kind.SIZE);
     }
 
     /** One term where this formula holds, and another elsewhere. */
@@ -242,6 +282,10 @@ public final class Term {
             case AT_MOST -> all.get(0).atMost(all.get(1));
             case PLUS -> all.get(0).plus(all.get(1));
             case MINUS -> all.get(0).minus(all.get(1));
+            case TIMES -> all.get(0).times(all.get(1));
+            case QUOTIENT -> all.get(0).dividedBy(all.get(1));
+            case SET_OF -> all.get(1).setOf(all.get(0));
+            case SIZE -> all.get(0).size();
             case IF -> all.get(0).select(all.get(1), all.get(2));
             case MEMBER -> all.get(0).isIn(all.get(1));
         };
@@ -256,8 +300,17 @@ public final class Term {
         if (equals(variable)) {
             return value;
         }
-        boolean isShadowed = isQuantifier() && operand(0).equals(variable);
+        boolean isShadowed = binds() && operand(0).equals(variable);
         return isShadowed || !contains(variable) ? this : map(each -> each.replaced(variable, value));
+    }
+
+    boolean binds() {
+        return isQuantifier() || kind == Kind.SET_OF;
+    }
+
+    /** Whether z3 can take this term as it is. */
+    boolean isGround() {
+        return !uses(Kind.FORALL) && !uses(Kind.EXISTS) && !uses(Kind.SET_OF);
     }
 
     boolean isQuantifier() {
@@ -342,9 +395,11 @@ public final class Term {
         return (Symbol) head;
     }
 
-    /** An object that is equal for two applications, or two tests of membership, of the same function. */
+    /** An object that is equal for two applications of the same function, which may be membership or size. */
     Object function() {
-        return kind == Kind.MEMBER ? operand(1).sort.key() : head;
+        return kind == Kind.APPLICATION
+                ? head
+                : List.of(kind.bit, operand(operands.size() - 1).sort.key());
     }
 
     /** An object that is equal for terms that differ only in the names of their bound variables. */
@@ -353,7 +408,7 @@ public final class Term {
     }
 
     private Object form(List<Term> bound) {
-        if (isQuantifier()) {
+        if (binds()) {
             List<Term> inner = new ArrayList<>(bound);
             inner.add(operand(0));
             return List.of(kind, operand(0).sort.key(), operand(1).form(inner));

@@ -101,7 +101,7 @@ final class Z3 implements AutoCloseable {
     private long make(Term term, long[] operands) {
         return switch (term.kind()) {
             case LITERAL -> literal(term);
-            case APPLICATION, MEMBER -> Native.mkApp(context, function(term), operands.length, operands);
+            case APPLICATION, MEMBER, SIZE -> Native.mkApp(context, function(term), operands.length, operands);
             case NOT -> Native.mkNot(context, operands[0]);
             case AND -> Native.mkAnd(context, operands.length, operands);
             case OR -> Native.mkOr(context, operands.length, operands);
@@ -109,8 +109,10 @@ final class Z3 implements AutoCloseable {
             case AT_MOST -> Native.mkLe(context, operands[0], operands[1]);
             case PLUS -> Native.mkAdd(context, operands.length, operands);
             case MINUS -> Native.mkSub(context, operands.length, operands);
+            case TIMES -> Native.mkMul(context, operands.length, operands);
+            case QUOTIENT -> Native.mkDiv(context, operands[0], operands[1]);
             case IF -> Native.mkIte(context, operands[0], operands[1], operands[2]);
-            case FORALL, EXISTS -> throw new IllegalArgumentException("z3 gets no quantifiers");
+            case FORALL, EXISTS, SET_OF -> throw new IllegalArgumentException("z3 gets no quantifiers");
         };
     }
 
@@ -137,7 +139,7 @@ final class Z3 implements AutoCloseable {
     private long sort(Sort sort) {
         if (sort == Sort.BOOL) {
             return Native.mkBoolSort(context);
-        } else if (isFinite || sort == Sort.INT || sort == Sort.STRING) {
+        } else if (isFinite || sort == Sort.INT || sort.key().equals(Sort.STRING)) {
             return Native.mkIntSort(context);
         }
         return sorts.computeIfAbsent(sort.key(), any -> Native.mkUninterpretedSort(context, name("S" + sorts.size())));

@@ -37,6 +37,16 @@ public final class Expr {
         }
     }
 
+    /** The last part of a name such as {@code Rules!Vote}. */
+    public static String withoutInstance(String name) {
+        return name.substring(name.lastIndexOf('!') + 1);
+    }
+
+    /** The conjunction of some formulas. */
+    public static Expr and(List<Expr> formulas, String place) {
+        return new Expr(Operator.AND, Value.of(""), formulas, place);
+    }
+
     public Operator operator() {
         return operator;
     }

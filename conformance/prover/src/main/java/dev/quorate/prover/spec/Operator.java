@@ -8,9 +8,12 @@ import java.util.Optional;
 public enum Operator {
     /** Anything else. It is refused when its value is needed. */
     UNKNOWN,
-    /** This and the next, which is {@code [A]_v}, serve only to recognize the form of Spec. */
+    /** This and the next serve only to take a temporal formula apart; see {@link Behaviour}. */
     ALWAYS("[]"),
-    STUTTERING("$SquareAct"),
+    LIVENESS("<>", "~>", "$WF", "$SF"),
+    /** {@code [A]_v}. The operands are A, v and {@code UNCHANGED v}. */
+    STUTTERING,
+
     LITERAL,
     VARIABLE,
     /** A constant of the spec, or a hidden definition. The operands are its arguments. */
@@ -33,15 +36,16 @@ public enum Operator {
     AT_MOST("\\leq"),
     PLUS("+"),
     MINUS("-"),
-    /** Known only in {@link #MAJORITY}. */
     TIMES("*"),
-    /** Known only in {@link #MAJORITY} and {@link #AT_MOST_ONE}. */
+    QUOTIENT("\\div"),
+    REMAINDER("%"),
+
     CARDINALITY("Cardinality"),
     /** {@code 2 * Cardinality(first) > Cardinality(second)}. */
     MAJORITY,
     /** {@code Cardinality(operand) <= 1}. */
     AT_MOST_ONE,
-    /** Known only in an ASSUME about a constant. */
+
     IS_FINITE("IsFiniteSet"),
 
     BOOLEANS("BOOLEAN"),
@@ -58,6 +62,7 @@ public enum Operator {
     FLATTEN("UNION"),
     FUNCTIONS("$SetOfFcns"),
     SEQUENCES("Seq"),
+    PRODUCT("$CartesianProd"),
     /** The operands are the name of a field, its set, the next name, and so on. */
     RECORDS("$SetOfRcds"),
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A proof module, and a small model of it. The formulas are those of the text, and owe nothing to the model. The model
+ * A module, and a small model of it. The formulas are those of the text, and owe nothing to the model. The model
  * gives constants to TLC's evaluator. A state maps the names of variables to values.
  */
 public interface Spec {
@@ -21,9 +21,18 @@ public interface Spec {
     /** An ASSUME, with its text in one line. */
     record Assumption(Expr formula, String text) {}
 
+    /**
+     * The proof module on which a layer builds, as its instance {@code Base} shows it.
+     *
+     * @param constants what takes the place of its constants
+     */
+    record Base(String module, List<Expr> constants, List<Expr> assumptions) {}
+
     /** Reads a spec. It exists only as a means to reach into a copy of TLC. */
     interface Reader {
         Spec read(Model model, List<Path> library, Map<String, String> replacements);
+
+        Spec readPlain(Model model, List<Path> library);
     }
 
     /**
@@ -34,16 +43,28 @@ public interface Spec {
      * @throws BadInputException if TLC rejects the model, or it has no proof module
      */
     static <T> T with(Model model, List<Path> library, Map<String, String> replacements, Function<Spec, T> work) {
+        return with(reader -> reader.read(model, library, replacements), work);
+    }
+
+    /** Does some work with the root module of a model. It may use all names as it likes. */
+    static <T> T withPlain(Model model, List<Path> library, Function<Spec, T> work) {
+        return with(reader -> reader.readPlain(model, library), work);
+    }
+
+    private static <T> T with(Function<Reader, Spec> read, Function<Spec, T> work) {
         String reader = "dev.quorate.prover.isolated.TlcReader";
         TlcLoader copy = TlcLoader.borrow();
         try {
-            return work.apply(((Reader) copy.create(reader)).read(model, library, replacements));
+            return work.apply(read.apply((Reader) copy.create(reader)));
+        } catch (StackOverflowError e) {
+            throw new BadInputException(
+                    "a formula is nested too deeply, or a replacement uses the definition that it replaces");
         } finally {
             copy.release();
         }
     }
 
-    /** The name of the proof module. */
+    /** The name of the module. */
     String name();
 
     List<String> variables();
@@ -53,8 +74,22 @@ public interface Spec {
     /** The body of a definition without parameters. */
     Optional<Expr> definition(String name);
 
-    /** Whether the ASSUMEs hold in the model. */
-    boolean assumptionsHold();
+    Optional<Base> base();
+
+    /** The replacements that are part of the formulas: those that were asked for, and the model's for a definition with variables. */
+    Map<String, String> replacements();
+
+    /** The model's other changes to definitions, such as {@code Ballot <- Few}. Only TLC's evaluator sees them. */
+    List<String> overrides();
+
+    /** Whether the ASSUMEs and AXIOMs hold in the model; empty if TLC cannot evaluate one. */
+    Optional<Boolean> assumptionsHold();
+
+    /**
+     * Whether a definition allows a step; empty if TLC cannot evaluate it. Of a temporal formula, only the conjuncts about the
+     * first state count if {@code before} is empty, and else only those of the form {@code [][A]_v}.
+     */
+    Optional<Boolean> allows(String name, Map<String, Value> before, Map<String, Value> after);
 
     /** TLC's value of a constant or a definition of the model; empty if TLC cannot evaluate it. */
     Optional<Value> value(String name, List<Value> arguments, Map<String, Value> state);

@@ -35,6 +35,7 @@ public record Definedness(Translator translator) {
                     : parts;
         }
         return switch (expr.operator()) {
+            case PRIME -> of(expr.operand(0), scope.primed());
             case AND, OR -> junction(expr, 0, scope);
             case PROVIDED -> both(both(defined.apply(0), () -> formula.apply(0)), () -> defined.apply(1));
             case IF, CASE ->
@@ -64,6 +65,16 @@ public record Definedness(Translator translator) {
                 }
                 yield inDomain;
             }
+            case REMAINDER -> {
+                Term divisor = number.apply(1);
+                Term isNear = Term.of(0)
+                        .atMost(number.apply(0).plus(divisor))
+                        .and(divisor.plus(divisor).atMost(number.apply(0)).not());
+                // A bound name or a variable can be a literal here, and a symbol where the value is computed.
+                boolean isFixed = !expr.operand(1).uses(Operator.BOUND)
+                        && !expr.operand(1).uses(Operator.VARIABLE);
+                yield isFixed && divisor.isLiteral() ? Term.TRUE : isNear;
+            }
             case SUBSEQUENCE -> {
                 Term length = translator.function(expr.operand(0), scope).length();
                 Term isInside =
@@ -71,8 +82,16 @@ public record Definedness(Translator translator) {
                 yield number.apply(1).atMost(number.apply(2)).implies(isInside);
             }
             // The size of an infinite set is not fixed. So each set that is counted must be seen to be finite.
-            case MAJORITY -> translator.set(expr.operand(0), scope).isSubsetOf(translator.set(expr.operand(1), scope));
-            case AT_MOST_ONE -> translator.formula(expr, scope);
+            case CARDINALITY -> translator.isFinite(expr.operand(0), scope);
+            case MAJORITY ->
+                translator
+                        .set(expr.operand(0), scope)
+                        .isSubsetOf(translator.set(expr.operand(1), scope))
+                        .and(translator.isFinite(expr.operand(1), scope));
+            case AT_MOST_ONE ->
+                translator
+                        .formula(expr, scope)
+                        .or(translator.signature().isInFiniteConstant(translator.set(expr.operand(0), scope)));
             default -> Term.TRUE;
         };
     }

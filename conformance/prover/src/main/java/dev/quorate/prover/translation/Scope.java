@@ -20,6 +20,9 @@ public final class Scope {
     private final Map<Expr, Symbolic> values = new HashMap<>();
     private final Map<Expr, Term> conditions = new HashMap<>();
 
+    /** Where primed expressions are evaluated; null until that is needed, and outside a step. */
+    private Scope primed;
+
     /** A scope in which these variables have values. */
     public Scope(Map<String, Symbolic> state) {
         this(state, null, null, null, true);
@@ -31,6 +34,25 @@ public final class Scope {
         this.name = name;
         this.value = value;
         this.isParameter = isParameter;
+    }
+
+    /** The same names, in a step from one state to another. */
+    public Scope inStep(Map<String, Symbolic> before, Map<String, Symbolic> after) {
+        if (outer != null) {
+            return new Scope(before, outer.inStep(before, after), name, value, isParameter);
+        }
+        Scope step = new Scope(before);
+        step.primed = new Scope(after);
+        return step;
+    }
+
+    Scope primed() {
+        if (primed == null && outer == null) {
+            throw new Refusal("the prover knows a prime only in an action");
+        } else if (primed == null) {
+            primed = new Scope(outer.primed().state, outer.primed(), name, value, isParameter);
+        }
+        return primed;
     }
 
     /** With a name that ranges over a set. */
@@ -45,7 +67,7 @@ public final class Scope {
 
     Symbolic variable(String variable) {
         if (!state.containsKey(variable)) {
-            throw new Refusal("the prover needs a constant here, but this depends on the variable " + variable);
+            throw new Refusal("this depends on the variable " + variable + ", which has no value here");
         }
         return state.get(variable);
     }

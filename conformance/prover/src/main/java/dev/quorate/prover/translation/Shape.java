@@ -43,12 +43,21 @@ public sealed interface Shape {
         try {
             return switch (set.operator()) {
                 case SUBSETS -> subsetOf(set.operand(0), parameters, values);
+                case DIFFERENCE -> of(set.operand(0), parameters, values);
+                case FILTER -> of(set.operand(1), parameters, values);
+                case RANGE -> new Scalar(new Symbol(parameters, Sort.INT));
                 case SEQUENCES -> sequence(parameters, of(set.operand(0), with(parameters, Sort.INT), values));
                 case FUNCTIONS -> {
-                    SymbolicSet domain = values.apply(set.operand(0));
-                    Sort sort = domain.sort();
-                    yield new Mapping(domain, sort, of(set.operand(1), with(parameters, sort), values));
+                    Key key = Key.of(values.apply(set.operand(0)));
+                    yield new Mapping(
+                            values.apply(set.operand(0)),
+                            key,
+                            of(set.operand(1), both(parameters, key.sorts()), values));
                 }
+                case PRODUCT ->
+                    new Tuple(set.operands().stream()
+                            .map(each -> of(each, parameters, values))
+                            .toList());
                 case RECORDS -> {
                     SortedMap<String, Shape> fields = new TreeMap<>();
                     for (int i = 0; i < set.operands().size(); i += 2) {
@@ -61,21 +70,46 @@ public sealed interface Shape {
                                     && set.operands().size() == 1
                                     && set.operand(0).is(Operator.LITERAL)
                             ? new Fixed(values.apply(set).elements().get(0).element())
-                            : new Scalar(
-                                    new Symbol(parameters, values.apply(set).sort()));
+                            : ofElements(values.apply(set), parameters);
             };
         } catch (Refusal e) {
             throw e.at(set.place());
         }
     }
 
+    /** The shape of the elements of a set that is not written as a type, such as {@code {Ack(n) : n \in Node}}. */
+    private static Shape ofElements(SymbolicSet set, List<Sort> parameters) {
+        List<Symbolic> elements =
+                set.elements().stream().map(Generator::element).toList();
+        if (elements.stream().anyMatch(each -> each instanceof SymbolicSet inner && inner.term() == null)) {
+            Sort sort = set.flatMap(Symbolic::asSet).sort();
+            return new Predicate(new Symbol(with(parameters, sort), Sort.BOOL), new Key(List.of(sort)));
+        } else if (elements.stream().noneMatch(Symbolic.Fields.class::isInstance)) {
+            return new Scalar(new Symbol(parameters, set.sort()));
+        } else if (elements.stream()
+                        .map(each -> each.asFields().keySet())
+                        .distinct()
+                        .count()
+                > 1) {
+            throw new Refusal("the prover needs the same fields in all of these records");
+        }
+        SortedMap<String, Shape> fields = new TreeMap<>();
+        elements.get(0)
+                .asFields()
+                .keySet()
+                .forEach(name -> fields.put(
+                        name, ofElements(set.map(record -> record.asFields().get(name)), parameters)));
+        return new Fields(fields);
+    }
+
     /** The shape of the subsets of a set. */
     static Shape subsetOf(Expr type, List<Sort> parameters, Function<Expr, SymbolicSet> values) {
         List<Expr> kinds = kinds(type.body());
-        if (kinds.stream()
-                .noneMatch(kind -> List.of(Operator.RECORDS, Operator.SEQUENCES, Operator.FUNCTIONS)
-                        .contains(kind.operator()))) {
-            return new Predicate(new Symbol(with(parameters, values.apply(type).sort()), Sort.BOOL));
+        boolean isRelation = type.body().is(Operator.PRODUCT)
+                && type.body().operands().stream().noneMatch(Shape::hasParts);
+        if (isRelation || !hasParts(type)) {
+            Key key = Key.of(values.apply(type));
+            return new Predicate(new Symbol(both(parameters, key.sorts()), Sort.BOOL), key);
         }
         List<Numbered.Kind> numbered = new ArrayList<>();
         for (Expr kind : kinds) {
@@ -83,6 +117,23 @@ public sealed interface Shape {
             numbered.add(new Numbered.Kind(new Symbol(inner, Sort.BOOL), of(kind, inner, values)));
         }
         return new Numbered(numbered);
+    }
+
+    /** Whether no list of variables can stand for an element of a set. */
+    static boolean needsFunctions(Expr type) {
+        Expr set = type.body();
+        return switch (set.operator()) {
+            case FUNCTIONS, SEQUENCES -> true;
+            case SUBSETS -> hasParts(set.operand(0));
+            case RECORDS, PRODUCT -> set.operands().stream().anyMatch(Shape::needsFunctions);
+            default -> false;
+        };
+    }
+
+    private static boolean hasParts(Expr type) {
+        return kinds(type.body()).stream()
+                .anyMatch(kind -> List.of(Operator.RECORDS, Operator.SEQUENCES, Operator.FUNCTIONS, Operator.PRODUCT)
+                        .contains(kind.operator()));
     }
 
     private static List<Expr> kinds(Expr set) {
@@ -101,7 +152,11 @@ public sealed interface Shape {
     }
 
     private static <T> List<T> with(List<T> list, T last) {
-        return Stream.concat(list.stream(), Stream.of(last)).toList();
+        return both(list, List.of(last));
+    }
+
+    private static <T> List<T> both(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     private static <T> T last(List<T> list) {
@@ -176,26 +231,48 @@ public sealed interface Shape {
         }
     }
 
-    /** A function with a constant domain, whose elements have a sort. */
-    record Mapping(SymbolicSet domain, Sort sort, Shape result) implements Shape {
+    /** A tuple. */
+    record Tuple(List<Shape> parts) implements Shape {
+        @Override
+        public Symbolic at(List<Term> arguments) {
+            return SymbolicFunction.tuple(
+                    parts.stream().map(each -> each.at(arguments)).toList());
+        }
+
+        @Override
+        public void store(Structure structure, List<Value> arguments, Value value) {
+            for (int i = 0; i < parts.size(); i++) {
+                parts.get(i).store(structure, arguments, value.asMappings().get(Value.of(i + 1L)));
+            }
+        }
+
+        @Override
+        public Stream<Symbol> symbols() {
+            return parts.stream().flatMap(Shape::symbols);
+        }
+    }
+
+    /** A function with a constant domain. */
+    record Mapping(SymbolicSet domain, Key keys, Shape result) implements Shape {
         @Override
         public Symbolic at(List<Term> arguments) {
             return new SymbolicFunction(domain, key -> valueAt(arguments, key), new Origin(this, arguments));
         }
 
         private Symbolic valueAt(List<Term> arguments, Symbolic key) {
-            if (sort.element().isEmpty()) {
-                return result.at(with(arguments, key.as(sort)));
+            if (!(key instanceof SymbolicSet set) || set.term() != null) {
+                return result.at(both(arguments, keys.terms(key)));
             }
             // Most sets are no term. But a condition on one is a condition on the term that equals it.
-            return Symbolic.of(SymbolicSet.where(
-                            sort, set -> result.at(with(arguments, set)).as(Sort.BOOL))
-                    .has(key));
+            return Symbolic.of(
+                    keys.where(terms -> result.at(both(arguments, terms)).as(Sort.BOOL))
+                            .has(key));
         }
 
         @Override
         public void store(Structure structure, List<Value> arguments, Value value) {
-            value.asMappings().forEach((key, mapped) -> result.store(structure, with(arguments, key), mapped));
+            value.asMappings()
+                    .forEach((key, mapped) -> result.store(structure, both(arguments, keys.values(key)), mapped));
         }
 
         @Override
@@ -226,19 +303,18 @@ public sealed interface Shape {
         }
     }
 
-    /** A set whose elements have a sort. The last argument of the symbol is the element. */
-    record Predicate(Symbol has) implements Shape {
+    /** A set whose elements are the last arguments of a symbol. */
+    record Predicate(Symbol has, Key key) implements Shape {
         @Override
         public Symbolic at(List<Term> arguments) {
-            return SymbolicSet.where(last(has.parameters()), element -> has.of(with(arguments, element)))
-                    .from(new Origin(this, arguments));
+            return key.where(element -> has.of(both(arguments, element))).from(new Origin(this, arguments));
         }
 
         @Override
         public void store(Structure structure, List<Value> arguments, Value value) {
             ((Value.SetValue) value)
                     .elements()
-                    .forEach(each -> structure.put(has, with(arguments, each), Value.of(true)));
+                    .forEach(each -> structure.put(has, both(arguments, key.values(each)), Value.of(true)));
         }
 
         @Override
@@ -273,6 +349,8 @@ public sealed interface Shape {
             for (Kind kind : kinds) {
                 List<Value> fitting = elements.stream()
                         .filter(each -> !(kind.element() instanceof Fields fields) || fields.fits(each))
+                        .filter(each -> !(kind.element() instanceof Tuple tuple)
+                                || tuple.parts().size() == each.asMappings().size())
                         .toList();
                 for (int i = 0; i < fitting.size(); i++) {
                     structure.put(kind.isUsed(), with(arguments, Value.of(i)), Value.of(true));

@@ -1,10 +1,12 @@
 package dev.quorate.prover.translation;
 
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.value.Value;
 import dev.quorate.prover.logic.Refusal;
 import dev.quorate.prover.logic.Sort;
 import dev.quorate.prover.logic.Structure;
 import dev.quorate.prover.logic.Symbol;
+import dev.quorate.prover.logic.Term;
 import dev.quorate.prover.spec.Expr;
 import dev.quorate.prover.spec.Operator;
 import dev.quorate.prover.spec.Spec;
@@ -29,7 +31,7 @@ public final class Signature {
     private final Map<String, Shape> constants = new LinkedHashMap<>();
     private final Map<String, Shape> variables = new TreeMap<>();
     private final Set<String> operators = new HashSet<>();
-    private final Set<String> finite = new HashSet<>();
+    private final Map<String, Expr> finite = new TreeMap<>();
     private final Map<String, Symbol> majorities = new LinkedHashMap<>();
 
     Signature(Spec spec, Function<Expr, SymbolicSet> types) {
@@ -37,17 +39,22 @@ public final class Signature {
         this.types = types;
     }
 
-    /** Takes what one conjunct of an ASSUME says about the type of a constant. */
-    public void declareConstant(Expr assumption) {
+    /** Takes what one conjunct of an ASSUME says about the type of a constant. Returns whether the type is this one's. */
+    public boolean declareConstant(Expr assumption) {
         Expr formula = assumption.body();
         if (formula.is(Operator.IS_FINITE) && formula.operand(0).body().is(Operator.CONSTANT)) {
-            finite.add(formula.operand(0).body().name());
+            finite.put(formula.operand(0).body().name(), formula.operand(0));
         }
         List<Expr> binders = new ArrayList<>();
         for (; formula.is(Operator.FORALL); formula = formula.operand(2).body()) {
             binders.add(formula);
         }
         Expr subject = subject(formula);
+        if (binders.size() == 1
+                && formula.is(Operator.SUBSET_OF)
+                && subject.equals(binders.get(0).operand(0))) {
+            declareSets(binders.get(0).operand(1).body(), formula.operand(1));
+        }
         if (isType(formula)
                 && subject.is(Operator.CONSTANT)
                 && subject.operands()
@@ -61,6 +68,16 @@ public final class Signature {
             if (!binders.isEmpty()) {
                 operators.add(subject.name());
             }
+            return true;
+        }
+        return false;
+    }
+
+    /** For {@code \A Q \in Quorum : Q \subseteq Acceptor}. */
+    private void declareSets(Expr sets, Expr whole) {
+        if (sets.is(Operator.CONSTANT) && sets.operands().isEmpty()) {
+            constants.putIfAbsent(
+                    sets.name(), anySetOf(types.apply(whole).sort().sets()));
         }
     }
 
@@ -90,7 +107,8 @@ public final class Signature {
                 SymbolicSet domain = types.apply(binders.get(parameters.size()).operand(1));
                 List<Sort> inner = new ArrayList<>(parameters);
                 inner.add(domain.sort());
-                return new Shape.Mapping(domain, inner.get(parameters.size()), shape(formula, binders, inner));
+                return new Shape.Mapping(
+                        domain, new Key(List.of(inner.get(parameters.size()))), shape(formula, binders, inner));
             }
             return formula.is(Operator.IN)
                     ? Shape.of(formula.operand(1), parameters, types)
@@ -118,22 +136,28 @@ public final class Signature {
     }
 
     private Shape opaque(String constant) {
-        return valueOf(constant) instanceof Value.SetValue
-                ? new Shape.Predicate(new Symbol(List.of(Sort.opaque()), Sort.BOOL))
+        Value value = valueOf(constant);
+        if (value instanceof Value.Int || value instanceof Value.Bool || value.isFunction()) {
+            throw new Refusal("the prover needs the type of %s: ASSUME %<s \\in ...".formatted(constant));
+        }
+        return value instanceof Value.SetValue
+                ? anySetOf(Sort.opaque())
                 : new Shape.Scalar(new Symbol(List.of(), Sort.opaque()));
+    }
+
+    private static Shape anySetOf(Sort element) {
+        return new Shape.Predicate(new Symbol(List.of(element), Sort.BOOL), new Key(List.of(element)));
     }
 
     boolean isFinite(Expr set) {
         return set.body().is(Operator.CONSTANT)
                 && set.body().operands().isEmpty()
-                && finite.contains(set.body().name());
+                && finite.containsKey(set.body().name());
     }
 
-    /** The majorities of a finite constant. The solver cannot count. It learns only that any two of them meet. */
+    /** The majorities of a finite constant. Counting is slow, so the solver learns only that there is one, and that any two meet. */
     SymbolicSet majorities(Expr whole) {
-        if (!isFinite(whole)) {
-            throw new Refusal("the prover knows only majorities of a constant C with ASSUME IsFiniteSet(C)");
-        }
+
         SymbolicSet all = constant(whole.body()).asSet();
         Sort sets = all.sort().sets();
         boolean isNew = !majorities.containsKey(whole.body().name());
@@ -142,9 +166,54 @@ public final class Signature {
         SymbolicSet found = SymbolicSet.where(sets, set -> isMajority.of(List.of(set)));
         if (isNew) {
             isMajority.assume(found.isSubsetOf(all.subsets()));
+            isMajority.assume(all.some(any -> Term.TRUE).implies(found.some(any -> Term.TRUE)));
             isMajority.assume(found.all(one -> found.all(other -> one.asSet().some(other.asSet()::has))));
         }
         return found;
+    }
+
+    /** A cheap reason why a set is finite. */
+    Term isInFiniteConstant(SymbolicSet set) {
+        List<Term> reasons = new ArrayList<>();
+        for (Expr constant : finite.values()) {
+            try {
+                reasons.add(set.isSubsetOf(types.apply(constant)));
+            } catch (Refusal ofAnotherKind) {
+                // Then it is no part of this one.
+            }
+        }
+        return Term.or(reasons);
+    }
+
+    /** What the ASSUMEs say about sizes. A formula that does not count has no use for it. */
+    public List<Term> sizes() {
+        List<Term> facts = new ArrayList<>();
+        finite.forEach((name, set) -> {
+            if (constants.get(name) instanceof Shape.Predicate shape
+                    && !shape.key().isTuple()) {
+                SymbolicSet all = types.apply(set);
+                facts.add(Term.of(0).atMost(all.count()));
+                if (majorities.containsKey(name)) {
+                    facts.add(all.subsets()
+                            .all(part -> majorities(set)
+                                    .has(part)
+                                    .isEqualTo(part.asSet()
+                                            .count()
+                                            .times(Term.of(2))
+                                            .atMost(all.count())
+                                            .not())));
+                }
+            }
+        });
+        return facts;
+    }
+
+    /** The constants that are no operators. */
+    public Map<String, Symbolic> constants() {
+        Map<String, Symbolic> values = new TreeMap<>();
+        constants.forEach((name, shape) -> values.put(name, shape.at(List.of())));
+        values.keySet().removeAll(operators);
+        return values;
     }
 
     /** The constants whose majorities occur. */
@@ -158,7 +227,7 @@ public final class Signature {
         constants.forEach((name, shape) -> {
             shape.symbols().forEach(structure::know);
             if (!operators.contains(name)) {
-                shape.store(structure, List.of(), valueOf(name));
+                storeConstant(structure, name, valueOf(name));
             } else {
                 shape.symbols()
                         .forEach(symbol -> structure.compute(
@@ -175,6 +244,15 @@ public final class Signature {
             });
         });
         return structure;
+    }
+
+    private void storeConstant(Structure structure, String name, Value value) {
+        try {
+            constants.get(name).store(structure, List.of(), value);
+        } catch (RuntimeException e) {
+            throw new BadInputException(
+                    "the model's value of " + name + " does not have the type that its ASSUME gives", e);
+        }
     }
 
     private Value valueOf(String constant) {

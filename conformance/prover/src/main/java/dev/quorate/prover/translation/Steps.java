@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -56,15 +57,14 @@ public final class Steps {
 
         private Step setting(String variable, Symbolic value) {
             Map<String, Symbolic> more = new TreeMap<>(next);
-            if (more.put(variable, value) != null) {
-                throw new Refusal("the prover needs each step to give " + variable + " only one value");
-            }
+            more.put(variable, value);
             return new Step(action, guard, unknowns, parameters, more);
         }
     }
 
     private final Translator translator;
     private final boolean isInit;
+    private final Map<String, Symbolic> before;
     private final Map<String, Term> definedness = new LinkedHashMap<>();
     private final Set<String> actions = new LinkedHashSet<>();
     private final List<Step> all;
@@ -79,6 +79,7 @@ public final class Steps {
     public Steps(
             Translator translator, String name, Expr formula, Map<String, Symbolic> before, List<String> variables) {
         this.translator = translator;
+        this.before = before;
         isInit = before.isEmpty();
         all = split(formula, new Scope(before), new Step(name, Term.TRUE, List.of(), List.of(), Map.of()), !isInit);
         if (all.isEmpty()) {
@@ -113,8 +114,8 @@ public final class Steps {
     private List<Step> split(Expr expr, Scope scope, Step step, boolean isAbove) {
         if (step.guard().isFalse()) {
             return List.of();
-        } else if (!expr.uses(isInit ? Operator.VARIABLE : Operator.PRIME)) {
-            Step guarded = step.where(translator.formula(defined(expr, scope, step), scope));
+        } else if (!isAboutNext(expr) || isCondition(expr, step)) {
+            Step guarded = step.where(formula(expr, scope, step));
             return guarded.guard().isFalse() ? List.of() : List.of(guarded);
         }
         try {
@@ -127,32 +128,35 @@ public final class Steps {
     private List<Step> branches(Expr expr, Scope scope, Step step, boolean isAbove) {
         return switch (expr.operator()) {
             case DEFINITION -> {
-                boolean isAction = isAbove
-                        && !expr.body().is(Operator.CASE)
-                        && !expr.body().is(Operator.OR);
+                boolean isAction = isAbove && !isChoice(expr.body());
                 yield split(expr.operand(0), scope, isAction ? named(step, expr.name()) : step, isAbove && !isAction);
             }
             case AND -> {
                 List<Step> steps = List.of(step);
                 for (Expr operand : expr.operands()) {
                     steps = steps.stream()
-                            .flatMap(each -> split(operand, scope, each, false).stream())
+                            .flatMap(each ->
+                                    split(operand, scope, each, isAbove && operand.equals(expr.operand(0))).stream())
                             .toList();
                 }
                 yield steps;
             }
+            case STUTTERING ->
+                Stream.of(expr.operand(0), expr.operand(2))
+                        .flatMap(each -> split(each, scope, step, isAbove).stream())
+                        .toList();
             case OR ->
                 expr.operands().stream()
                         .flatMap(each -> split(each, scope, step, isAbove).stream())
                         .toList();
             case IF, CASE -> {
-                Term condition = translator.formula(defined(expr.operand(0), scope, step), scope);
+                Term condition = formula(expr.operand(0), scope, step);
                 List<Step> steps = new ArrayList<>(split(expr.operand(1), scope, step.where(condition), isAbove));
                 steps.addAll(split(expr.operand(2), scope, step.where(condition.not()), isAbove));
                 yield steps;
             }
             case PROVIDED -> {
-                Term condition = translator.formula(defined(expr.operand(0), scope, step), scope);
+                Term condition = formula(expr.operand(0), scope, step);
                 demand(step, condition);
                 yield split(expr.operand(1), scope, step.where(condition), isAbove);
             }
@@ -166,14 +170,15 @@ public final class Steps {
                                 split(expr.operand(2), scope.withParameter(expr.operand(0), element), chosen, isAbove));
             case IN ->
                 choices(
-                        target(expr),
+                        target(expr).orElseThrow(),
                         expr.operand(1),
                         scope,
                         step,
-                        (element, chosen) -> List.of(chosen.setting(target(expr), element)));
-            case EQUAL ->
-                List.of(step.setting(target(expr), translator.value(defined(expr.operand(1), scope, step), scope)));
-            default -> throw noAssignment();
+                        (element, chosen) -> List.of(chosen.setting(target(expr).orElseThrow(), element)));
+            default ->
+                List.of(step.setting(
+                        target(expr).orElseThrow(),
+                        translator.value(expr.operand(1), defined(expr.operand(1), scope, step))));
         };
     }
 
@@ -184,30 +189,58 @@ public final class Steps {
 
     private List<Step> choices(
             String name, Expr set, Scope scope, Step step, BiFunction<Symbolic, Step, List<Step>> rest) {
-        return translator.set(defined(set, scope, step), scope).elements().stream()
+        Scope here = defined(set, scope, step);
+        SymbolicSet values = translator.set(set, here);
+        if (Shape.needsFunctions(set)) {
+            Symbolic any =
+                    Shape.of(set, List.of(), type -> translator.set(type, here)).at(List.of());
+            return rest.apply(any, step.choosing(name, new SymbolicSet.Generator(List.of(), values.has(any), any)));
+        }
+        return values.elements().stream()
                 .flatMap(each -> rest.apply(each.element(), step.choosing(name, each)).stream())
                 .toList();
     }
 
-    /** The variable on the left of {@code =} or {@code \in}. */
-    private String target(Expr assignment) {
-        Expr left = assignment.operand(0).body();
-        Expr variable =
-                isInit || !left.is(Operator.PRIME) ? left : left.operand(0).body();
-        if (!variable.is(Operator.VARIABLE) || (!isInit && variable == left)) {
-            throw noAssignment();
-        }
-        return variable.name();
+    /** Whether a formula only chooses among actions. */
+    private static boolean isChoice(Expr body) {
+        return body.is(Operator.CASE)
+                || body.is(Operator.OR)
+                || (body.is(Operator.EXISTS) && (body.operand(2).is(Operator.DEFINITION) || isChoice(body.operand(2))));
     }
 
-    private Refusal noAssignment() {
-        return new Refusal("the prover needs x%s = e or x%<s \\in S here".formatted(isInit ? "" : "'"));
+    private boolean isAboutNext(Expr expr) {
+        return expr.uses(isInit ? Operator.VARIABLE : Operator.PRIME);
     }
 
-    /** Demands that an expression has a meaning where a step evaluates it. */
-    private Expr defined(Expr expr, Scope scope, Step step) {
-        demand(step, new Definedness(translator).of(expr, scope));
-        return expr;
+    /** Whether a formula about the next state can only test the values that a step has given so far. */
+    private boolean isCondition(Expr expr, Step step) {
+        return switch (expr.operator()) {
+            case DEFINITION, AND, OR, STUTTERING, IF, CASE, PROVIDED, EXISTS -> false;
+            case IN, EQUAL -> target(expr).map(step.next()::containsKey).orElse(true);
+            default -> true;
+        };
+    }
+
+    /** The variable that {@code =} or {@code \in} can give a value. */
+    private Optional<String> target(Expr assignment) {
+        return Optional.of(assignment.operand(0).body())
+                .filter(left -> isInit || left.is(Operator.PRIME))
+                .map(left -> isInit ? left : left.operand(0).body())
+                .filter(left -> left.is(Operator.VARIABLE))
+                .map(Expr::name);
+    }
+
+    private Term formula(Expr expr, Scope scope, Step step) {
+        return translator.formula(expr, defined(expr, scope, step));
+    }
+
+    /** Demands that an expression has a meaning where a step evaluates it, and returns the scope for that. */
+    private Scope defined(Expr expr, Scope scope, Step step) {
+        Scope here = !isAboutNext(expr)
+                ? scope
+                : isInit ? scope.inStep(step.next(), Map.of()) : scope.inStep(before, step.next());
+        demand(step, new Definedness(translator).of(expr, here));
+        return here;
     }
 
     private void demand(Step step, Term condition) {

@@ -42,6 +42,8 @@ public sealed interface Symbolic
     default Term as(Sort sort) {
         if (this instanceof Scalar scalar) {
             return scalar.term().expect(sort);
+        } else if (this instanceof SymbolicSet set && set.term() != null) {
+            return set.term().expect(sort);
         } else if (this == Undefined.VALUE) {
             return sort == Sort.BOOL ? Term.FALSE : Symbol.variable(sort);
         }

@@ -48,6 +48,11 @@ public record SymbolicFunction(SymbolicSet domain, UnaryOperator<Symbolic> at, O
         return apply(Symbolic.of(index));
     }
 
+    /** A part of a tuple, counted from 0. */
+    Symbolic part(int index) {
+        return apply(Term.of(index + 1L));
+    }
+
     Term hasValuesOf(SymbolicFunction other) {
         Term hasSameDomain = domain.isEqualTo(other.domain);
         SymbolicSet plainer = other.domain.size() != null && other.domain.size().isLiteral() ? other.domain : domain;

@@ -113,10 +113,40 @@ public record SymbolicSet(
     static SymbolicSet select(Term condition, SymbolicSet yes, SymbolicSet no) {
         if (yes.size != null && no.size != null) {
             return upTo(condition.select(yes.size, no.size));
+        } else if (yes.term != null && no.term != null) {
+            return valueOf(condition.select(yes.term, no.term)).asSet();
         }
         return new SymbolicSet(
                 yes.filter(any -> condition).union(no.filter(any -> condition.not())).generators,
                 value -> condition.select(yes.has(value), no.has(value)));
+    }
+
+    /** The Cartesian product. */
+    static SymbolicSet product(List<SymbolicSet> sets) {
+        SymbolicSet all = of(List.of(SymbolicFunction.tuple(List.of())));
+        for (SymbolicSet set : sets) {
+            all = all.flatMap(
+                    begun -> set.map(last -> begun.asFunction().concatenated(SymbolicFunction.tuple(List.of(last)))));
+        }
+        return new SymbolicSet(all.generators, value -> {
+            SymbolicFunction tuple = value.asFunction();
+            Term has = tuple.domain().isEqualTo(upTo(Term.of(sets.size())));
+            for (int i = 0; i < sets.size() && !has.isFalse(); i++) {
+                has = has.and(sets.get(i).has(tuple.part(i)));
+            }
+            return has;
+        });
+    }
+
+    /** The number of elements; negative if it is infinite. */
+    Term count() {
+        if (size != null || term != null) {
+            return size != null ? size : term.size();
+        } else if (elements().isEmpty()) {
+            return Term.of(0);
+        }
+        Term element = Symbol.variable(sort());
+        return has(valueOf(element)).setOf(element).size();
     }
 
     SymbolicSet from(Origin part) {

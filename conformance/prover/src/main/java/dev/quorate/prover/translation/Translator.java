@@ -92,7 +92,12 @@ public class Translator {
             case AT_MOST -> Symbolic.of(number.apply(0).atMost(number.apply(1)));
             case PLUS -> Symbolic.of(number.apply(0).plus(number.apply(1)));
             case MINUS -> Symbolic.of(number.apply(0).minus(number.apply(1)));
-            case MAJORITY -> Symbolic.of(isMajority(set.apply(0), signature.majorities(expr.operand(1))));
+            case TIMES -> Symbolic.of(number.apply(0).times(number.apply(1)));
+            case QUOTIENT -> Symbolic.of(number.apply(0).dividedBy(number.apply(1)));
+            case REMAINDER -> Symbolic.of(remainder(number.apply(0), number.apply(1)));
+            case MAJORITY -> Symbolic.of(isMajority(expr.operand(0), expr.operand(1), scope));
+            case CARDINALITY -> Symbolic.of(set.apply(0).count());
+            case IS_FINITE -> Symbolic.of(isFinite(expr.operand(0), scope));
             case AT_MOST_ONE -> Symbolic.of(set.apply(0).all(one -> set.apply(0).all(one::isEqualTo)));
 
             case BOOLEANS -> SymbolicSet.of(List.of(Symbolic.of(Term.FALSE), Symbolic.of(Term.TRUE)));
@@ -109,6 +114,9 @@ public class Translator {
             case MAP -> set.apply(1).map(body);
             case FLATTEN -> set.apply(0).flatMap(Symbolic::asSet);
             case SUBSETS -> set.apply(0).subsets();
+            case PRODUCT ->
+                SymbolicSet.product(
+                        values(expr, scope).stream().map(Symbolic::asSet).toList());
             case RECORDS -> records(fields(expr, set));
             case FUNCTIONS -> functions(any -> set.apply(0), set.apply(1));
             case SEQUENCES -> functions(sequence -> SymbolicSet.upTo(sequence.length()), set.apply(0));
@@ -123,18 +131,9 @@ public class Translator {
             case CONCATENATION -> function.apply(0).concatenated(function.apply(1));
             case SUBSEQUENCE -> function.apply(0).subsequence(number.apply(1), number.apply(2));
 
-            case IS_FINITE -> {
-                if (!signature.isFinite(expr.operand(0))) {
-                    throw new Refusal("the prover knows IsFiniteSet only as an ASSUME about a constant");
-                }
-                yield Symbolic.of(Term.TRUE);
-            }
-            case TIMES, CARDINALITY ->
-                throw new Refusal("the prover can neither multiply nor count. It knows only"
-                        + " 2 * Cardinality(S) > Cardinality(C) and Cardinality(S) <= 1");
-            case PRIME -> throw new Refusal("the prover knows a prime only where an action gives a variable its value");
-            case UNKNOWN, ALWAYS -> throw new Refusal("the prover does not know " + expr.name());
-            case STUTTERING -> throw new Refusal("the prover knows [A]_v only in Spec");
+            case PRIME -> value(expr.operand(0), scope.primed());
+            case STUTTERING -> Symbolic.of(formula(expr.operand(2), scope).or(formula(expr.operand(0), scope)));
+            case UNKNOWN, ALWAYS, LIVENESS -> throw new Refusal("the prover does not know " + expr.name());
         };
     }
 
@@ -170,8 +169,32 @@ public class Translator {
         return result;
     }
 
+    Term isFinite(Expr set, Scope scope) {
+        return signature.isFinite(set)
+                ? Term.TRUE
+                : Term.of(0).atMost(set(set, scope).count());
+    }
+
+    /** With a divisor that is not fixed, it is right within one turn of a ring. {@link Definedness} demands that. */
+    private static Term remainder(Term number, Term divisor) {
+        if (divisor.isLiteral()) {
+            return number.minus(number.dividedBy(divisor).times(divisor));
+        }
+        return Term.of(0)
+                .atMost(number)
+                .select(divisor.atMost(number).select(number.minus(divisor), number), number.plus(divisor));
+    }
+
     /** A subset is a majority if it contains one. Said so, the solver sees that it stays one as it grows. */
-    private static Term isMajority(SymbolicSet set, SymbolicSet majorities) {
+    private Term isMajority(Expr part, Expr whole, Scope scope) {
+        SymbolicSet set = set(part, scope);
+        if (!signature.isFinite(whole)) {
+            return set.count()
+                    .times(Term.of(2))
+                    .atMost(set(whole, scope).count())
+                    .not();
+        }
+        SymbolicSet majorities = signature.majorities(whole);
         return set.term() != null
                 ? majorities.has(set)
                 : majorities.some(each -> each.asSet().isSubsetOf(set));

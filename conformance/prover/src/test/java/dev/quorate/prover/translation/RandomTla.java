@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * Writes random, well-typed TLA+. A type is Bool, Int, Str, Node, Msg (records of three kinds), or Set.T, Seq.T, Fun.T
- * (from Node), Arr.T (from some integers) or Rec.T for a type T.
+ * (from Node), Arr.T (from some integers), Map.T (from pairs), Duo.T (a pair) or Rec.T for a type T.
  *
  * <p>A rule reads "type: text". In it, T and U stand for any types, `A` for an expression of type A, `A x=B` for one
  * that may use a name of type B, and %x for this name.
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 final class RandomTla {
     /** The definitions that the rules use. The module Inner has {@link #INNER}. */
     static final String DEFINITIONS = """
-            EXTENDS Integers, Sequences, FiniteSets
+            EXTENDS Integers, Sequences, FiniteSets, TLC
             CONSTANTS Node, n1, n2, n3, Limit
             ASSUME IsFiniteSet(Node) /\\ Node = {n1, n2, n3} /\\ n1 # n2 /\\ n2 # n3 /\\ n1 # n3
             ASSUME Limit \\in Int /\\ Limit = 2
@@ -54,13 +54,24 @@ final class RandomTla {
             Fun.T: [%x \\in Node |-> IF %x = `Node` THEN `T` ELSE `T`]
             Arr.T: [%x \\in 0..2 |-> IF %x = `Int` THEN `T` ELSE `T`]
             Rec.T: [a |-> `T`, b |-> `Int`]
+            Duo.T: <<`Node`, `T`>>
+            Map.T: [%x \\in Node, %y \\in BOOLEAN |-> IF %x = `Node` /\\ %y THEN `T` ELSE `T`]
             """);
 
     private static final List<Rule> OPERATORS = rules("""
             Bool: ~`Bool` | `Bool` /\\ `Bool` | `Bool` \\/ `Bool` | `Bool` => `Bool` | `Bool` <=> `Bool`
             Bool: `U` = `U` | `U` # `U` | `Int` < `Int` | `Int` <= `Int` | `Int` > `Int` | `Int` >= `Int`
             Bool: `U` \\in `Set.U` | `U` \\notin `Set.U` | `Set.U` \\subseteq `Set.U` | `Int` \\in Nat | `Int` \\in Int
-            Bool: IsFiniteSet(Node)
+            Bool: IsFiniteSet(Node) | IsFiniteSet(`Set.Node`) | Assert(`Bool`, "why")
+            Bool: \\A <<%x, %y>> \\in `Set.Duo.U` : `Bool x=Node y=U` | `Seq.Int` \\in `Set.Int` \\X Nat
+            Bool: \\E <<%x, %y>> \\in `Set.Seq.Int` : %x < %y | `Map.U` \\in [`Set.Node` \\X BOOLEAN -> `Set.U`]
+            Bool: \\E %x \\in SUBSET vSetNode : 2 * Cardinality(%x) > Cardinality(vSetNode) /\\ `Bool x=Set.Node`
+            Bool: Cardinality(`Set.Node`) <= Cardinality(`Set.Node`)
+            Int: Cardinality(`Set.Node`) | Cardinality(`Set.Int`) | 2 * `Int` | `Int` \\div 2 | `Int` % 2 | `Int` % `Int`
+            Set.Duo.T: `Set.Node` \\X `Set.T` | {<<%x, %y>> \\in `Set.Duo.T` : `Bool x=Node y=T`}
+            Duo.T: [`Duo.T` EXCEPT ![2] = `T @=T`]
+            Map.T: [`Map.T` EXCEPT ![vNode, vBool] = `T @=T`] | [<<%x, %y>> \\in `Set.Duo.Bool` |-> `T x=Node y=Bool`]
+            Fun.T: (`Node` :> `T`) @@ `Fun.T`
             Bool: `Set.U` \\in SUBSET `Set.U` | `Seq.U` \\in Seq(`Set.U`) | `Fun.U` \\in [`Set.Node` -> `Set.U`]
             Bool: `Arr.U` \\in [`Set.Int` -> `Set.U`] | `Rec.U` \\in [a : `Set.U`, b : Nat] | `Msg` \\in Msg
             Bool: \\A %x \\in `Set.U` : `Bool x=U` | \\E %x \\in `Set.U` : `Bool x=U`
@@ -100,12 +111,13 @@ final class RandomTla {
             T: LET %f[%x \\in Node] == `T x=Node` IN %f[`Node`]
             T: Twice(LAMBDA %x : `T x=T`, `T`) | With(Second, `U`, `T`)
             T: `Seq.T`[`Int`] | Head(`Seq.T`) | `Fun.T`[`Node`] | `Arr.T`[`Int`] | `Rec.T`.a | <<`U`, `T`>>[2]
+            T: `Duo.T`[2] | `Map.T`[`Node`, `Bool`]
             """);
 
     /** There is a variable of each of these types. */
     static final List<String> TYPES = List.of(
             ("Bool Int Str Node Rec.Node Seq.Int Fun.Int Arr.Bool Set.Int Set.Str Set.Node Set.Set.Node Set.Msg Set.Seq.Int"
-                            + " Set.Rec.Set.Node Seq.Rec.Int Fun.Seq.Int Fun.Set.Rec.Int")
+                            + " Set.Rec.Set.Node Seq.Rec.Int Fun.Seq.Int Fun.Set.Rec.Int Duo.Int Map.Int Set.Duo.Int Set.Duo.Seq.Int")
                     .split(" "));
 
     private static final Pattern HOLE = Pattern.compile("`([^`]*)`");
@@ -144,6 +156,8 @@ final class RandomTla {
             case "Seq" -> "Seq(" + rest + ")";
             case "Fun" -> "[Node -> " + rest + "]";
             case "Arr" -> "[0..2 -> " + rest + "]";
+            case "Duo" -> "(Node \\X " + rest + ")";
+            case "Map" -> "[Node \\X BOOLEAN -> " + rest + "]";
             case "Rec" -> "[a : " + rest + ", b : Int]";
             default -> type;
         };

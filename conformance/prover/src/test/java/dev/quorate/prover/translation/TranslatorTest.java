@@ -45,13 +45,7 @@ class TranslatorTest {
             });
         }
         assertEquals(
-                Set.of(
-                        Operator.UNKNOWN,
-                        Operator.ALWAYS,
-                        Operator.STUTTERING,
-                        Operator.PRIME,
-                        Operator.TIMES,
-                        Operator.CARDINALITY),
+                Set.of(Operator.UNKNOWN, Operator.ALWAYS, Operator.STUTTERING, Operator.PRIME, Operator.LIVENESS),
                 missing);
         int all = SEEDS * EXPRESSIONS * Sample.STATES;
         assertTrue(agreed.size() > all * 2 / 3, agreed.size() + " of " + all + " are defined");

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the TLC configuration files that a user means, and the module of each. */
-final class SpecFolder {
+public final class SpecFolder {
     private static final Pattern SECTION =
             Pattern.compile("\\b(" + String.join("|", ModelFile.KEYWORDS) + ")\\s+[^\\s=:]|\\\\\\* *@");
 
@@ -37,9 +37,9 @@ final class SpecFolder {
      * @param name its path below the folder that the user has named
      * @param file its absolute path
      */
-    record Configuration(String name, Path file) {
+    public record Configuration(String name, Path file) {
         /** The module that the tag {@code @module} names, or else the one whose name fits. It may not exist. */
-        Optional<Path> module() {
+        public Optional<Path> module() {
             return Tags.ofPlain(file)
                     .get("module")
                     .map(given -> Files.exists(file.resolveSibling(given + ".tla")) ? given : "../" + given)
@@ -74,12 +74,19 @@ final class SpecFolder {
      * @param recursive whether to look into the folders below, too
      * @throws BadInputException if one of them has no configuration file
      */
-    static List<Configuration> read(List<Path> given, boolean recursive) {
+    public static List<Configuration> read(List<Path> given, boolean recursive) {
         Map<Path, Configuration> found = new LinkedHashMap<>();
         for (Path path : given) {
             meantBy(path, recursive).forEach(each -> found.putIfAbsent(each.file(), each));
         }
         return List.copyOf(found.values());
+    }
+
+    /** The configurations beside a module that are its own. The module's path is absolute. */
+    public static List<Configuration> of(Path module) {
+        return inFolder(module.getParent(), false).stream()
+                .filter(each -> each.belongsTo(module))
+                .toList();
     }
 
     /** The configurations that are a few folders below these folders, or that may belong to these modules from there. */

@@ -154,6 +154,11 @@ public final class SpecEvaluator {
         }
     }
 
+    /** TLC itself. */
+    public Tool tool() {
+        return tool;
+    }
+
     /** The text of the spec. */
     public SpecText text() {
         return new SpecText(tool.getRootModule());

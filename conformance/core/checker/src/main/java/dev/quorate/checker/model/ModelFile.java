@@ -84,6 +84,13 @@ public final class ModelFile {
         return reader.model(text, modules);
     }
 
+    /** The text of each section of a model, without comments. The keys are in the singular, such as {@code INVARIANT}. */
+    public static Map<String, String> sections(Model model) {
+        ModelFile reader = new ModelFile(model.file(), true);
+        reader.readSections(model.text());
+        return reader.sections;
+    }
+
     /** The text of each section of a configuration, without comments. */
     static Map<String, String> sections(Path file, String text) {
         ModelFile reader = new ModelFile(file, false);
@@ -153,10 +160,9 @@ public final class ModelFile {
      * @param changes the new text for a section such as {@code PROPERTY}; empty to leave it out
      */
     public static String changed(Model model, Map<String, String> changes) {
-        ModelFile reader = new ModelFile(model.file(), true);
-        reader.readSections(model.text());
-        reader.sections.putAll(changes);
-        return reader.sections.entrySet().stream()
+        Map<String, String> all = sections(model);
+        all.putAll(changes);
+        return all.entrySet().stream()
                 .filter(section -> !section.getValue().isBlank())
                 .map(section -> section.getKey() + " " + section.getValue().strip() + "\n")
                 .collect(Collectors.joining());

@@ -3,6 +3,7 @@ package dev.quorate.suite.cli;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Library;
 import dev.quorate.checker.trace.Traces;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -33,11 +34,20 @@ public final class Home {
         return folder().resolve("specs");
     }
 
+    /** The files and folders that some arguments name; none if they name specs of the catalog. */
+    public List<Path> files(List<String> selectors) {
+        boolean areFiles = !isGiven()
+                && selectors.stream()
+                        .allMatch(name -> name.matches(".*\\.(cfg|tla)")
+                                || (!name.isEmpty() && Files.isDirectory(Path.of(name))));
+        return areFiles ? selectors.stream().map(Path::of).toList() : List.of();
+    }
+
     public Catalog catalog() {
         return Catalog.read(specs(), library());
     }
 
-    List<Path> library() {
+    public List<Path> library() {
         return library.stream()
                 .flatMap(list -> Library.split(list).stream())
                 .map(entry -> Library.checked("--library", entry))

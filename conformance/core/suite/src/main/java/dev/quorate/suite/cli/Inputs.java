@@ -151,10 +151,7 @@ public final class Inputs {
 
     /** The folders, configuration files and modules to check. If empty, Quorate's own specs are checked. */
     List<Path> files() {
-        boolean areFiles = !run.home().isGiven()
-                && selectors().stream()
-                        .allMatch(name -> name.matches(".*\\.(cfg|tla)") || Files.isDirectory(Path.of(name)));
-        return areFiles ? selectors.stream().map(Path::of).toList() : List.of();
+        return run.home().files(selectors());
     }
 
     TlcInputs run() {

@@ -1,0 +1,98 @@
+package dev.quorate.prover;
+
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.verdict.Status;
+import dev.quorate.prover.logic.Solver;
+import dev.quorate.prover.logic.Term;
+import dev.quorate.prover.spec.Spec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * What the solver makes of a proof.
+ *
+ * @param notes what a reader of "proved" should know
+ */
+record Verdict(Status status, List<String> problems, List<String> notes) {
+    /** The limit on the solver's work in its first attempt at a formula. It is worth about half a second. */
+    private static final long FIRST_LIMIT = 4_000_000;
+
+    /**
+     * Tries a proof. A small counterexample is much cheaper than the last attempt, so the search for one comes before it.
+     *
+     * @throws BadInputException if the ASSUMEs contradict each other or the model
+     */
+    static Verdict of(Proof proof, Solver solver, Consumer<String> progress) {
+        Examples examples = new Examples(proof, solver);
+        if (!areConsistent(proof, examples, solver)) {
+            return undecided(
+                    List.of(
+                            "The model's constants are not seen to satisfy the ASSUMEs as they are written. So the proof may be vacuous."));
+        }
+        List<Obligation> doubtful = attempt(proof.obligations(), solver, FIRST_LIMIT, progress);
+        progress.accept("examples");
+        Optional<String> counterexample = examples.refute(doubtful);
+        if (counterexample.isPresent()) {
+            return new Verdict(Status.FAILED, List.of(counterexample.get()), List.of());
+        }
+        List<Obligation> open = attempt(doubtful, solver, 10 * FIRST_LIMIT, progress);
+        if (open.isEmpty()) {
+            return unlessVacuous(proof, examples, solver);
+        }
+        Optional<String> suspicion =
+                open.stream().flatMap(each -> examples.suspect(each).stream()).findFirst();
+        return undecided(Stream.concat(
+                        open.stream()
+                                .map(each -> "The solver has neither shown nor refuted that " + each + ".")
+                                .distinct(),
+                        Stream.of(suspicion.orElse("A lemma or a hint may help.")))
+                .toList());
+    }
+
+    private static boolean areConsistent(Proof proof, Examples examples, Solver solver) {
+        Spec spec = proof.spec();
+        Optional<Boolean> hold = spec.assumptionsHold();
+        if (!hold.orElse(true)) {
+            throw new BadInputException("an ASSUME of " + spec.name() + " does not hold in the model");
+        } else if (solver.proves(proof.assumptions(), Term.FALSE, Solver.LITTLE_WORK)) {
+            throw new BadInputException("the ASSUMEs of " + spec.name() + " imply FALSE, and so would prove anything");
+        }
+        return (hold.isPresent() && spec.overrides().isEmpty()) || examples.satisfiesAssumptions();
+    }
+
+    /** An action that is never possible is most likely a mistake. One that only needs a larger state is none. */
+    private static Verdict unlessVacuous(Proof proof, Examples examples, Solver solver) {
+        List<String> problems = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        for (Proof.Action action : proof.actions()) {
+            if (examples.isPossible(action)) {
+                continue;
+            }
+            if (action.steps().stream()
+                    .allMatch(step ->
+                            solver.proves(proof.facts(action.given(), Optional.of(step)), Term.FALSE, FIRST_LIMIT))) {
+                problems.add("No state allows " + action.name() + ". So the proof may be vacuous.");
+            } else {
+                notes.add("no small state was found that allows " + action.name());
+            }
+        }
+        return new Verdict(problems.isEmpty() ? Status.OK : Status.UNDECIDED, problems, notes);
+    }
+
+    static Verdict undecided(List<String> problems) {
+        return new Verdict(Status.UNDECIDED, problems, List.of());
+    }
+
+    private static List<Obligation> attempt(
+            List<Obligation> obligations, Solver solver, long limit, Consumer<String> progress) {
+        return obligations.parallelStream()
+                .flatMap(obligation -> {
+                    progress.accept(obligation.toString());
+                    return obligation.attempt(solver, limit).stream();
+                })
+                .toList();
+    }
+}

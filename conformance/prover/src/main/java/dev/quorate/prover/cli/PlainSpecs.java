@@ -1,0 +1,136 @@
+package dev.quorate.prover.cli;
+
+import dev.quorate.checker.folder.SpecFolder;
+import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Expectation;
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.Size;
+import dev.quorate.prover.spec.Theorem;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The options for specs that were not written for this prover. */
+final class PlainSpecs {
+    @Option(
+            names = "--invariant",
+            split = ",",
+            paramLabel = "NAME",
+            description =
+                    "Formulas that are inductive together, and give each variable's type. Default: the configuration's invariants.")
+    private List<String> invariants = List.of();
+
+    @Option(
+            names = "--lemma",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Formulas that follow from these, and help the solver.")
+    private List<String> lemmas = List.of();
+
+    @Option(
+            names = "--implies",
+            split = ",",
+            paramLabel = "NAME",
+            description = "What else to prove: formulas about a state, or of the form Init /\\ [][A]_v.")
+    private List<String> consequences = List.of();
+
+    @Option(
+            names = "--init",
+            paramLabel = "NAME",
+            description = "The initial predicate. Default: the configuration's, or Init.")
+    private Optional<String> init = Optional.empty();
+
+    @Option(names = "--next", paramLabel = "NAME", description = "The action. Default: the configuration's, or Next.")
+    private Optional<String> next = Optional.empty();
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "A TLC configuration with small constants, for examples. Default: the module's own.")
+    private Optional<Path> config = Optional.empty();
+
+    boolean isGiven() {
+        return Stream.of(invariants, lemmas, consequences).anyMatch(names -> !names.isEmpty())
+                || Stream.of(init, next, config).anyMatch(Optional::isPresent);
+    }
+
+    /** The models that a module, a configuration or a folder stands for. A module without constants needs no configuration. */
+    List<Model> models(Path given) {
+        if (!given.toString().endsWith(".tla") || !Files.isRegularFile(given)) {
+            List<SpecFolder.Configuration> found = SpecFolder.read(List.of(given), false);
+            if (config.isPresent()) {
+                throw new BadInputException("--config: expected a module beside it, found " + given);
+            }
+            return found.stream().map(this::model).toList();
+        }
+        Path module = given.toAbsolutePath();
+        Optional<Path> file = config.or(
+                () -> Optional.of(module.resolveSibling(stem(module) + ".cfg")).filter(Files::exists));
+        if (file.isPresent()) {
+            return List.of(model(file.get().toAbsolutePath(), module));
+        }
+        List<Model> own = SpecFolder.of(module).stream().map(this::model).toList();
+        return own.isEmpty() ? List.of(withBehaviour(module, "proof", "", List.of())) : own;
+    }
+
+    private Model model(SpecFolder.Configuration found) {
+        return model(
+                found.file(),
+                found.module()
+                        .filter(Files::exists)
+                        .orElseThrow(() -> new BadInputException(found.name()
+                                + ": its module is unclear; name the module, and this file with --config")));
+    }
+
+    private Model model(Path file, Path module) {
+        Model model = ModelFile.readPlain(file, stem(module), module, Expectation.VERIFIED);
+        boolean hasBehaviour =
+                Stream.of("SPECIFICATION", "INIT", "NEXT").anyMatch(ModelFile.sections(model)::containsKey);
+        return hasBehaviour
+                ? model
+                : withBehaviour(
+                        module,
+                        model.name(),
+                        model.text(),
+                        model.configuration().invariants());
+    }
+
+    /** TLC reads no configuration without one. */
+    private Model withBehaviour(Path module, String name, String text, List<String> checked) {
+        String whole = "%s\nINIT %s NEXT %s\n".formatted(text, init.orElse("Init"), next.orElse("Next"));
+        var configuration =
+                new Model.Configuration(Map.of(), List.of(), List.of(), checked, List.of(), false, Optional.of(whole));
+        return new Model(
+                stem(module),
+                name,
+                "",
+                module,
+                module,
+                Size.SMALL,
+                0,
+                Expectation.VERIFIED,
+                Optional.empty(),
+                false,
+                configuration);
+    }
+
+    private static String stem(Path module) {
+        return module.getFileName().toString().replaceFirst("\\.tla$", "");
+    }
+
+    Theorem theorem(Model model) {
+        List<String> behaviour = Theorem.behaviourOf(model);
+        List<String> inductive = invariants.isEmpty() ? model.configuration().invariants() : invariants;
+        if (inductive.isEmpty()) {
+            throw new BadInputException(
+                    model.file() + ": there is nothing to prove; name an inductive invariant with --invariant");
+        }
+        return new Theorem(
+                init.orElse(behaviour.get(0)), next.orElse(behaviour.get(1)), inductive, lemmas, consequences);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.quorate.prover.isolated;
+
+import java.util.Arrays;
+import java.util.List;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
+import tlc2.tool.EvalControl;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.IBoolValue;
+
+/** Asks TLC about one step, or about a first state. TLC evaluates no temporal formula, so one is taken apart here. */
+record TlcStep(Tool tool, TLCState from, TLCState to, boolean isFirst) {
+    /** @throws RuntimeException if TLC cannot evaluate it */
+    boolean isAllowedBy(ExprNode formula) {
+        return isTemporal(formula) ? conjunctsHold(formula, Context.Empty) : holds(formula, Context.Empty);
+    }
+
+    private boolean conjunctsHold(ExprNode formula, Context context) {
+        if (!isTemporal(formula)) {
+            return !isFirst || holds(formula, context);
+        } else if (formula instanceof SubstInNode instance) {
+            Context inner = context;
+            for (Subst each : instance.getSubsts()) {
+                inner = inner.cons(each.getOp(), tool.getVal(each.getExpr(), context, false));
+            }
+            return conjunctsHold(instance.getBody(), inner);
+        }
+        OpApplNode node = (OpApplNode) formula;
+        List<ExprNode> operands =
+                Arrays.stream(node.getArgs()).map(ExprNode.class::cast).toList();
+        return switch (node.getOperator().getName().toString()) {
+            case "$ConjList", "\\land" -> operands.stream().allMatch(each -> conjunctsHold(each, context));
+            case "[]" -> isFirst || isTemporal(operands.get(0)) || holds(operands.get(0), context);
+            default ->
+                !(tool.lookup(node.getOperator(), context, false) instanceof OpDefNode definition)
+                        || definition.getBody() == null
+                        || conjunctsHold(definition.getBody(), withArguments(definition, operands, context));
+        };
+    }
+
+    private Context withArguments(OpDefNode definition, List<ExprNode> arguments, Context outer) {
+        Context inner = outer;
+        for (int i = 0; i < arguments.size(); i++) {
+            inner = inner.cons(definition.getParams()[i], tool.getVal(arguments.get(i), outer, false));
+        }
+        return inner;
+    }
+
+    private static boolean isTemporal(ExprNode formula) {
+        return formula.getLevel() == LevelConstants.TemporalLevel;
+    }
+
+    private boolean holds(ExprNode formula, Context context) {
+        return ((IBoolValue) tool.eval(formula, context, from, to, EvalControl.Clear)).getVal();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.quorate.prover.cli;
+
+import dev.quorate.prover.Modules;
+import dev.quorate.suite.cli.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A spec that knows nothing of this prover, and uses the names of proof modules for other things. */
+class PlainSpecsTest {
+    private final Path module;
+
+    PlainSpecsTest(@TempDir Path folder) {
+        module = new Modules(folder).write("Clock", """
+        EXTENDS Naturals VARIABLE x
+        Init == x = 0  Next == x' = (x + 2) % 12  Skip == x' = (x + 1) % 12
+        Even == x % 2 = 0  Inv == Even /\\ x \\in 0..11  Early == x < 11
+        Real == Init /\\ [][Next \\/ Skip]_x /\\ WF_x(Next)
+        Safety == FALSE  Lemmas == FALSE  Hidden == 1  Spec == FALSE  xBy == x > 3  EvenBy == {}""");
+    }
+
+    private Run prove(String... options) {
+        return Run.of(Stream.concat(Stream.of("prove", module.toString()), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void theNamesComeFromOptions() {
+        prove("--invariant", "Inv", "--implies", "Early").assertEnds(0, "proved Inv, Early");
+        prove("--invariant", "Inv", "--next", "Skip").assertEnds(1, "keeps Even");
+    }
+
+    @Test
+    void theNamesComeFromTheConfiguration() throws IOException {
+        Files.writeString(module.resolveSibling("Clock.cfg"), "SPECIFICATION Real INVARIANT Inv");
+        Run.of("prove", module.getParent().toString()).assertEnds(1, "Skip keeps Even");
+        prove("--init", "Init", "--next", "Next").assertEnds(0, "ignores the model's SPECIFICATION Real");
+    }
+
+    @Test
+    void badInputIsRefused() {
+        prove().assertEnds(2, "there is nothing to prove");
+        prove("--invariant", "Missing").assertEnds(2, "must define Missing");
+        prove("--invariant", "Even").assertEnds(2, "must give the type of x");
+        prove("--invariant", "Inv", "--implies", "Real").assertEnds(2, "of temporal formulas");
+        Run.of("prove", "voting", "--invariant", "Inv").assertEnds(2, "are for a file");
+    }
+}
