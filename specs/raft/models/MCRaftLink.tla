@@ -1,24 +1,24 @@
------------------------------ MODULE MCRaftLink ------------------------------
+----------------------------- MODULE MCRaftLink -----------------------------
 (***************************************************************************)
-(* Raft.tla keeps the rules of RaftRules.tla. RaftLink.tla explains how    *)
-(* this is checked.                                                        *)
+(* Raft.tla keeps the proved rules. RaftLink.tla explains how this is      *)
+(* checked.                                                                *)
 (***************************************************************************)
 EXTENDS MCRaft
 
-VARIABLES votes, leaders, led, acked, commits
+VARIABLES
+    votes, leaders, led, acked, commits, term, log, commitIndex, standing, leading, requests, announced, compacted,
+    round, answered, confirmed, reads, todo
 
-history == <<votes, leaders, led, acked, commits>>
+history ==
+    <<votes, leaders, led, acked, commits, term, log, commitIndex, standing, leading, requests, announced, compacted,
+      round, answered, confirmed, reads, todo>>
 
-Link == INSTANCE RaftLink WITH
-    Term <- 1..MaxTerm, Index <- 0..MaxLog,
-    Config <- {"All"}, InitialConfig <- "All",
-    Quorums <- [All |-> {Q \in SUBSET Node : 2 * Cardinality(Q) > Cardinality(Node)}],
-    logs <- [n \in Node |-> [i \in DOMAIN nodes[n].log |-> nodes[n].log[i] @@ [config |-> "All", since |-> 0]]]
+Link == INSTANCE RaftLink WITH Term <- 1..MaxTerm + 1, Index <- 0..MaxLog + 1, InitialConfig <- Node
 
 LinkNext ==
-    IF Link!IsRecorded THEN MCNext /\ UNCHANGED history
+    IF todo = <<>> THEN MCNext /\ Link!Observe
     ELSE Link!CatchUp /\ event' = [type |-> "Record"] /\ UNCHANGED vars
-LinkSpec == MCInit /\ Link!Init /\ [][LinkNext]_<<mcVars, history>>
+LinkSpec == MCInit /\ Link!LinkInit /\ [][LinkNext]_<<mcVars, history>>
 LinkView == <<View, history>>
 
 KeepsRules == Link!KeepsRules

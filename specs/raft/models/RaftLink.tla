@@ -1,77 +1,138 @@
------------------------------- MODULE RaftLink -------------------------------
+------------------------------ MODULE RaftLink ------------------------------
 (***************************************************************************)
-(* How to read the promises of RaftRules.tla from the nodes and messages   *)
-(* of Raft.tla or RaftComplete.tla.                                        *)
+(* Raft.tla and RaftComplete.tla keep all layers of the proved rules.      *)
 (*                                                                         *)
-(* The variables of the rules are history variables. One step of a node    *)
-(* can be several steps of the rules: a single voter votes, leads and      *)
-(* commits at once. So after each step the protocol waits, and the history *)
-(* catches up, one promise at a time. CatchUp has no guards. It records    *)
-(* whatever has happened, and KeepsRules judges it.                        *)
+(* The rules run beside the protocol. One step of a node can be several of *)
+(* theirs: a single voter votes, leads and commits at once. So Observe     *)
+(* lists these steps, and the protocol waits while CatchUp takes them.     *)
+(* KeepsRules says that the rules allow each, and that both sides then     *)
+(* have the same terms, logs, commits, snapshots and reads.                *)
 (*                                                                         *)
-(* Catching up always ends, because each step records a promise that was   *)
-(* missing. The bounds of a model cannot cut it short, because they only   *)
-(* mention the variables of the protocol.                                  *)
+(* The list is not trusted. With a wrong one, KeepsRules fails.            *)
 (***************************************************************************)
-EXTENDS RaftRules
+EXTENDS RaftMemberRules, TLC
+
+CONSTANT None               \* the command of a no-op, and of a change of the members
 
 VARIABLES
-    nodes, network, \* as in both specs
-    logs            \* logs[n]: the whole log of node n, in the form of the rules
+    nodes, network, event,  \* as in the models of both specs
+    todo                    \* the steps that the rules still have to take
 
-Now(n) == nodes[n].currentTerm
-Leading == {n \in Node : nodes[n].role = "Leader"}
-Inherited(n) == SelectSeq(logs[n], LAMBDA entry : entry.term < Now(n))
-Committed(n) == SubSeq(logs[n], 1, nodes[n].commitIndex)
+Snapshots == INSTANCE RaftSnapshotRules
 
-\* What has happened and is not recorded yet.
-NewVotes ==
-    LET own == {[by |-> n, for |-> n, term |-> Now(n), last |-> End(Inherited(n))] :
-                   n \in {n \in Node : nodes[n].role \in {"Candidate", "Leader"}}}
-        IsGranted(m) ==
-            \E r \in network :
-                r.type = "RequestVoteReply" /\ r.granted /\ r.from = m.to /\ r.to = m.from /\ r.term = m.term
-        granted == {[by |-> m.to, for |-> m.from, term |-> m.term, last |-> [term |-> m.lastLogTerm, index |-> m.lastLogIndex]] :
-                       m \in {m \in network : m.type = "RequestVote" /\ IsGranted(m)}}
-    IN  (own \cup granted) \ votes
+\* A node of Raft.tla, as one of RaftComplete.tla that has no snapshot and no reads.
+Completed(s) ==
+    IF "leading" \in DOMAIN s THEN s
+    ELSE [log     |-> [snapshot |-> [lastIndex |-> 0], entries |-> s.log],
+          leading |-> [round |-> 0, confirmed |-> 0]] @@ s
 
-NewLeaders == {n \in Leading : \A l \in leaders : l.term = Now(n) => l.node # n}
-NewEntries == {n \in Leading : led[Now(n)] # logs[n]}
+Field(record, name, otherwise) == IF name \in DOMAIN record THEN record[name] ELSE otherwise
+Covered(s) == s.log.snapshot.lastIndex
+LastIndex(s) == Covered(s) + Len(s.log.entries)
+EntryAt(s, i) == s.log.entries[i - Covered(s)]
+IsChange(entry) == "configuration" \in DOMAIN entry
 
-NewAcks ==
-    LET own == {[from |-> n, term |-> Now(n), matchIndex |-> Len(logs[n])] : n \in Leading}
-        sent == {[from |-> m.from, term |-> m.term, matchIndex |-> m.matchIndex] :
-                    m \in {m \in network : m.type = "AppendEntriesReply" /\ m.success}}
-    IN  {a \in own \cup sent : a.matchIndex > acked[a.from][a.term]}
+-----------------------------------------------------------------------------
+\* Node n goes from the state `old` to s. Each step of the rules is a name and arguments.
+If(condition, step) == IF condition THEN <<step>> ELSE <<>>
 
-\* This includes followers. So whatever a node treats as committed is part of a commit of the rules,
-\* and their Agreement is that of the protocol.
-NewCommits ==
-    {n \in Node : nodes[n].commitIndex > 0 /\ \A c \in commits : c.term <= Now(n) => ~IsPrefix(Committed(n), c.log)}
+AsFollower(n, t, m) ==
+    LET replies == {r \in network' : r.type = "AppendEntriesReply" /\ r.from = n /\ r.to = m.from /\ r.term = t}
+        Accepts(k) == \E r \in replies : r.success /\ r.matchIndex = k /\ (m.term = t \/ r \notin network)
+        asked == Field(m, "round", 0)
+    IN  (CASE m.type = "RequestVote" ->
+                 If(\E r \in network' \ network : r.type = "RequestVoteReply" /\ r.granted,
+                    <<"Vote", m.from, [term |-> m.lastLogTerm, index |-> m.lastLogIndex]>>)
+           [] m.type = "AppendEntries" ->
+                 LET k == m.prevLogIndex + Len(m.entries) IN If(Accepts(k), <<"Receive", m.prevLogIndex, k, m.leaderCommit>>)
+           [] m.type = "InstallSnapshot" -> If(Accepts(m.snapshot.lastIndex), <<"Install", m.snapshot.lastIndex>>)
+           [] OTHER -> <<>>)
+        \o If(asked > 0 /\ asked > answered[n][t] /\ \E r \in replies : r.round = asked, <<"Answer", m.term, asked>>)
 
-IsRecorded == NewVotes = {} /\ NewLeaders = {} /\ NewEntries = {} /\ NewAcks = {} /\ NewCommits = {}
+AsLeader(t, old, s) ==
+    LET Made(entry) == IF IsChange(entry) THEN <<"Reconfigure", entry.configuration.voters>>
+                       ELSE <<"Extend", Field(event', "command", None)>>
+    IN  If(old.role # "Leader", <<"Lead">>)
+        \o If(LastIndex(s) > LastIndex(old), Made(EntryAt(s, LastIndex(s))))
+        \o (IF event'.type = "ReadIndex" THEN << <<"BeginRead">>, <<"Answer", t, s.leading.round>> >> ELSE <<>>)
+        \o If(s.leading.confirmed > old.leading.confirmed, <<"Confirm", s.leading.confirmed>>)
+        \o If(s.commitIndex > old.commitIndex, <<"Receive", 0, s.commitIndex, 0>>)
+        \o If(s.commitIndex > old.commitIndex, <<"Commit", s.commitIndex>>)
+
+Steps(n, old, s) ==
+    LET t == s.currentTerm
+        hasLed == old.role = "Leader" /\ t = old.currentTerm
+        stands == t # old.currentTerm /\ s.role \in {"Candidate", "Leader"}
+    IN  (IF stands THEN << <<"Stand">>, <<"Vote", n, Rules!End(log[n])>> >> ELSE If(t # old.currentTerm, <<"Adopt">>))
+        \o (IF event'.type = "Receive" THEN AsFollower(n, t, event'.message) ELSE <<>>)
+        \o (IF hasLed \/ s.role = "Leader" THEN AsLeader(t, old, s) ELSE <<>>)
+        \o If(event'.type = "Compact", <<"Compact", Covered(s)>>)
+        \o If((hasLed /\ s.role # "Leader") \/ (event'.type = "Restart" /\ s.commitIndex < old.commitIndex),
+              <<"Restart", LastIndex(s), s.commitIndex>>)
+
+\* To be conjoined to each step of the protocol.
+Observe ==
+    /\ todo' = IF "node" \notin DOMAIN event' \/ (event'.type # "ReadIndex" /\ UNCHANGED <<nodes, network>>) THEN <<>>
+               ELSE LET n == event'.node
+                        steps == Steps(n, Completed(nodes[n]), Completed(nodes'[n]))
+                    IN  [i \in DOMAIN steps |-> [node |-> n, name |-> Head(steps[i]), with |-> Tail(steps[i])]]
+    /\ Snapshots!Idle /\ Reads!NoRead
+
+-----------------------------------------------------------------------------
+\* Each case is a part of Next. A model checks that with TakesOnlyRules.
+Take(n, t, name, a) ==
+    LET OnlyLogs == UNCHANGED compacted /\ Reads!NoRead
+    IN  CASE name = "Adopt"   -> Logs!Adopt(n, t) /\ OnlyLogs
+          [] name = "Stand"   -> Logs!Stand(n, t) /\ OnlyLogs
+          [] name = "Vote"    -> Logs!Vote(n, a[1], t, a[2]) /\ OnlyLogs
+          [] name = "Lead"    -> Logs!Lead(n, t) /\ OnlyLogs
+          [] name = "Extend"  -> Logs!Extend(n, t, a[1], Rules!Latest(log[n]), Rules!Since(log[n], Len(log[n]))) /\ OnlyLogs
+          [] name = "Commit"  -> Logs!Commit(n, t, a[1]) /\ OnlyLogs
+          [] name = "Receive" -> /\ a[2] <= Len(led[t]) /\ a[3] <= announced[t]
+                                 /\ IF a[1] < compacted[n] THEN Snapshots!ReceiveInside(n, t, a[1], a[2], a[3]) /\ Reads!NoRead
+                                    ELSE Logs!Receive(n, t, a[1], a[2], a[3]) /\ OnlyLogs
+          [] name = "Restart" -> /\ a[2] \in compacted[n]..commitIndex[n] /\ a[1] \in a[2]..Len(log[n])
+                                 /\ Logs!Restart(n, a[1], a[2]) /\ OnlyLogs
+          [] name = "Compact" -> a[1] > compacted[n] /\ Snapshots!Compact(n, a[1]) /\ Reads!NoRead
+          [] name = "Install" -> Snapshots!Install(n, t, a[1]) /\ Reads!NoRead
+          [] name = "BeginRead"   -> Reads!BeginRead(n, t)
+          [] name = "Answer"      -> a[2] <= round[a[1]] /\ Reads!Answer(n, t, a[1], a[2])
+          [] name = "Confirm"     -> a[1] \in confirmed[t] + 1..round[t] /\ Reads!Confirm(t, a[1])
+          [] name = "Reconfigure" -> Reconfigure(n, t, None, a[1])
+
+LinkInit == Init /\ todo = <<>>
 
 CatchUp ==
-    IF NewVotes # {} THEN
-        /\ \E v \in NewVotes : votes' = votes \cup {v}
-        /\ UNCHANGED <<leaders, led, acked, commits>>
-    ELSE IF NewLeaders # {} THEN \E n \in NewLeaders :
-        /\ leaders' = leaders \cup
-              {[node |-> n, term |-> Now(n), length |-> Len(Inherited(n)), voters |-> Voters(n, Now(n), Inherited(n))]}
-        /\ led' = [led EXCEPT ![Now(n)] = Inherited(n)]
-        /\ UNCHANGED <<votes, acked, commits>>
-    ELSE IF NewEntries # {} THEN
-        /\ \E n \in NewEntries : led' = [led EXCEPT ![Now(n)] = logs[n]]
-        /\ UNCHANGED <<votes, leaders, acked, commits>>
-    ELSE IF NewAcks # {} THEN
-        /\ \E a \in NewAcks : acked' = [acked EXCEPT ![a.from][a.term] = a.matchIndex]
-        /\ UNCHANGED <<votes, leaders, led, commits>>
-    ELSE \E n \in NewCommits :
-        /\ commits' = commits \cup {[term |-> Now(n), log |-> Committed(n), length |-> Len(logs[n])]}
-        /\ UNCHANGED <<votes, leaders, led, acked>>
+    /\ todo # <<>> /\ todo' = Tail(todo)
+    /\ \E step \in {Head(todo)} : \E t \in {nodes[step.node].currentTerm} : Take(step.node, t, step.name, step.with)
 
-\* The same as Spec, but TLC need not search Next for the many steps that record nothing.
-KeepsRules == Init /\ [][UNCHANGED vars \/ Next]_vars
+-----------------------------------------------------------------------------
+HasSameSnapshot(n, snapshot) ==
+    LET i == snapshot.lastIndex
+        clients == SelectSeq(SubSeq(log[n], 1, i), LAMBDA entry : entry.command # None)
+    IN  /\ snapshot.lastTerm = log[n][i].term /\ snapshot.configuration.voters = log[n][i].config
+        /\ snapshot.state = [j \in DOMAIN clients |-> clients[j].command]
+
+IsSame(n, s) ==
+    /\ s.currentTerm = term[n] /\ s.commitIndex = commitIndex[n] /\ (s.role = "Leader") = (n \in leading)
+    /\ Covered(s) = compacted[n] /\ LastIndex(s) = Len(log[n])
+    /\ Covered(s) > 0 => HasSameSnapshot(n, s.log.snapshot)
+    /\ \A i \in Covered(s) + 1..LastIndex(s) :
+          LET entry == EntryAt(s, i)
+          IN  /\ entry.term = log[n][i].term /\ Field(entry, "command", None) = log[n][i].command
+              /\ IF IsChange(entry) THEN entry.configuration.voters = log[n][i].config ELSE log[n][i].since < i
+    /\ n \in leading => s.leading.round = round[term[n]] /\ s.leading.confirmed = confirmed[term[n]]
+
+\* The theorems need only IsSame. This finds a forgotten vote or a false acknowledgement before it does harm.
+IsBacked(n, s) ==
+    /\ \A v \in votes : v.by = n /\ v.term = term[n] => s.votedFor = v.for
+    /\ \A r \in network : r.type = "AppendEntriesReply" /\ r.from = n /\ r.success => r.matchIndex <= acked[n][r.term]
+    /\ LET matched == Field(s, "matchIndex", s.leading.matchIndex)
+       IN  \A p \in DOMAIN matched : matched[p] <= acked[p][term[n]]
+
+KeepsRules ==
+    IF todo # <<>> THEN ENABLED CatchUp
+    ELSE \A n \in Node : \E s \in {Completed(nodes[n])} : IsSame(n, s) /\ IsBacked(n, s)
 
 \* Witness: a leader commits an entry, and then the leader of a later term, another node, commits more.
 NeverSecondCommitter ==

@@ -1046,7 +1046,7 @@ raft/rules-any-log:
   with: UpToDate <- AnyLog
   size: medium
   violates: KeepsRules
-  distinct: 980
+  distinct: 953
 
 raft/rules-by-counting:
   about: >-
@@ -1055,7 +1055,7 @@ raft/rules-by-counting:
   with: MayCommit <- CommitByCounting
   size: medium
   violates: KeepsRules
-  distinct: 6749
+  distinct: 8286
 
 raft/rules-forget-vote:
   about: >-
@@ -1064,7 +1064,7 @@ raft/rules-forget-vote:
   with: Durable <- ForgetVote
   size: medium
   violates: KeepsRules
-  distinct: 125
+  distinct: 6
 
 raft/rules-second-leader:
   about: >-
@@ -1073,34 +1073,34 @@ raft/rules-second-leader:
   with: INVARIANT NeverSecondCommitter
   size: medium
   violates: NeverSecondCommitter
-  distinct: 9357
+  distinct: 13592
 
 raft-complete/rules-any-entry:
   about: >-
     The planted fault of `any-entry` breaks the rules.
   like: rules
-  with: Chosen = {"LeaderSkips"}  Agrees <- AnyEntry  PROPERTY KeepsRules
+  with: Chosen = {"LeaderSkips"}  Agrees <- AnyEntry  INVARIANT KeepsRules
   size: medium
   violates: KeepsRules
-  distinct: 137
+  distinct: 127
 
 raft-complete/rules-change-at-once:
   about: >-
     The planted fault of `two-majorities` breaks the rules with the first change.
   like: rules
-  with: Chosen = {}  Surprised = {"Start"}  IsEstablished <- AtOnce  PROPERTY KeepsRules
+  with: Chosen = {}  Surprised = {"Start"}  IsEstablished <- AtOnce  INVARIANT KeepsRules
   size: medium
   violates: KeepsRules
-  distinct: 53
+  distinct: 39
 
 raft-complete/rules-learners-count:
   about: >-
     The planted fault of `learners-count` breaks the rules with the commit.
   like: rules
-  with: Chosen = {"ReadsMembership"}  IsQuorum <- LearnersCount  PROPERTY KeepsRules
+  with: Chosen = {"ReadsMembership"}  IsQuorum <- LearnersCount  INVARIANT KeepsRules
   size: medium
   violates: KeepsRules
-  distinct: 58
+  distinct: 66
 
 raft-complete/rules-second-leader:
   about: >-
@@ -1109,7 +1109,7 @@ raft-complete/rules-second-leader:
   with: INVARIANT NeverSecondCommitter
   size: medium
   violates: NeverSecondCommitter
-  distinct: 583
+  distinct: 653
 
 raft-complete/unanswered-round:
   about: "Planted fault: a leader confirms a round of reads that no quorum has answered."
@@ -1158,3 +1158,280 @@ raft-complete/overwritten-tail:
   size: medium
   violates: OnlyConflictsTruncate
   distinct: 166
+
+raft-complete/rules-overeager-reply:
+  about: >-
+    A follower acknowledges its whole log, with entries that this leader has not sent.
+  like: rules-late
+  with: AppendEntriesReply <- WholeLogReply  INVARIANT KeepsRules
+  size: medium
+  violates: KeepsRules
+  distinct: 13987
+
+raft-complete/rules-without-configuration:
+  about: >-
+    A snapshot forgets a change of the voters.
+  like: rules
+  with: Compacted <- WithoutConfiguration  INVARIANT KeepsRules
+  size: medium
+  violates: KeepsRules
+  distinct: 855
+
+raft-complete/rules-joined-round:
+  about: >-
+    A read joins a round that is in flight. Answers from before the read would confirm it.
+  like: rules
+  with: Chosen = {"ReadsMembership"}  Surprised = {"ReadsMembership"}  ReadIndex <- JoinRound  INVARIANT KeepsRules
+  size: medium
+  violates: KeepsRules
+  distinct: 105
+
+raft-log-rules/term-goes-back:
+  about: >-
+    Without IsLater, a node returns to an earlier term, and acknowledges there after a later vote.
+  like: proof
+  with: Node = {n1}  Term = {1, 2}  IsLater <- Dropped2  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 72
+
+raft-log-rules/any-term:
+  about: >-
+    Without IsCurrent, a node takes the entries of a leader whose term it has left.
+  like: proof
+  with: Node = {n1}  Term = {1, 2}  IsCurrent <- Dropped2  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 52
+
+raft-log-rules/unasked-vote:
+  about: >-
+    Without IsRequested, a node votes for a log that the candidate does not have.
+  like: proof
+  with: Node = {n1}  IsRequested <- Dropped3  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 24
+
+raft-log-rules/leads-again:
+  about: >-
+    Without Stands, a restarted leader wins its term again with the old votes, and makes another entry.
+  like: proof
+  with: Command = {a, b}  Stands <- Dropped1  INVARIANT LogMatching
+  size: medium
+  violates: LogMatching
+  distinct: 214
+
+raft-log-rules/unelected:
+  about: >-
+    Without Elected, two candidates lead one term.
+  like: proof
+  with: Candidates = {n1, n2}  Elected <- Dropped2  INVARIANT ElectionSafety
+  size: medium
+  violates: ElectionSafety
+  distinct: 64
+
+raft-log-rules/two-votes:
+  about: >-
+    Without OneVote, a node elects two leaders in one term.
+  like: proof
+  with: Candidates = {n1, n2}  OneVote <- Dropped3  INVARIANT ElectionSafety
+  size: medium
+  violates: ElectionSafety
+  distinct: 131
+
+raft-log-rules/any-log:
+  about: >-
+    Without UpToDate, a node elects a candidate that lacks a committed entry.
+  like: proof
+  with: Term = {1, 2}  Candidates = {n1, n2}  UpToDate <- Dropped2  INVARIANT LeaderCompleteness
+  size: medium
+  violates: LeaderCompleteness
+  distinct: 7604
+
+raft-log-rules/longer-log-wins:
+  about: >-
+    A node votes by the length of a log, whatever its last term.
+  like: proof
+  with: Term = {1, 2, 3}  Candidates = {n1, n2}  UpToDate <- LongerWins  INVARIANT LeaderCompleteness
+  size: medium
+  violates: LeaderCompleteness
+  distinct: 734269
+
+raft-log-rules/follower-appends:
+  about: >-
+    Without Leads, a follower appends an entry of its own.
+  like: proof
+  with: Command = {a, b}  Leads <- Dropped2  INVARIANT LogMatching
+  size: medium
+  violates: LogMatching
+  distinct: 30
+
+raft-log-rules/any-entry:
+  about: >-
+    AppendEntries ignores prevLogTerm, and appends to another history.
+  like: proof
+  with: Term = {1, 2}  Candidates = {n1, n2}  MaxLog = 2  Agrees <- AnyEntry  INVARIANT StateMachineSafety
+  size: medium
+  violates: StateMachineSafety
+  distinct: 105460
+
+raft-log-rules/never-truncates:
+  about: >-
+    A follower keeps an entry that conflicts with its leader's, and acknowledges it.
+  like: proof
+  with: Term = {1, 2}  Candidates = {n1, n2}  HasAll <- NeverTruncate  INVARIANT NodesKeepAcks
+  size: medium
+  violates: NodesKeepAcks
+  distinct: 11119
+
+raft-log-rules/always-truncates:
+  about: >-
+    A late message makes a node drop an entry that it has acknowledged.
+  like: proof
+  with: HasAll <- TruncateAlways  INVARIANT NodesKeepAcks
+  size: medium
+  violates: NodesKeepAcks
+  distinct: 32
+
+raft-log-rules/any-change:
+  about: >-
+    Without SmallChange, a leader replaces the only voter by another node.
+  like: proof
+  with: Config = {{n1}, {n1, n2}, {n2}}  MaxLog = 2  SmallChange <- Dropped2  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 61
+
+raft-log-rules/two-changes:
+  about: >-
+    Without OneAtATime, a leader begins a change before the last one is committed.
+  like: proof
+  with: Node = {n1}  MaxLog = 3  OneAtATime <- Dropped1  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 78
+
+raft-log-rules/change-at-once:
+  about: >-
+    Without Established, a leader changes the members before it has committed an entry.
+  like: proof
+  with: Node = {n1}  Established <- Dropped1  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 9
+
+raft-log-rules/loses-acknowledged:
+  about: >-
+    Without KeepsPromises, a restart loses a committed entry.
+  like: proof
+  with: Node = {n1}  Term = {1, 2}  KeepsPromises <- Dropped2  INVARIANT LeaderCompleteness
+  size: medium
+  violates: LeaderCompleteness
+  distinct: 140
+
+raft-snapshot-rules/compacts-all:
+  about: >-
+    Without IsApplied, a snapshot covers an entry that is not committed.
+  like: proof
+  with: Node = {n1}  IsApplied <- Dropped2  INVARIANT SnapshotsAreCommitted
+  size: medium
+  violates: SnapshotsAreCommitted
+  distinct: 10
+
+raft-snapshot-rules/any-term:
+  about: >-
+    Without IsCurrent, a node installs the snapshot of a leader of another term.
+  like: proof
+  with: IsCurrent <- Dropped2  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 42
+
+raft-snapshot-rules/skips-the-check:
+  about: >-
+    A node skips the consistency check behind its snapshot, too.
+  like: proof
+  with: Term = {1, 2}  Candidates = {n1, n2}  IsInside <- AnyEntry  INVARIANT NodesKeepAcks
+  size: medium
+  violates: NodesKeepAcks
+  distinct: 12077
+
+raft-snapshot-rules/uncommitted:
+  about: >-
+    Without IsAnnounced, a leader sends a snapshot of an entry that is not committed.
+  like: proof
+  with: IsAnnounced <- Dropped2  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 20
+
+raft-snapshot-rules/late-snapshot:
+  about: >-
+    A late snapshot replaces a newer one.
+  like: proof
+  with: Node = {n1}  MaxLog = 2  IsLate <- NeverLate  PROPERTY SnapshotsOnlyGrow
+  size: medium
+  violates: SnapshotsOnlyGrow
+  distinct: 70
+
+raft-snapshot-rules/drops-the-rest:
+  about: >-
+    A snapshot makes a node drop an acknowledged entry that follows it.
+  like: proof
+  with: Node = {n1}  MaxLog = 2  KeepsRest <- DropsRest  INVARIANT NodesKeepAcks
+  size: medium
+  violates: NodesKeepAcks
+  distinct: 69
+
+raft-read-rules/read-early:
+  about: >-
+    Without Established, a new leader serves a read before it knows what is committed.
+  like: proof
+  with: Term = {1, 2}  Established <- Dropped1  INVARIANT ReadsLinearizable
+  size: medium
+  violates: ReadsLinearizable
+  distinct: 852
+
+raft-read-rules/old-round:
+  about: >-
+    Without SameTerm, an answer repeats the round of an earlier term. The same node leads again, is deposed, and takes
+    that answer for a later read. RaftComplete.tla once had this fault.
+  like: proof
+  with: >-
+    Node = {n1, n2}  Term = {1, 2, 3}  Candidates = {n1, n2}  MaxLog = 3  SameTerm <- Dropped2  ACTION_CONSTRAINT Straight
+    INVARIANT ReadsLinearizable
+  size: medium
+  violates: ReadsLinearizable
+  distinct: 7948
+
+raft-read-rules/answers-the-deposed:
+  about: >-
+    Without IsCurrent, a node answers for a term that it has left, and a deposed leader serves a stale read.
+  like: proof
+  with: >-
+    Node = {n1, n2}  Term = {1, 2}  Candidates = {n1, n2}  MaxLog = 2  IsCurrent <- Dropped2  ACTION_CONSTRAINT Straight
+    INVARIANT ReadsLinearizable
+  size: medium
+  violates: ReadsLinearizable
+  distinct: 171
+
+raft-read-rules/asks-nobody:
+  about: >-
+    Without IsAnswered, a deposed leader serves a stale read.
+  like: proof
+  with: >-
+    Node = {n1, n2}  Term = {1, 2}  Candidates = {n1, n2}  MaxLog = 2  IsAnswered <- Dropped2  ACTION_CONSTRAINT Straight
+    INVARIANT ReadsLinearizable
+  size: medium
+  violates: ReadsLinearizable
+  distinct: 188
+
+raft-member-rules/two-voters:
+  about: >-
+    Without OneVoter, one voter leaves and another joins in the same change.
+  like: proof
+  with: Node = {n1, n2}  OneVoter <- Dropped2  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 64

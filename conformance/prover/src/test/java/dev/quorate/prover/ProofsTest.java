@@ -13,6 +13,7 @@ import dev.quorate.prover.spec.Expr;
 import dev.quorate.prover.spec.Operator;
 import dev.quorate.prover.spec.Spec;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ProofsTest {
     private static final Catalog CATALOG = Catalog.read(Path.of("../../specs"));
 
+    /** By seed. A prover remembers the proofs on which a layer builds. */
+    private static final Map<Integer, Prover> PROVERS = new HashMap<>();
+
     static List<Model> proofs() {
         return Prover.proofsAmong(CATALOG.models());
     }
@@ -36,12 +40,29 @@ class ProofsTest {
         return proofs().stream().filter(model -> model.spec().endsWith("-rules"));
     }
 
+    static Stream<Model> layers() {
+        return rules().filter(model -> model.spec().matches("raft-.*-rules"));
+    }
+
+    static Stream<Model> lowestRules() {
+        return rules().filter(model -> layers().noneMatch(model::equals));
+    }
+
     @Test
     void noProofIsMissing() {
         assertTrue(proofs().stream()
                 .map(Model::spec)
                 .toList()
-                .containsAll(List.of("voting", "basic-paxos", "multi-paxos-rules", "raft-rules", "zab-rules")));
+                .containsAll(List.of(
+                        "voting",
+                        "basic-paxos",
+                        "multi-paxos-rules",
+                        "raft-rules",
+                        "raft-log-rules",
+                        "raft-snapshot-rules",
+                        "raft-read-rules",
+                        "raft-member-rules",
+                        "zab-rules")));
     }
 
     @Tag("long")
@@ -61,22 +82,53 @@ class ProofsTest {
     /** The tests of the suite check that these models have the violation that they expect. */
     @Tag("long")
     @ParameterizedTest
-    @MethodSource("rules")
+    @MethodSource("lowestRules")
     void eachGuardHasAModelThatIsUnsafeWithoutIt(Model proof) {
         assertFalse(withoutEachGuard(proof).isEmpty());
     }
 
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("layers")
+    void eachNewGuardOfALayerHasAPlantedFault(Model proof) {
+        Set<String> guards = Spec.with(proof, CATALOG.library(), Map.of(), spec -> {
+            Set<String> found = new TreeSet<>();
+            addGuards(spec.definition("Next").orElseThrow(), found);
+            return found;
+        });
+        assertFalse(guards.isEmpty());
+        CATALOG.models().stream()
+                .filter(model -> model.spec().equals(proof.spec()))
+                .forEach(model ->
+                        guards.removeAll(new Prover(CATALOG, 0).faults(model).keySet()));
+        assertEquals(Set.of(), guards);
+    }
+
     @Tag("full")
     @ParameterizedTest
-    @MethodSource("rules")
+    @MethodSource("lowestRules")
     void theProofFailsWithoutAnyOneGuard(Model proof) {
         withoutEachGuard(proof).forEach(model -> assertResult(Status.FAILED, model, 0));
     }
 
+    @Tag("soak")
+    @ParameterizedTest
+    @MethodSource("layers")
+    void theProofOfALayerFailsWithEachPlantedFault(Model proof) {
+        CATALOG.models().stream()
+                .filter(model -> model.spec().equals(proof.spec())
+                        && !new Prover(CATALOG, 0).faults(model).isEmpty())
+                .forEach(model -> assertResult(Status.FAILED, model, 0));
+    }
+
     @Tag("full")
     @Test
-    void theProofsOfPaxosFailWithAPlantedFault() {
-        for (String id : List.of("voting/proof-any-value", "basic-paxos/proof-own-value")) {
+    void proofsFailWithAPlantedFault() {
+        for (String id : List.of(
+                "voting/proof-any-value",
+                "basic-paxos/proof-own-value",
+                "raft-read-rules/old-round",
+                "raft-log-rules/any-entry")) {
             assertResult(
                     Status.FAILED,
                     CATALOG.models().stream()
@@ -87,9 +139,11 @@ class ProofsTest {
         }
     }
 
-    private static void assertResult(Status expected, Model model, int seed) {
-        Result result = new Prover(CATALOG, seed).prove(model, progress -> {});
+    private static synchronized void assertResult(Status expected, Model model, int seed) {
+        Result result =
+                PROVERS.computeIfAbsent(seed, any -> new Prover(CATALOG, seed)).prove(model, progress -> {});
         assertEquals(expected, result.status(), () -> model + " with seed " + seed + ": " + result.problems());
+        assertEquals("[]", result.fact("notes"), "each action has an example");
     }
 
     private static List<Model> withoutEachGuard(Model proof) {
@@ -114,9 +168,11 @@ class ProofsTest {
                 .toList();
     }
 
-    /** A guard is a conjunct of an action that has no prime. */
+    /** A guard is a conjunct of an action that has no prime. Those of a lower layer do not count. */
     private static void addGuards(Expr action, Set<String> guards) {
-        if (!action.uses(Operator.PRIME) && !action.is(Operator.AND)) {
+        if (action.is(Operator.DEFINITION) && action.name().contains("!")) {
+            return;
+        } else if (!action.uses(Operator.PRIME) && !action.is(Operator.AND)) {
             assertTrue(action.is(Operator.DEFINITION), action.place() + ": this guard has no name");
             guards.add(action.name());
         } else if (action.is(Operator.EXISTS)) {

@@ -46,21 +46,30 @@ public record WalkSpec(Model model, List<Path> library) {
     public record Answer(Status status, List<String> violated, Optional<Failure> problem) {}
 
     /** The arguments of {@link #follow}, for a copy of TLC. */
-    public record Job(String module, String configuration, List<Path> library, Trace trace) {}
+    public record Job(String module, String configuration, List<Path> library, Trace trace) {
+        Answer runIn(String isolatedClass) {
+            return TlcLoader.run(
+                    "dev.quorate.harness.isolated." + isolatedClass,
+                    this,
+                    TlcOptions.DEFAULT,
+                    why -> new Answer(Status.UNDECIDED, List.of(), Optional.of(Failure.error(why))));
+        }
+    }
 
     /**
-     * Lets TLC take the steps of a walk, compare each state, and check each property.
+     * Lets TLC take the steps of a walk, compare each state, and check each property. If all is well, it follows
+     * the {@link RulesLink}, where the protocol has one.
      *
      * @throws BadInputException if TLC cannot read the spec
      */
     public Answer follow(Walk<?, ?, ?> walk) {
         Trace trace = walk.trace();
         String text = ModelFile.withValues(model.text(), trace.header().constants());
-        return TlcLoader.run(
-                "dev.quorate.harness.isolated.WalkCheck",
-                new Job(model.name(), text, library, trace),
-                TlcOptions.DEFAULT,
-                why -> new Answer(Status.UNDECIDED, List.of(), Optional.of(Failure.error(why))));
+        Answer ofSpec = new Job(model.name(), text, library, trace).runIn("WalkCheck");
+        return RulesLink.of(walk.binding().module(), library)
+                .filter(any -> ofSpec.status() == Status.OK)
+                .map(link -> link.follow(trace))
+                .orElse(ofSpec);
     }
 
     /**
