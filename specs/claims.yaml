@@ -796,11 +796,32 @@
 
 - id: raft/rules-are-safe
   claim: >-
-    With any number of nodes, terms and entries, the rules of Raft guarantee Election Safety, Log Matching, Leader
-    Completeness and State Machine Safety, also through changes of members whose old and new quorums overlap.
+    With any number of nodes, terms and entries, the rules of Raft guarantee Election Safety, Leader Append-Only, Log
+    Matching, Leader Completeness and State Machine Safety, also through changes of members whose quorums overlap.
   source: Ongaro and Ousterhout (2014), figure 3; Ongaro (2014), chapter 4 and appendix B, with the fix of 2015
-  command: prove raft-rules
-  finds: proved ElectionSafety, LogMatching, LeaderCompleteness, Agreement
+  command: prove raft-log-rules
+  finds: proved ElectionSafety, LogMatching, LeaderCompleteness, StateMachineSafety, LeaderAppendOnly
+  verdict: proved
+
+- id: raft/snapshots-are-safe
+  claim: The rules of Raft stay safe if snapshots replace committed entries, and are sent in their place.
+  source: Ongaro (2014), chapter 5
+  command: prove raft-snapshot-rules
+  finds: proved SnapshotsAreCommitted, SnapshotsOnlyGrow
+  verdict: proved
+
+- id: raft/read-index-is-safe
+  claim: Under the rules of Raft, a leader's read by ReadIndex sees all that was committed when it began.
+  source: Ongaro (2014), section 6.4
+  command: prove raft-read-rules
+  finds: proved ReadsLinearizable
+  verdict: proved
+
+- id: raft/single-changes-are-safe
+  claim: If one voter joins or leaves, old and new majorities overlap, and the rules of Raft stay safe.
+  source: Ongaro (2014), section 4.1
+  command: prove raft-member-rules
+  finds: proved MajoritiesMeet
   verdict: proved
 
 - id: raft/keeps-the-rules
