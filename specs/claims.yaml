@@ -812,7 +812,7 @@
 
 - id: raft/read-index-is-safe
   claim: Under the rules of Raft, a leader's read by ReadIndex sees all that was committed when it began.
-  source: Ongaro (2014), section 6.4
+  source: Ongaro (2014), section 6.4, but the read is served from the leader's present commit index
   command: prove raft-read-rules
   finds: proved ReadsLinearizable
   verdict: proved

@@ -59,7 +59,7 @@ Stand(n, t) ==
 \* Node n votes in its term, once, and for a log that is at least as up to date as its own (§5.4.1).
 IsCurrent(n, t) == t = term[n]
 IsRequested(c, t, last) == [for |-> c, term |-> t, last |-> last] \in requests
-OneVote(n, c, t) == Rules!OneVote(n, c, t)
+OneVote(n, c, t) == ~ \E v \in votes : v.by = n /\ v.term = t /\ v.for # c
 UpToDate(n, last) == Rules!Reaches(last, TermAt(log[n], Len(log[n])), Len(log[n]))
 
 Vote(n, c, t, last) ==

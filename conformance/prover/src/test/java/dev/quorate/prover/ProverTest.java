@@ -198,7 +198,8 @@ class ProverTest {
         modules.write("LowProof", "VARIABLE x  R == INSTANCE Rules  Inductive == TRUE  Spec == x = 0 /\\ [][R!Act]_x");
         Path layer = modules.write(
                 "TinyProof", "EXTENDS Rules  Base == INSTANCE LowProof  Init == x = 0  Next == Act  Bad == x' = 1");
-        assertTrue(rejection(modules.model("proof", layer, "Act <- Bad")).contains("no model replaces a part"));
+        String message = rejection(modules.model("proof", layer, "Act <- Bad"));
+        assertTrue(message.contains("no model replaces a part"), message);
     }
 
     private Model bounded(String change) {
@@ -212,6 +213,9 @@ class ProverTest {
                 "the proof fails with Next <- Crash",
                 prove(modules.model("proof", module, CONSTANTS + "Next <- Crash"))
                         .fact("found"));
+        assertFalse(prove(modules.model(
+                        "proof", write("Other(s) == count", "Claim == Len(<<>>) = 0"), CONSTANTS + "Len <- Other"))
+                .passed());
         Model more = modules.model(
                 "proof",
                 write("Two == 2  Zero == count = 0"),
@@ -225,6 +229,10 @@ class ProverTest {
     void aLayerUsesItsBaseOnlyIfThatIsProvedAndKept() {
         String spec = "Spec == Init /\\ [][Next]_<<vote, count>>";
         String assumed = "IsFiniteSet(Node) /\\ Limit \\in Nat";
+        assertTrue(assertThrows(
+                        BadInputException.class, () -> proveLayer(model("Hidden == {}", spec), assumed, "Base!Next"))
+                .getMessage()
+                .contains("cannot have Hidden"));
         assertEquals(Status.OK, proveLayer(model(spec), assumed, "Base!Next").status());
         assertEnds(
                 Status.FAILED, "keeps Base!Spec", proveLayer(model(spec), assumed, "count' = -1 /\\ UNCHANGED vote"));

@@ -241,9 +241,9 @@ record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements, P
             return arguments -> expand(statement.getBody(), scope);
         } else if (!(symbol instanceof OpDefNode definition)) {
             return arguments -> here.unknown(name);
-        } else if (FAITHFUL.contains(name)
-                && isBuiltIn(definition.getBody())
-                && !replacements.containsKey(definition)) {
+        } else if (replacements.containsKey(definition)) {
+            return defined(replacements.get(definition), scope, here);
+        } else if (FAITHFUL.contains(name) && isBuiltIn(definition.getBody())) {
             return defined(definition, scope, here);
         } else if (isBuiltIn(definition.getBody())) {
             return arguments ->
@@ -251,8 +251,7 @@ record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements, P
                                     .anyMatch(parameter -> parameter.getArity() > 0)
                             ? here.unknown(name)
                             : here.builtIn(name, values(arguments));
-        } else if (replacements.containsKey(definition)) {
-            return defined(replacements.get(definition), scope, here);
+
         } else if (isNative.test(withoutInstances(definition.getBody()))) {
             return arguments -> here.unknown(name + ", which TLC computes in Java");
         } else {

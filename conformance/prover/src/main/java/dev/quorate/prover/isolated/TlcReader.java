@@ -39,8 +39,10 @@ import tla2sany.st.SyntaxTreeConstants;
 import tla2sany.st.TreeNode;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.ModelConfig;
+import tlc2.util.Context;
 import tlc2.util.Vect;
 import tlc2.value.impl.OpValue;
+import util.UniqueString;
 
 /** Reads a module with TLC's parser, and asks TLC's evaluator about its model. */
 final class TlcReader implements Spec.Reader, Spec {
@@ -96,19 +98,44 @@ final class TlcReader implements Spec.Reader, Spec {
                         name + " <- " + by + ": the prover needs a constant in the place of a constant");
             }
         });
+        refuseActionsInModules();
         outsiders().forEach(hidden::add);
         int tool = evaluator.tool().getId();
         expander = new Expander(hidden, replaced, body -> body.getToolObject(tool) instanceof OpValue);
     }
 
+    private void refuseActionsInModules() {
+        Map<?, ?> byModule = evaluator.tool().getModelConfig().getModOverrides();
+        byModule.forEach((inner, changes) -> ((Map<?, ?>) changes).forEach((name, by) -> {
+            ModuleNode changed = evaluator
+                    .tool()
+                    .getSpecProcessor()
+                    .getModuleTbl()
+                    .getModuleNode(UniqueString.uniqueStringOf(inner.toString()));
+            if (changed == null
+                    || usesVariable(changed.getOpDef(name.toString()))
+                    || usesVariable(evaluator.root().getOpDef(by.toString()))) {
+                throw new BadInputException(
+                        "%s <- [%s] %s: the prover cannot replace a definition with variables inside a module"
+                                .formatted(name, inner, by));
+            }
+        }));
+    }
+
     /** The definitions of the form {@code CHOOSE x : x \notin S}. No set has all values, so each is a constant outside S. */
     private Stream<OpDefNode> outsiders() {
-        Set<String> sets = new HashSet<>();
+        Set<Object> sets = new HashSet<>();
         return Arrays.stream(module.getOpDefs())
                 .filter(each -> each.getArity() == 0 && excluded(each).isPresent())
                 .filter(each -> !usesVariable(each) && !replaced.containsKey(each))
                 // Two with the same set are equal, but a model gives them different values.
-                .filter(each -> sets.add(text(excluded(each).orElseThrow())));
+                .filter(each -> sets.add(valueOrText(excluded(each).orElseThrow())));
+    }
+
+    private Object valueOrText(SemanticNode set) {
+        return TlcReader.<Object>attempt(
+                        () -> TlcValues.toValue(evaluator.tool().eval(set, Context.Empty, TLCState.Empty)))
+                .orElse(text(set));
     }
 
     private static Optional<SemanticNode> excluded(OpDefNode definition) {
@@ -138,6 +165,11 @@ final class TlcReader implements Spec.Reader, Spec {
                         .anyMatch(each -> reaches(each, replaced::containsKey, seen))) {
             throw new BadInputException(
                     name() + ": Base must be an INSTANCE without parameters, of which no model replaces a part");
+        }
+        if (module.getOpDef("Base!Hidden") != null) {
+            throw new BadInputException(
+                    name()
+                            + ": a base cannot have Hidden, because its proof has not shown that those definitions have a meaning");
         }
         List<Expr> constants = new ArrayList<>();
         for (Subst each : instance.getSubsts()) {
@@ -182,7 +214,7 @@ final class TlcReader implements Spec.Reader, Spec {
         ModelConfig model = evaluator.tool().getModelConfig();
         Stream<String> inModules = Stream.<Map<?, ?>>of(model.getModOverrides(), model.getModConstants())
                 .flatMap(byModule -> byModule.keySet().stream())
-                .map(name -> "the changes to the module " + name)
+                .map(name -> "changes to the module " + name)
                 .sorted();
         return Stream.concat(all.values().stream(), inModules).distinct().toList();
     }

@@ -6,6 +6,7 @@ import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
 import tlc2.tool.EvalControl;
@@ -36,12 +37,27 @@ record TlcStep(Tool tool, TLCState from, TLCState to, boolean isFirst) {
                 Arrays.stream(node.getArgs()).map(ExprNode.class::cast).toList();
         return switch (node.getOperator().getName().toString()) {
             case "$ConjList", "\\land" -> operands.stream().allMatch(each -> conjunctsHold(each, context));
-            case "[]" -> isFirst || isTemporal(operands.get(0)) || holds(operands.get(0), context);
+            case "[]" -> isFirst || holds(operands.get(0), context);
             default ->
-                !(tool.lookup(node.getOperator(), context, false) instanceof OpDefNode definition)
-                        || definition.getBody() == null
-                        || conjunctsHold(definition.getBody(), withArguments(definition, operands, context));
+                (tool.lookup(node.getOperator(), context, false) instanceof OpDefNode definition
+                                && definition.getBody() != null)
+                        ? conjunctsHold(definition.getBody(), withArguments(definition, operands, context))
+                        : (isFairness(node) || holds(node, context));
         };
+    }
+
+    /** Fairness forbids no step. Any other temporal formula might, and TLC cannot evaluate it. */
+    private static boolean isFairness(SemanticNode formula) {
+        return formula instanceof OpApplNode node
+                && switch (node.getOperator().getName().toString()) {
+                    case "$WF", "$SF" -> true;
+                    case "$BoundedForall", "$ConjList", "\\land" ->
+                        Arrays.stream(node.getArgs()).allMatch(TlcStep::isFairness);
+                    default ->
+                        node.getOperator() instanceof OpDefNode definition
+                                && !definition.getInRecursive()
+                                && isFairness(definition.getBody());
+                };
     }
 
     private Context withArguments(OpDefNode definition, List<ExprNode> arguments, Context outer) {

@@ -7,6 +7,7 @@ import dev.quorate.prover.spec.Operator;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The condition under which TLA+ fixes the value of an expression. For example, it says nothing about {@code f[x]}
@@ -70,9 +71,9 @@ public record Definedness(Translator translator) {
                 Term isNear = Term.of(0)
                         .atMost(number.apply(0).plus(divisor))
                         .and(divisor.plus(divisor).atMost(number.apply(0)).not());
-                // A bound name or a variable can be a literal here, and a symbol where the value is computed.
-                boolean isFixed = !expr.operand(1).uses(Operator.BOUND)
-                        && !expr.operand(1).uses(Operator.VARIABLE);
+                // A name can be a literal here, and a symbol where the value is computed, or in a higher layer.
+                boolean isFixed = Stream.of(Operator.BOUND, Operator.VARIABLE, Operator.CONSTANT)
+                        .noneMatch(expr.operand(1)::uses);
                 yield isFixed && divisor.isLiteral() ? Term.TRUE : isNear;
             }
             case SUBSEQUENCE -> {

@@ -110,9 +110,13 @@ public final class Signature {
                 return new Shape.Mapping(
                         domain, new Key(List.of(inner.get(parameters.size()))), shape(formula, binders, inner));
             }
-            return formula.is(Operator.IN)
+            Shape result = formula.is(Operator.IN)
                     ? Shape.of(formula.operand(1), parameters, types)
                     : Shape.subsetOf(formula.operand(1), parameters, types);
+            if (!binders.isEmpty() && !(result instanceof Shape.Scalar || result instanceof Shape.Fixed)) {
+                throw new Refusal("the result of a constant operator must have no parts; make it a function");
+            }
+            return result;
         } catch (Refusal e) {
             throw e.at(formula.place());
         }
@@ -130,7 +134,8 @@ public final class Signature {
         String name = constant.name();
         if (!constants.containsKey(name) && !constant.operands().isEmpty()) {
             throw new Refusal(
-                    "the prover needs the type of %s: ASSUME \\A x \\in ... : %<s(x) \\in ...".formatted(name));
+                    "the prover needs the type of %s: ASSUME \\A x \\in ... : %<s(x) \\in ..., with results that have no parts"
+                            .formatted(name));
         }
         return constants.computeIfAbsent(name, this::opaque).at(List.of());
     }

@@ -53,6 +53,6 @@ final class LinkCheck implements Function<WalkSpec.Job, Answer> {
         Value refused = TlcValues.toValue(new GraphState.Variable("todo").of(state))
                 .asMappings()
                 .get(Value.of(1));
-        return refused == null ? "the proved rules lead to another state" : "the proved rules do not allow " + refused;
+        return refused == null ? "the rules lead to another state" : "the rules do not allow " + refused;
     }
 }

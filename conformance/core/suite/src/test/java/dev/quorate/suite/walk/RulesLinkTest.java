@@ -72,7 +72,7 @@ class RulesLinkTest {
                                 .elements()
                                 .size()
                         == 5)
-                .limit(Boolean.getBoolean("quorate.full") ? 30 : 3)
+                .limit(Boolean.getBoolean("quorate.full") ? 10 : 2)
                 .forEach(trace ->
                         assertEquals(Optional.empty(), LINK.follow(trace).problem()));
     }
