@@ -194,8 +194,8 @@ class ProverTest {
 
     @Test
     void aReplacementCannotReachIntoABase() {
-        modules.write("Rules", "VARIABLE x  Act == x' = x");
-        modules.write("LowProof", "VARIABLE x  R == INSTANCE Rules  Inductive == TRUE  Spec == x = 0 /\\ [][R!Act]_x");
+        modules.write("Rules", "VARIABLE x  Act == x' = x  Step == Act");
+        modules.write("LowProof", "VARIABLE x  R == INSTANCE Rules  Inductive == TRUE  Spec == x = 0 /\\ [][R!Step]_x");
         Path layer = modules.write(
                 "TinyProof", "EXTENDS Rules  Base == INSTANCE LowProof  Init == x = 0  Next == Act  Bad == x' = 1");
         String message = rejection(modules.model("proof", layer, "Act <- Bad"));
