@@ -57,6 +57,9 @@ final class WatchHub implements FrontEnd.Listener {
 
     private boolean isScheduled;
 
+    /** The pause before the next turn. One huge revision takes seconds, and the renewal of a lease needs this thread several times. */
+    private long restMillis;
+
     /** Whether only the revision is left of the state. Watches can begin and end, but not catch up. */
     private boolean isDropped;
 
@@ -201,12 +204,19 @@ final class WatchHub implements FrontEnd.Listener {
     }
 
     private void turn() {
+        if (restMillis > 0) {
+            frontEnd.later(restMillis, this::turn);
+            restMillis = 0;
+            return;
+        }
         isScheduled = false;
         budget = MAX_TOGETHER;
         long start = frontEnd.nanos();
         for (int taken = 1; !next.isEmpty() && !isDropped; taken++) {
             catchUp(takeNext());
             if (taken == WATCHES_PER_TURN || frontEnd.nanos() - start > TURN_NANOS) {
+                long took = frontEnd.nanos() - start;
+                restMillis = took > TOGETHER_NANOS ? Math.min(1_000, took / 1_000_000) : 0;
                 schedule();
                 break;
             }
