@@ -112,7 +112,7 @@ final class WatchHub implements FrontEnd.Listener {
         keepToBudget(reached);
         Watches.Advanced<ClientWatch> advanced = current.advance(reached);
         current = advanced.watches();
-        // With little work, it is a pause of the process that takes long.
+        // With few events, it is more likely a pause of the process that takes long.
         boolean isMuch = budget < MAX_TOGETHER - MAX_TOGETHER / 100;
         long start = frontEnd.nanos();
         advanced.events()
@@ -216,7 +216,7 @@ final class WatchHub implements FrontEnd.Listener {
             catchUp(takeNext());
             if (taken == WATCHES_PER_TURN || frontEnd.nanos() - start > TURN_NANOS) {
                 long took = frontEnd.nanos() - start;
-                restMillis = took > TOGETHER_NANOS ? Math.min(1_000, took / 1_000_000) : 0;
+                restMillis = took > TOGETHER_NANOS && !next.isEmpty() ? Math.min(1_000, took / 1_000_000) : 0;
                 schedule();
                 break;
             }

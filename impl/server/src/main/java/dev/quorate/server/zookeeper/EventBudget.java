@@ -34,7 +34,8 @@ final class EventBudget {
         lastAt = nanos.getAsLong();
     }
 
-    boolean allowsChange() {
+    /** Must be called after each change. */
+    boolean allowsMore() {
         long now = nanos.getAsLong();
         boolean wasFresh = spent < LONGEST_CHANGE_NANOS;
         spent += Math.min(now - lastAt, LONGEST_CHANGE_NANOS);

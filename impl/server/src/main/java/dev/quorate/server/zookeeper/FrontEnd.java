@@ -163,16 +163,16 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         }
         budget.resume();
         for (Change change : outcome.changes()) {
-            // Even the watches that do not fire take time.
-            if (!budget.allowsChange()) {
-                disconnectWatchers();
-            }
             Fired<SessionClient> fired = watches.fire(change);
             Watches<SessionClient> before = watches;
             watches = fired.watches();
             for (Event<SessionClient> event : fired.events()) {
                 count(event.connection(), change.path(), before);
                 event.connection().notify(event.change(), applied.zxid());
+            }
+            // Even the watches that do not fire take time.
+            if (!budget.allowsMore()) {
+                disconnectWatchers();
             }
         }
         if (outcome.answer() instanceof Answer.Connected connected) {

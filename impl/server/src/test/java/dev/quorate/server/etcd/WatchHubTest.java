@@ -21,16 +21,39 @@ import io.etcd.jetcd.api.WatchProgressRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.concurrent.Ticker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A client watches a key, and the server reaches new states. */
 class WatchHubTest {
-    private final EmbeddedChannel thread = new EmbeddedChannel();
+    /** The hub looks at the clock, and no test may depend on the speed of the machine. */
+    private static final class CountingTicker implements Ticker {
+        private long nanos;
+
+        @Override
+        public long initialNanoTime() {
+            return 0;
+        }
+
+        @Override
+        public long nanoTime() {
+            return ++nanos;
+        }
+
+        @Override
+        public void sleep(long time, TimeUnit unit) {
+            nanos += unit.toNanos(time);
+        }
+    }
+
+    private final EmbeddedChannel thread =
+            EmbeddedChannel.builder().ticker(new CountingTicker()).build();
     private final OneServer server = new OneServer();
     private final FrontEnd frontEnd = new FrontEnd(null, server, FrontEndHost.of(thread.eventLoop()), Runnable::run);
     private final WatchHub hub = new WatchHub(frontEnd);

@@ -11,21 +11,24 @@ class EventBudgetTest {
     private final List<Runnable> afterSockets = new ArrayList<>();
     private final EventBudget budget = new EventBudget(() -> millis * 1_000_000, afterSockets::add);
 
-    /** Returns how many changes of a transaction are sent. */
+    /** Returns how many changes of a transaction are within the budget. */
     private int send(int changes, int millisForEach) {
         budget.resume();
-        int sent = 0;
-        while (sent < changes && budget.allowsChange()) {
+        for (int sent = 0; sent < changes; sent++) {
             millis += millisForEach;
-            sent++;
+            if (!budget.allowsMore()) {
+                return sent;
+            }
         }
-        return sent;
+        return changes;
     }
 
     @Test
     void transactionsShareTheTimeUntilTheSocketsAreRead() {
-        assertEquals(1_001, send(1_001, 1));
-        assertEquals(501, send(1_000, 1));
+        for (int i = 0; i < 1_000; i++) {
+            assertEquals(1, send(1, 1));
+        }
+        assertEquals(500, send(1_000, 1));
         assertEquals(0, send(1, 1));
         afterSockets.forEach(Runnable::run);
         assertEquals(1_000, send(1_000, 1));
