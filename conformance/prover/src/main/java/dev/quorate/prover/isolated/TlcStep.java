@@ -56,7 +56,7 @@ record TlcStep(Tool tool, TLCState from, TLCState to, boolean isFirst) {
                     default ->
                         node.getOperator() instanceof OpDefNode definition
                                 && !definition.getInRecursive()
-                                && isFairness(definition.getBody());
+                                && isFairness(Expander.withoutInstances(definition.getBody()));
                 };
     }
 
