@@ -6,8 +6,7 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntPredicate;
+import java.util.function.BooleanSupplier;
 
 /**
  * Hands out a backup piece by piece, as fast as its receiver asks. A thread of its own writes it from an immutable state.
@@ -22,9 +21,6 @@ public final class BackupStream implements AutoCloseable {
     public static final String GIVEN_UP =
             "the server has given up this backup, because it was too slow or memory ran short";
 
-    /** The backups of this process, which share its heap. */
-    private static final AtomicInteger RUNNING = new AtomicInteger();
-
     private static final long LOOK_MILLIS = 50;
     private static final int PIECE_BYTES = 1 << 18;
 
@@ -35,15 +31,15 @@ public final class BackupStream implements AutoCloseable {
     private CompletableFuture<byte[]> wanted = CompletableFuture.completedFuture(new byte[0]);
 
     private boolean isClosed;
-    private final IntPredicate hasRoom;
+    private final BooleanSupplier hasRoom;
 
     /** A stream that nobody writes yet. */
-    BackupStream(IntPredicate hasRoom) {
+    BackupStream(BooleanSupplier hasRoom) {
         this.hasRoom = hasRoom;
     }
 
     /** Begins to write a backup, and gives it up when there is no room for its state any more. */
-    public static BackupStream of(Backup<?> backup, IntPredicate hasRoom) {
+    public static BackupStream of(Backup<?> backup, BooleanSupplier hasRoom) {
         BackupStream stream = new BackupStream(hasRoom);
         Thread writer = new Thread(() -> stream.write(backup), "backup");
         writer.setDaemon(true);
@@ -62,7 +58,6 @@ public final class BackupStream implements AutoCloseable {
     }
 
     private void write(Backup<?> backup) {
-        RUNNING.incrementAndGet();
         try {
             OutputStream pieces = new BufferedOutputStream(new Pieces(), PIECE_BYTES);
             backup.write(pieces);
@@ -71,7 +66,6 @@ public final class BackupStream implements AutoCloseable {
         } catch (IOException e) {
             // The receiver is gone.
         } finally {
-            RUNNING.decrementAndGet();
             close();
         }
     }
@@ -79,13 +73,13 @@ public final class BackupStream implements AutoCloseable {
     private synchronized CompletableFuture<byte[]> awaitReceiver() throws IOException {
         long end = System.nanoTime() + SILENCE_NANOS;
         try {
-            while (wanted.isDone() && !isClosed && hasRoom.test(RUNNING.get()) && end - System.nanoTime() > 0) {
+            while (wanted.isDone() && !isClosed && hasRoom.getAsBoolean() && end - System.nanoTime() > 0) {
                 wait(LOOK_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (wanted.isDone() || !hasRoom.test(RUNNING.get())) {
+        if (wanted.isDone() || !hasRoom.getAsBoolean()) {
             close();
             throw givenUp();
         }

@@ -31,8 +31,9 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -85,6 +86,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private final Queue<Runnable> syncs = new ConcurrentLinkedQueue<>();
     private final Set<Long> touched = ConcurrentHashMap.newKeySet();
     private final Set<Long> wanted = ConcurrentHashMap.newKeySet();
+    private final AtomicLong heldStates = new AtomicLong();
     private volatile Optional<Listener<C, A, S>> listener = Optional.empty();
 
     // In the turns of the replica.
@@ -222,13 +224,18 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
      * being loaded may be the largest.
      */
     @Override
-    public IntPredicate roomForPresentState() {
+    public BooleanSupplier roomForPresentState() {
         long before = machine.discardedBytes();
         long size = machine.bytes();
-        return backups -> {
+        long number = heldStates.incrementAndGet();
+        return () -> {
             long later = machine.isLoading() ? memory / 2 : machine.bytes();
             long room = Math.max(memory / 8, memory / 6 * 5 - later / 2 * 3);
-            return Math.min(machine.discardedBytes() - before, backups * size) <= room;
+            // What was discarded is only an estimate. So several states stay only if each port's backups would fit
+            // whole.
+            return number == heldStates.get()
+                    ? Math.min(machine.discardedBytes() - before, size) <= room
+                    : 2L * BackupStream.MAX_AT_ONCE * Math.max(size, machine.bytes()) <= room;
         };
     }
 

@@ -1,8 +1,8 @@
 package dev.quorate.server.service;
 
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 
 /**
  * A cluster, as the front end for a client protocol sees it from one of the servers. All servers apply the same commands
@@ -108,8 +108,8 @@ public interface ReplicatedService<C, A, S> {
     /** Whether the state has reached its quota. The front end should refuse commands that need more space. */
     boolean isFull();
 
-    /** Returns a test whether the present state still fits into memory, while so many backups run. Any thread may use it. */
-    default IntPredicate roomForPresentState() {
-        return backups -> true;
+    /** Announces that a backup holds the present state. Any thread may ask the result whether there is still room for it. */
+    default BooleanSupplier roomForPresentState() {
+        return () -> true;
     }
 }

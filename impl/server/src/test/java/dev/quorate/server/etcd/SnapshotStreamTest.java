@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,8 +66,8 @@ class SnapshotStreamTest {
         }
 
         @Override
-        public IntPredicate roomForPresentState() {
-            return backups -> hasRoom;
+        public BooleanSupplier roomForPresentState() {
+            return () -> hasRoom;
         }
     }
 

@@ -12,7 +12,7 @@ import dev.quorate.zookeeper.Operation;
 import dev.quorate.zookeeper.Transaction;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,32 +48,41 @@ class OldStatesTest {
     @Test
     void replacedDataCountsAndAddedDataDoesNot() {
         long session = add(400_000);
-        IntPredicate hasRoom = service.roomForPresentState();
+        BooleanSupplier hasRoom = service.roomForPresentState();
         add(500_000);
         apply(new Transaction.CloseSession(session, session));
-        assertTrue(hasRoom.test(1));
+        assertTrue(hasRoom.getAsBoolean());
         add(400_000);
-        assertFalse(hasRoom.test(1));
-        assertTrue(service.roomForPresentState().test(1));
+        assertFalse(hasRoom.getAsBoolean());
+        assertTrue(service.roomForPresentState().getAsBoolean());
     }
 
     @Test
     void aBackupHoldsNoMoreThanItsOwnState() {
         add(400_000);
-        IntPredicate hasRoom = service.roomForPresentState();
+        BooleanSupplier hasRoom = service.roomForPresentState();
         for (int i = 0; i < 4; i++) {
             long session = add(400_000);
             apply(new Transaction.CloseSession(session, session));
         }
-        assertTrue(hasRoom.test(1));
-        assertFalse(hasRoom.test(3));
+        assertTrue(hasRoom.getAsBoolean());
+    }
+
+    @Test
+    void ofLargeStatesOnlyTheLatestIsKept() {
+        BooleanSupplier first = service.roomForPresentState();
+        BooleanSupplier second = service.roomForPresentState();
+        assertTrue(first.getAsBoolean());
+        add(400_000);
+        assertFalse(first.getAsBoolean());
+        assertTrue(second.getAsBoolean());
     }
 
     @Test
     void aSnapshotReplacesEverything() {
         add(400_000);
-        IntPredicate hasRoom = service.roomForPresentState();
+        BooleanSupplier hasRoom = service.roomForPresentState();
         service.machine().drop();
-        assertFalse(hasRoom.test(1));
+        assertFalse(hasRoom.getAsBoolean());
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("races")
 @Tag("full")
 public class BackupStreamRaceTest {
-    private final BackupStream stream = new BackupStream(backups -> true);
+    private final BackupStream stream = new BackupStream(() -> true);
     private final Queue<CompletableFuture<byte[]>> asked = new ConcurrentLinkedQueue<>();
     private volatile boolean isClosed;
 
@@ -50,7 +50,7 @@ public class BackupStreamRaceTest {
     /** With the real thread that writes. */
     public static final class WithWriter {
         private final BackupStream stream =
-                BackupStream.of(new Backup<>("c", new EtcdMachine(), State.INITIAL), backups -> true);
+                BackupStream.of(new Backup<>("c", new EtcdMachine(), State.INITIAL), () -> true);
         private boolean isAnswered = true;
 
         @Operation(nonParallelGroup = "receiver")
