@@ -63,7 +63,7 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
         return (hold.isPresent() && spec.overrides().isEmpty()) || examples.satisfiesAssumptions();
     }
 
-    /** An action that is never possible is most likely a mistake. One that only needs a larger state is none. */
+    /** An action that is never possible is most likely a mistake. One that only needs a larger state is fine. */
     private static Verdict unlessVacuous(Proof proof, Examples examples, Solver solver) {
         List<String> problems = new ArrayList<>();
         List<String> notes = new ArrayList<>();

@@ -189,7 +189,7 @@ class ProverTest {
                 "as they are written",
                 prove("F(i) == i + 7  Hidden == {\"F\"}  ASSUME \\A i \\in Nat : F(i) \\in 0..9"));
         assertTrue(rejection(bounded("B == Numbers  Hidden == {\"B\"}  ASSUME B \\subseteq 0..3"))
-                .contains("replaces a part"));
+                .contains("must not replace"));
     }
 
     @Test
@@ -199,7 +199,7 @@ class ProverTest {
         Path layer = modules.write(
                 "TinyProof", "EXTENDS Rules  Base == INSTANCE LowProof  Init == x = 0  Next == Act  Bad == x' = 1");
         String message = rejection(modules.model("proof", layer, "Act <- Bad"));
-        assertTrue(message.contains("no model replaces a part"), message);
+        assertTrue(message.contains("must not replace"), message);
     }
 
     private Model bounded(String change) {

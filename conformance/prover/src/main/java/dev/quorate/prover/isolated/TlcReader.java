@@ -163,8 +163,8 @@ final class TlcReader implements Spec.Reader, Spec {
                 || Arrays.stream(module.getOpDefs())
                         .filter(each -> each.getName().toString().startsWith("Base!"))
                         .anyMatch(each -> reaches(each, replaced::containsKey, seen))) {
-            throw new BadInputException(
-                    name() + ": Base must be an INSTANCE without parameters, of which no model replaces a part");
+            throw new BadInputException(name()
+                    + ": Base must be an INSTANCE without parameters, and the model must not replace anything inside");
         }
         if (module.getOpDef("Base!Hidden") != null) {
             throw new BadInputException(
@@ -266,7 +266,7 @@ final class TlcReader implements Spec.Reader, Spec {
                         || Arrays.stream(definition.getParams()).anyMatch(each -> each.getArity() > 0)) {
                     throw new BadInputException(
                             name.place()
-                                    + ": Hidden must be a set of strings that name constant definitions, of which no model replaces a part");
+                                    + ": Hidden must be a set of strings that name constant definitions, and the model must not replace anything inside");
                 }
                 hidden.add(definition);
             }
