@@ -40,7 +40,9 @@ public final class BackupStream implements AutoCloseable {
 
     /** Begins to write a backup, and gives it up when there is no room for its state any more. */
     public static BackupStream of(Backup<?> backup, BooleanSupplier hasRoom) {
-        BackupStream stream = new BackupStream(hasRoom);
+        // No estimate knows all that takes memory.
+        HeapPressure pressure = new HeapPressure();
+        BackupStream stream = new BackupStream(() -> hasRoom.getAsBoolean() && !pressure.isHigh());
         Thread writer = new Thread(() -> stream.write(backup), "backup");
         writer.setDaemon(true);
         writer.start();
