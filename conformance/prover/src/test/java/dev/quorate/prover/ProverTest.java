@@ -225,6 +225,7 @@ class ProverTest {
                 prove(more).fact("ignored"));
     }
 
+    @Tag("long")
     @Test
     void aLayerUsesItsBaseOnlyIfThatIsProvedAndKept() {
         String spec = "Spec == Init /\\ [][Next]_<<vote, count>>";

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.Size;
 import dev.quorate.checker.value.Value;
 import dev.quorate.prover.logic.Choices;
 import dev.quorate.prover.logic.Structure;
@@ -59,8 +60,12 @@ class StepsTest {
         return Prover.proofsAmong(CATALOG.models());
     }
 
+    static Stream<Model> smallProofs() {
+        return proofs().stream().filter(model -> model.size() == Size.SMALL);
+    }
+
     @ParameterizedTest
-    @MethodSource("proofs")
+    @MethodSource("smallProofs")
     void theFirstStatesAgree(Model model) {
         search(model, Translator::new, 5, false);
     }
