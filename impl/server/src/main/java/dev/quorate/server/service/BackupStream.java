@@ -14,12 +14,12 @@ import java.util.function.BooleanSupplier;
  */
 public final class BackupStream implements AutoCloseable {
 
-    /** Each backup takes a thread, and keeps an old state in memory. One more than this at a port ends the oldest. */
+    /** Each backup takes a thread, and keeps an old state in memory. One more at a port always ends the oldest. */
     public static final int MAX_AT_ONCE = 4;
 
     /** What a receiver is told if its backup ends early. */
     public static final String GIVEN_UP =
-            "the server has given up this backup, because it was too slow or memory ran short";
+            "the server has given up this backup, because it was too slow, another began, or memory ran short";
 
     private static final long LOOK_MILLIS = 50;
     private static final int PIECE_BYTES = 1 << 18;

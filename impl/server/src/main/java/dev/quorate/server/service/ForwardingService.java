@@ -86,7 +86,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private final Queue<Runnable> syncs = new ConcurrentLinkedQueue<>();
     private final Set<Long> touched = ConcurrentHashMap.newKeySet();
     private final Set<Long> wanted = ConcurrentHashMap.newKeySet();
-    private final AtomicLong heldStates = new AtomicLong();
+    private final AtomicLong backupsBegun = new AtomicLong();
     private volatile Optional<Listener<C, A, S>> listener = Optional.empty();
 
     // In the turns of the replica.
@@ -227,13 +227,12 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     public BooleanSupplier roomForPresentState() {
         long before = machine.discardedBytes();
         long size = machine.bytes();
-        long number = heldStates.incrementAndGet();
+        long number = backupsBegun.incrementAndGet();
         return () -> {
             long later = machine.isLoading() ? memory / 2 : machine.bytes();
             long room = Math.max(memory / 8, memory / 6 * 5 - later / 2 * 3);
-            // What was discarded is only an estimate. So several states stay only if each port's backups would fit
-            // whole.
-            return number == heldStates.get()
+            // What was discarded is only an estimate. So older ones stay only if all of both ports would fit whole.
+            return number == backupsBegun.get()
                     ? Math.min(machine.discardedBytes() - before, size) <= room
                     : 2L * BackupStream.MAX_AT_ONCE * Math.max(size, machine.bytes()) <= room;
         };
