@@ -48,6 +48,7 @@ StaleIsSucceeded ==
 \* Step 2. The two hold each other's commits. So their quorums meet, by step 3 of RaftRulesProof.
 SuccessorsKnow == \A t \in Term, l \in leaders : t < l.term => Promises!Knows(l.term, l.length, t, Len(led[t]))
 ReadersKnow == \A k, l \in leaders : Succeeds(l, k.term) => Promises!Knows(k.term, Len(led[k.term]), l.term, l.length)
+ConfigsMeet == \A k, l \in leaders : Succeeds(l, k.term) => Promises!Meets(k.term, Len(led[k.term]), l.term, l.length)
 SuccessorsMeet ==
     \A k, l \in leaders : Succeeds(l, k.term) => \A Q \in Quorums[Rules!Latest(led[k.term])] : Q \cap l.voters # {}
 
@@ -56,7 +57,7 @@ VotersHaveLeft == \A l \in leaders : l.length <= Len(led[l.term]) /\ \A n \in l.
 
 Lemmas ==
     /\ OwnEntryCoversEarlier /\ FirstSucceeds /\ FirstLater /\ StaleIsSucceeded
-    /\ SuccessorsKnow /\ ReadersKnow /\ SuccessorsMeet /\ VotersHaveLeft
+    /\ SuccessorsKnow /\ ReadersKnow /\ ConfigsMeet /\ SuccessorsMeet /\ VotersHaveLeft
 
 Safety == ReadsLinearizable
 
@@ -73,7 +74,8 @@ StaleIsSucceededBy ==
     /\ Base!Base!AppliedIsCommitted /\ Promises!CommitsAreLogged /\ Promises!OnlyLeadersHaveLogs
 SuccessorsKnowBy == Promises!LeadersHoldCommits /\ Promises!TermsGrow
 ReadersKnowBy == Promises!LeadersHoldCommits /\ Promises!TermsGrow /\ Promises!LeadersKeepLogs /\ Promises!CommitsAreLogged
-SuccessorsMeetBy == SuccessorsKnow /\ ReadersKnow /\ Promises!QuorumsMeet /\ Promises!LeadersAreElected /\ Promises!LeadersKeepLogs
+ConfigsMeetBy == SuccessorsKnow /\ ReadersKnow /\ Promises!QuorumsMeet /\ Promises!LeadersKeepLogs
+SuccessorsMeetBy == ConfigsMeet /\ Promises!LeadersAreElected /\ Promises!LeadersKeepLogs
 VotersHaveLeftBy == Promises!VotersHaveVoted /\ Promises!LeadersKeepLogs /\ Base!Base!NoPromiseIsAhead
 ReadsLinearizableBy == StaleReadsAreBlocked /\ Base!Base!LeadersSendTheirLogs
 =============================================================================
