@@ -30,6 +30,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,6 +52,9 @@ final class ServeCommand implements Callable<Integer> {
 
     /** The memory of a server besides its keys and values. */
     private static final long REST_OF_HEAP = 256 << 20;
+
+    /** A log is compacted at a 24th of a small heap. It can triple before that is done, with the values that it has replaced. */
+    private static final long HEAP_PER_ENTRY = 24 * 256;
 
     @Spec
     private CommandSpec command;
@@ -202,6 +206,9 @@ final class ServeCommand implements Callable<Integer> {
             throw new UsageException("--zookeeper-connections: needs the option --zookeeper");
         }
         UsageException.checkRange("--zookeeper-connections", zookeeperConnections, 1, ClientPort.MAX_CONNECTIONS);
+        if (compactEvery != null) {
+            UsageException.checkRange("--compact-every", compactEvery, 10, Integer.MAX_VALUE);
+        }
         long heap = memory == null ? 0 : ByteSize.parse("--memory", memory);
         long bytes = quota == null ? defaultQuota() : ByteSize.parse("--quota", quota);
         ClusterInputs.checkProtocol(protocol);
@@ -289,6 +296,12 @@ final class ServeCommand implements Callable<Integer> {
         logs();
         ServerConfig config = config(quotaBytes);
         Server server = Server.start(config);
+        if (quotaBytes > defaultQuota()) {
+            LoggerFactory.getLogger(ServeCommand.class)
+                    .warn(
+                            "--quota is more than the {} MB that fit into this heap, so writes can exhaust it; raise --memory",
+                            defaultQuota() >> 20);
+        }
         QueuedOutput messages = new QueuedOutput(System.err);
         System.setErr(new PrintStream(messages, true, Charset.defaultCharset()));
         Runnable stop = () -> {
@@ -370,12 +383,11 @@ final class ServeCommand implements Callable<Integer> {
 
     private Replica.Options replica() {
         Replica.Options usual = Replica.Options.DEFAULT;
-        if (compactEvery == null) {
-            return usual;
-        }
-        UsageException.checkRange("--compact-every", compactEvery, 10, Integer.MAX_VALUE);
-        return new Replica.Options(
-                usual.turn(), usual.turnBytes(), usual.waiting(), compactEvery, compactEvery / 10, usual.pieceBytes());
+        int entries = compactEvery != null
+                ? compactEvery
+                : (int) Math.min(usual.compactEvery(), Runtime.getRuntime().maxMemory() / HEAP_PER_ENTRY);
+        int kept = Math.min(usual.kept(), entries / 10);
+        return new Replica.Options(usual.turn(), usual.turnBytes(), usual.waiting(), entries, kept, usual.pieceBytes());
     }
 
     private InetSocketAddress bind(InetSocketAddress own) {

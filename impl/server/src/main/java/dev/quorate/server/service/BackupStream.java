@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Hands out a backup piece by piece, as fast as its receiver asks. A thread of its own writes it from an immutable state.
@@ -21,6 +23,7 @@ public final class BackupStream implements AutoCloseable {
     public static final String GIVEN_UP =
             "the server has given up this backup, because it was too slow, another began, or memory ran short";
 
+    private static final Logger LOG = LoggerFactory.getLogger(BackupStream.class);
     private static final long LOOK_MILLIS = 50;
     private static final int PIECE_BYTES = 1 << 18;
 
@@ -66,7 +69,9 @@ public final class BackupStream implements AutoCloseable {
             pieces.flush();
             awaitReceiver().complete(new byte[0]);
         } catch (IOException e) {
-            // The receiver is gone.
+            LOG.info(
+                    "a backup ends early: {}",
+                    hasRoom.getAsBoolean() ? "its receiver is gone or silent" : "another began, or memory ran short");
         } finally {
             close();
         }
