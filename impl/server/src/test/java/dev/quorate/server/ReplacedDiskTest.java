@@ -3,6 +3,7 @@ package dev.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
@@ -224,6 +225,42 @@ class ReplacedDiskTest {
 
             try (EtcdClient replaced = cluster.client(THREE)) {
                 assertEquals(Optional.of("meanwhile"), EtcdClient.await(replaced.get("k")));
+            }
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"multi-paxos", "zab"})
+    void twoOfFiveDisksAreReplacedTogether(String protocol) throws IOException {
+        try (TestCluster cluster = new TestCluster(5, folder, Replica.Options.DEFAULT, protocol);
+                EtcdClient client = cluster.client(ONE);
+                AdminClient admin =
+                        AdminClient.open(cluster.addresses(), "quorate", Optional.empty(), Duration.ofMinutes(1))) {
+            put(client, "k", "v");
+            cluster.proxies()
+                    .keySet()
+                    .forEach(id -> Await.until(
+                            "it takes part", () -> cluster.server(id).status().applied() > 0));
+            for (NodeId lost : List.of(TWO, THREE)) {
+                cluster.stop(lost);
+                cluster.empty(lost);
+                cluster.start(lost);
+            }
+            Await.until(
+                    "both have applied",
+                    () -> admin.members().members().stream()
+                                    .filter(one -> one.condition() == Condition.NEW)
+                                    .count()
+                            == 2);
+            MemberChanges changes = new MemberChanges(admin, doing -> {}, Duration.ofMinutes(1));
+            String why = assertThrows(IllegalArgumentException.class, () -> changes.replace(TWO))
+                    .getMessage();
+            assertTrue(why.contains("`quorate admin replace 3`"), why);
+            changes.replace(THREE);
+            changes.replace(TWO);
+            try (EtcdClient replaced = cluster.client(TWO)) {
+                assertEquals(Optional.of("v"), EtcdClient.await(replaced.get("k")));
             }
         }
     }

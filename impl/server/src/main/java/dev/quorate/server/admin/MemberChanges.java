@@ -129,6 +129,7 @@ public final class MemberChanges {
                         ? step("accepting its new data folder", id, MemberStep.ADMIT)
                         : step(LEAVING, id, MemberStep.LEAVE);
             } else if (!is(all, id, Condition.CONNECTED)) {
+                checkNoOtherIsEmpty(all, id);
                 return Optional.of(new Step(awaited(all, id) + "; see `quorate admin status`", () -> {}));
             } else if (has == Role.REMOVED) {
                 return step("sending it the log", id, MemberStep.LEARN);
@@ -137,6 +138,20 @@ public final class MemberChanges {
             }
             return all.committed() ? Optional.empty() : Optional.of(new Step("sending it the log", () -> {}));
         });
+    }
+
+    /** Multi-Paxos and Zab must shut out all lost folders first. Only the operator knows whether a disk is just not mounted. */
+    private static void checkNoOtherIsEmpty(Response.Members all, NodeId admitted) {
+        for (MemberStatus other : all.members()) {
+            if (all.fixed()
+                    && is(all, admitted, Condition.JOINING)
+                    && other.role() == Role.VOTER
+                    && other.condition() == Condition.NEW) {
+                throw new IllegalArgumentException(
+                        "server %s is accepted, but waits for server %s, whose folder is empty, too; mount its disk, or run `quorate admin replace %<s`"
+                                .formatted(admitted, other.id()));
+            }
+        }
     }
 
     private static String awaited(Response.Members all, NodeId joining) {

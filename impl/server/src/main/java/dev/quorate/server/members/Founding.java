@@ -121,6 +121,14 @@ record Founding(NodeId self, Roster own) {
                     + ": all servers must hear that this one has a new data folder. If that server is lost, start it"
                     + " with an empty data folder, too");
         }
+        Set<NodeId> unsettled = without(roster.present().keySet());
+        unsettled.removeIf(id -> without(roster.present().keySet()).stream()
+                .allMatch(other ->
+                        heard.get(other).knows(id, heard.get(id).sender().folder())));
+        if (admitted.isSuccessor() && !unsettled.isEmpty()) {
+            return new Decision.Wait("waiting until all servers know the data folder of server "
+                    + Roster.names(unsettled) + ". If that is empty, too, run `quorate admin replace` for it as well");
+        }
         String address = own.members().get(self).address();
         return new Decision.Join(roster.with(
                 self,

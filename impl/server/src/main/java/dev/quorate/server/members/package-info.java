@@ -51,6 +51,11 @@
  * <p>With Multi-Paxos and Zab, the new server continues the node of the old one. It begins above the ballots or epochs of
  * all others; see {@link dev.quorate.core.ReplicatedLog#replace}.
  *
+ * <p>The specs ask all others at one instant; a server hears them one by one. Suppose that a candidate has a promise of the
+ * lost disk. It wins over a server that has answered already, and then loses its own disk. No answer would show its ballot. So
+ * an answer counts only if its sender knows the folders from which all other answers come, and so has shut out the earlier
+ * ones. These are the crash vectors of E. Michael et al., "Recovering Shared Objects Without Stable Storage" (DISC 2017).
+ *
  * <p>With Raft, a new folder is a new node, with {@linkplain dev.quorate.server.replica.NodeNames a name of its own}. The
  * leader removes the old node, and adds the new one as a learner. Raft is safe without the wait for all servers. But a
  * server that had not heard of the new folder would refuse it, even if the two were the only majority.

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Collections2;
 import com.google.common.collect.Maps;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.members.Founding.Decision;
@@ -63,9 +64,17 @@ class FoundingTest {
                             .isEmpty();
         }
 
+        Server hearUnlessJoined(Server from, long term) {
+            return saved.isPresent() ? this : hear(from, term).decide();
+        }
+
         Server hear(Server from) {
+            return hear(from, 0);
+        }
+
+        Server hear(Server from, long term) {
             Map<NodeId, Notice> more = new TreeMap<>(heard);
-            more.put(from.id, new Notice(from.id, from.roster(), 0, false, false));
+            more.put(from.id, new Notice(from.id, from.roster(), term, false, false));
             return new Server(id, folder, saved, more);
         }
 
@@ -246,31 +255,66 @@ class FoundingTest {
                         .anyMatch(world -> world.servers.stream().allMatch(one -> one.saved.isPresent())
                                 && world.servers.stream().anyMatch(Server::hasReplaced)),
                 "a disk can be replaced");
-        assertEquals(6_760, seen.size(), "distinct states");
+        assertEquals(6_766, seen.size(), "distinct states");
     }
 
+    private enum Overlap {
+        HEARS_SECOND,
+        HEARS_SECOND_AGAIN,
+        HEARS_THIRD,
+        BALLOT_REACHES_SECOND,
+        THIRD_IS_LOST,
+        THIRD_IS_ADMITTED
+    }
+
+    /** The lost disk of server 1 has promised ballot 5, which only server 3 knows. Further servers would add nothing. */
     @Test
-    void aSuccessorKeepsTheNameAndBeginsInTheLatestTerm() {
-        Roster joined = afterTwoLosses(4);
-        assertEquals(IDS.get(0), joined.node(IDS.get(0)));
-        assertEquals(5, joined.members().get(IDS.get(0)).term());
+    void aSuccessorMissesNoBallotWhileASecondDiskIsLost() {
+        Set<Long> begun = new HashSet<>();
+        for (List<Overlap> order : Collections2.permutations(List.of(Overlap.values()))) {
+            Optional<Roster> roster = Optional.of(admitting(1));
+            Server first = Server.fresh(IDS.get(0), 4);
+            Server second = new Server(IDS.get(1), 2, roster, Map.of());
+            Server old = new Server(IDS.get(2), 3, roster, Map.of());
+            Server third = old;
+            long ballot = 1;
+            for (Overlap event : order) {
+                switch (event) {
+                    case HEARS_SECOND, HEARS_SECOND_AGAIN -> first = first.hearUnlessJoined(second, ballot);
+                    case HEARS_THIRD -> first = first.hearUnlessJoined(third, third.equals(old) ? 5 : 0);
+                    case BALLOT_REACHES_SECOND -> ballot = second.accepts(old) ? 5 : 1;
+                    case THIRD_IS_LOST ->
+                        third = Server.fresh(old.id, 6).hear(first).hear(second);
+                    case THIRD_IS_ADMITTED -> second = third.equals(old) ? second : second.admit(third);
+                }
+            }
+            if (first.saved.isPresent()) {
+                long term = first.roster().members().get(first.id).term();
+                assertTrue(term >= ballot, order::toString);
+                assertEquals(first.id, first.roster().node(first.id));
+                begun.add(term);
+            }
+        }
+        assertEquals(Set.of(1L, 5L), begun);
     }
 
     @Test
     void aNewNodeHasANewNameAndTakesNoOtherEmptyFolderForAFounder() {
-        Roster joined = afterTwoLosses(Member.NEW_NODE);
+        Server first = Server.fresh(IDS.get(0), 4);
+        Server second = new Server(IDS.get(1), 2, Optional.of(admitting(Member.NEW_NODE)), Map.of());
+        Roster joined = first.hear(Server.fresh(IDS.get(2), 6).hear(first))
+                .hear(second)
+                .decide()
+                .saved
+                .orElseThrow();
         assertNotEquals(IDS.get(0), joined.node(IDS.get(0)));
         assertEquals(3, joined.members().get(IDS.get(2)).folder());
     }
 
-    /** The roster with which server 1 joins. Server 2 has admitted it, and is in term 5. Server 3 is empty, too. */
-    private static Roster afterTwoLosses(long admittedIn) {
-        Server first = Server.fresh(IDS.get(0), 4);
-        Roster admitting = Roster.founded(Maps.toMap(IDS, id -> ""), id -> IDS.indexOf(id) + 1L)
-                .with(first.id, new Member(2, first.folder, "", admittedIn));
-        Server informed = first.hear(Server.fresh(IDS.get(2), 6).hear(first));
-        informed.heard.put(IDS.get(1), new Notice(IDS.get(1), admitting, 5, false, false));
-        return informed.decide().saved.orElseThrow();
+    /** The founders, after server 1 was admitted with folder 4. */
+    private static Roster admitting(long term) {
+        return Roster.founded(Maps.toMap(IDS, id -> ""), id -> IDS.indexOf(id) + 1L)
+                .with(IDS.get(0), new Member(2, 4, "", term));
     }
 
     private static Set<World> explore(World start, Function<World, List<World>> next, Predicate<World> invariant) {
