@@ -24,7 +24,7 @@ import org.apache.jute.Record;
 
 /**
  * The connection of a client. It limits how much memory a client can take: while many requests wait for their replies, or
- * the client does not read its replies, no further requests are read. Used by the port's thread only.
+ * the client does not read its replies, further requests wait, and only a few are read. Used by the port's thread only.
  */
 final class ClientConnection extends ChannelInboundHandlerAdapter {
     private static final int MAX_REQUESTS = 1_000;
@@ -34,6 +34,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** A client may always have this many bytes of requests, however much the others have. */
     private static final int FEW_BYTES = 4 << 10;
+
+    /** While so few short packets wait, further ones are still read, because they may be pings. */
+    private static final int FEW_PACKETS = 256;
+
+    /** The data of a znode needs memory only once it is encoded. That is outside the heap, where there is more room. */
+    private static final int COPY_TO_RESERVED = 4;
 
     /** After its requests have taken this long, a connection lets the others go first. */
     private static final long TURN_NANOS = 10_000_000;
@@ -49,6 +55,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private boolean paused;
     private boolean continuing;
     private boolean ending;
+    private boolean vouching;
     private long busyNanos;
 
     /** The number of packets. */
@@ -96,6 +103,23 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         port.frontEnd.packetArrived();
         packets.add((ByteBuf) message);
         handlePackets();
+        if (!packets.isEmpty()) {
+            showLife();
+        }
+    }
+
+    /**
+     * A client takes whatever it receives as a sign that its session lasts. So the session must not end while its pings wait
+     * behind events, or behind its own requests.
+     */
+    private void showLife() {
+        try {
+            if (!ending) {
+                client.showLife();
+            }
+        } catch (IOException e) {
+            fail(e);
+        }
     }
 
     /** Leaves further packets alone until {@link #resume}. */
@@ -179,7 +203,23 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void limitInput() {
-        channel.config().setAutoRead(packets.isEmpty() && isKeepingUp());
+        boolean reads = packets.isEmpty()
+                || (packets.size() < FEW_PACKETS
+                        && packets.stream().mapToLong(ByteBuf::readableBytes).sum() < FEW_BYTES);
+        channel.config().setAutoRead(reads);
+        if (!reads && !vouching && isOpen()) {
+            vouching = true;
+            var unused = channel.eventLoop().schedule(this::vouch, port.config.tickMillis() / 2, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** A client that has taken all its replies waits only for this server, which does not read its pings. */
+    private void vouch() {
+        vouching = false;
+        if (!channel.config().isAutoRead() && unread.isEmpty()) {
+            showLife();
+        }
+        limitInput();
     }
 
     /** Sends a packet with these records. They are encoded when the client reads, so waiting replies take little memory. */
@@ -217,18 +257,22 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             port.statistics.sent++;
             port.limitUnread(-1);
             Unread next = unread.remove();
-            ChannelFuture written = channel.write(Packets.write(channel.alloc(), next.records()));
-            if (next.bytes() > 0) {
-                var unused = written.addListener(done -> count(-next.bytes()));
+            ByteBuf packet = Packets.write(channel.alloc(), next.records());
+            long copy = next.bytes() == 0 && packet.readableBytes() > FEW_BYTES
+                    ? packet.readableBytes() / COPY_TO_RESERVED
+                    : 0;
+            count(copy);
+            ChannelFuture written = channel.write(packet);
+            if (next.bytes() + copy > 0) {
+                var unused = written.addListener(done -> count(-next.bytes() - copy));
             }
         }
         channel.flush();
+        port.limitReplies();
         if (ending && unread.isEmpty()) {
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }
-        if (packets.isEmpty()) {
-            limitInput();
-        } else if (isKeepingUp() && !continuing) {
+        if (!packets.isEmpty() && isKeepingUp() && !continuing) {
             // Not right here: the reply to another request may be in the making.
             continuing = true;
             channel.eventLoop().execute(() -> {
@@ -240,6 +284,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (channel.isWritable() && !channel.config().isAutoRead()) {
+            showLife();
+        }
         write();
     }
 

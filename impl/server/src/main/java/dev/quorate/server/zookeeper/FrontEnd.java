@@ -14,13 +14,14 @@ import dev.quorate.zookeeper.Watches;
 import dev.quorate.zookeeper.Watches.Event;
 import dev.quorate.zookeeper.Watches.Fired;
 import dev.quorate.zookeeper.Watches.Resumed;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -44,11 +45,18 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     /** The memory of the copy of a znode. A write copies all znodes on its path. */
     private static final int LEVEL_BYTES = 256;
 
+    private static final long LOOK_NANOS = 500_000_000;
+
+    /** After a minute, this thread is stuck. It must not keep locks for ever. */
+    private static final int MAX_MISSED_LOOKS = 120;
+
     private final ReplicatedService<Transaction, Outcome, State> service;
     private final FrontEndHost host;
     private final FrontEndThread thread;
     private final EventBudget budget;
-    private final Map<Long, SessionClient> clients = new HashMap<>();
+
+    /** The replica's thread reads the keys, too. */
+    private final Map<Long, SessionClient> clients = new ConcurrentHashMap<>();
 
     /** The clients that wait for their session. After an interruption, that answer never comes. */
     private final Set<SessionClient> connecting = new LinkedHashSet<>();
@@ -62,6 +70,11 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     /** Only for the replica's thread. */
     private long turnBegan;
+
+    private long lookedAt;
+
+    /** At how many looks of the replica's thread in a row this thread was busy. */
+    private final AtomicInteger missedLooks = new AtomicInteger();
 
     private Watches<SessionClient> watches = Watches.none();
 
@@ -144,6 +157,20 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     @Override
     public void turnBegan() {
         turnBegan = host.nanos();
+        if (Math.abs(turnBegan - lookedAt) >= LOOK_NANOS) {
+            lookedAt = turnBegan;
+            vouchWhileBusy();
+        }
+    }
+
+    /** A herd of clients can keep this thread from its sockets for seconds. The sessions whose pings wait there must not end. */
+    private void vouchWhileBusy() {
+        int missed = missedLooks.getAndIncrement();
+        if (missed == 0) {
+            thread.afterTurn(() -> missedLooks.set(0));
+        } else if (missed < MAX_MISSED_LOOKS) {
+            clients.keySet().forEach(service::touch);
+        }
     }
 
     @Override

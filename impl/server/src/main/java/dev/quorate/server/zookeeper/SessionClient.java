@@ -84,13 +84,21 @@ final class SessionClient {
     void packet(ByteBuf packet) throws IOException {
         if (session.isEmpty()) {
             connect(packet);
-        } else if (!frontEnd.hasContact(
-                Math.max(port.config.tickMillis(), session.get().timeout() / 3))) {
-            // A client takes each answer as a sign that its session lasts for two more thirds of its timeout.
-            throw new IOException(NO_CONTACT);
         } else {
-            frontEnd.touch(session());
+            showLife();
             request(packet);
+        }
+    }
+
+    /** Keeps the session alive, if there is one. Throws if this server cannot do that. */
+    void showLife() throws IOException {
+        if (session.isPresent()) {
+            // A client takes each answer as a sign that its session lasts for two more thirds of its timeout.
+            if (!frontEnd.hasContact(
+                    Math.max(port.config.tickMillis(), session.get().timeout() / 3))) {
+                throw new IOException(NO_CONTACT);
+            }
+            frontEnd.touch(session());
         }
     }
 
@@ -334,7 +342,10 @@ final class SessionClient {
 
     /** The session has ended or moved to another connection. */
     void sessionLeft() {
-        if (!closing) {
+        if (!closing && connection.unread() > 0) {
+            // While it reads all that, it would believe in its session.
+            connection.close();
+        } else if (!closing) {
             connection.end();
         }
     }

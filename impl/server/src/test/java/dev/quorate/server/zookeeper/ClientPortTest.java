@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.server.service.OneServer;
+import dev.quorate.testing.Await;
 import dev.quorate.zookeeper.Acl;
 import dev.quorate.zookeeper.CreateMode;
 import dev.quorate.zookeeper.ErrorCode;
@@ -223,6 +224,22 @@ class ClientPortTest {
             assertTrue(handled < 50, () -> handled + " requests handled, although the client has read one reply");
             for (int i = 2; i <= 500; i++) {
                 assertEquals(i, client.skip().getXid());
+            }
+        }
+    }
+
+    @Test
+    void pingsCountWhileRepliesWait() throws IOException {
+        try (RawClient client = client()) {
+            client.send(0, OpCode.CREATE, new CreateRequest("/a", new byte[1_000_000], OPEN, 0));
+            for (int i = 1; i <= 50; i++) {
+                client.send(i, OpCode.GET_DATA, new GetDataRequest("/a", false));
+            }
+            client.skip();
+            for (int i = 0; i < 100; i++) {
+                service.signsOfLife.clear();
+                client.send(-2, OpCode.PING);
+                Await.until("a sign of life", () -> !service.signsOfLife.isEmpty());
             }
         }
     }
