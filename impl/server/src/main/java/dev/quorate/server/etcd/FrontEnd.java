@@ -51,7 +51,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** How long a request waits while there is no leader. */
     private static final long TIMEOUT_SECONDS = 5;
 
-    private static final int LITTLE_WORK = 1000;
+    static final int LITTLE_WORK = 1000;
 
     /** For so long, listeners may hear only of {@linkplain Listener#passed skipped} states. */
     private static final long SKIP_NANOS = 200_000_000;

@@ -3,6 +3,7 @@ package dev.quorate.server.etcd;
 import com.google.protobuf.MessageLite;
 import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.KeyRange;
+import dev.quorate.etcd.KeyValue;
 import dev.quorate.etcd.Reads;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Request.Operation;
@@ -28,6 +29,8 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
 
     /** A page with at most this many keys is cheap, however many follow. Longer ones may have many megabytes. */
     private static final int SHORT_PAGE = 128;
+
+    private static final int BYTES_AS_KEY = 2 << 10;
 
     void addTo(Methods methods) {
         methods.add("etcdserverpb.KV/Range", RangeRequest.getDefaultInstance(), this::range)
@@ -127,12 +130,32 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
                             .sum();
         } else if (operation instanceof Request.Range range) {
             long page = Reads.mostKeysRead(range);
-            return Math.min(count(range.keys(), store), page <= SHORT_PAGE ? page : Long.MAX_VALUE)
+            return copied(range.keys(), page <= SHORT_PAGE ? page : Long.MAX_VALUE, store)
                     + (range.revision() > 0
                             ? store.eventsSince(range.revision()).size()
                             : 0);
         }
-        return operation instanceof Request.DeleteRange delete ? count(delete.keys(), store) : 1;
+        return operation instanceof Request.DeleteRange delete ? copied(delete.keys(), Long.MAX_VALUE, store) : 1;
+    }
+
+    /** A long key or value counts as one more for each 2 kB. So a single one is never much, but a few can be. */
+    private static long copied(KeyRange keys, long most, Store store) {
+        if (keys.isSingleKey()) {
+            return 1 + length(store.get(keys.key())) / BYTES_AS_KEY;
+        }
+        long count = Math.min(count(keys, store), most);
+        return count > FrontEnd.LITTLE_WORK
+                ? count
+                : count
+                        + store.keys(keys).values().stream()
+                                        .limit(count)
+                                        .mapToLong(KeyService::length)
+                                        .sum()
+                                / BYTES_AS_KEY;
+    }
+
+    private static long length(KeyValue one) {
+        return one.key().length() + one.value().length();
     }
 
     private static long count(KeyRange keys, Store store) {
