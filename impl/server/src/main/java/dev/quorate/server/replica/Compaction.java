@@ -158,7 +158,11 @@ public final class Compaction {
      */
     boolean canWait() {
         long logBytes = logBytes();
-        return options.quota() < Long.MAX_VALUE && logBytes < options.quota() - machine.bytes() && hasSpace(logBytes);
+        // A small heap compacts often. So it also uses half of what two full states would leave.
+        long spare = options.memory() < Long.MAX_VALUE ? Math.max(0, options.memory() / 2 - options.quota()) : 0;
+        return options.quota() < Long.MAX_VALUE
+                && logBytes < options.quota() - machine.bytes() + spare
+                && hasSpace(logBytes);
     }
 
     /**

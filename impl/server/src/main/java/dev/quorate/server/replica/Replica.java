@@ -566,6 +566,7 @@ public final class Replica<S, E, M> implements Turns {
         health.look(now, needsSnapshotDisk(), transfers.isReading())
                 .ifPresent(hang -> giveUp(hang, "no progress for seconds"));
         services.forEach(service -> service.waitsForDisk(health.logWaited()));
+        services.forEach(service -> service.fetchesSnapshot(held.snapshot().isPresent()));
         if (transfers.hasFailed()) {
             // Its refusals would keep a leader in office that can commit nothing.
             stuckAt = machine.applied();
@@ -662,6 +663,7 @@ public final class Replica<S, E, M> implements Turns {
         impaired = health.alarm().isPresent()
                 || stuckAt == machine.applied()
                 || released.recovering()
+                || services.stream().anyMatch(Service::isFarBehind)
                 || backlog.lastsLong(driver.alarms().now());
     }
 

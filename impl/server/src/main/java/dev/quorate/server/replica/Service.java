@@ -67,11 +67,19 @@ public interface Service {
     /** Called first in each turn: for how many microseconds the log has waited for a disk that may still answer. */
     default void waitsForDisk(long micros) {}
 
+    /** Called first in each turn: whether the log cannot go on before a snapshot has arrived. */
+    default void fetchesSnapshot(boolean fetches) {}
+
     /** Called before {@link #turn} if the replica has run out of time while it applied entries. */
     default void overworked(long now) {}
 
     /** Whether it sends clients away, because no leader answers in time. */
     default boolean lacksALeader() {
+        return false;
+    }
+
+    /** Whether it sends clients away, because the replica takes too long to reach the state of its leader. */
+    default boolean isFarBehind() {
         return false;
     }
 

@@ -109,7 +109,7 @@ public final class StateComparison implements Service {
     @Override
     public long turn(long now) {
         for (Iterator<Map.Entry<NodeId, Reached>> all = ahead.entrySet().iterator(); all.hasNext(); ) {
-            Map.Entry<NodeId, Reached> one = all.next();
+            Map.Entry<NodeId, Reached> one = Map.Entry.copyOf(all.next());
             if (one.getValue().index() <= machine.applied()) {
                 all.remove();
                 compare(one.getKey(), one.getValue());

@@ -102,6 +102,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private boolean hasGap;
 
     private final Deque<Read> reads = new ArrayDeque<>();
+    private final Lag lag = new Lag();
 
     /** What the replica takes in its next turn. */
     private final List<Input> inputs = new ArrayList<>();
@@ -112,6 +113,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private long lookedAt;
     private long turnedAt;
     private boolean isDiskStalled;
+    private boolean isFetching;
 
     /** When this server was last held up by itself: its process did not run, its disk was slow, or it had much to apply. */
     private long stalledAt;
@@ -367,7 +369,15 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         }
         turnedAt = now;
         boolean isExcused = node.serving() && now > node.reads().contact() + timeout && now <= servesUntil();
-        if (!isExcused) {
+        List<Node.Goal> goals = node.reads().goals();
+        lag.look(
+                now,
+                machine.applied(),
+                goals.isEmpty() ? 0 : goals.get(goals.size() - 1).index(),
+                isFetching);
+        if (lag.isLong() && node.serving()) {
+            step(new Event.Interrupt(self));
+        } else if (!lag.isLong() && !isExcused) {
             step(new Event.Advance(self, now, machine.applied()));
         }
         if (node.serving()) {
@@ -386,6 +396,11 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     }
 
     @Override
+    public void fetchesSnapshot(boolean fetches) {
+        isFetching = fetches;
+    }
+
+    @Override
     public void overworked(long micros) {
         stalledAt = micros;
     }
@@ -393,6 +408,16 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     @Override
     public boolean lacksALeader() {
         return listener.isPresent() && !node.serving();
+    }
+
+    @Override
+    public boolean isFarBehind() {
+        return lag.isLong();
+    }
+
+    @Override
+    public List<String> alarms() {
+        return lag.isLong() ? List.of("it is far behind the leader, and serves no clients") : List.of();
     }
 
     private void followLeader() {
@@ -573,7 +598,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
             askAt = now;
             clients.interrupted(
                     cause instanceof Event.Interrupt
-                            ? "a snapshot replaces the state of this server"
+                            ? "this server has fallen far behind the leader"
                             : "no contact with a leader for " + timeout / 1000 + " ms");
         }
     }
