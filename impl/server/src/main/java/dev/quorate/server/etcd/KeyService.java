@@ -18,7 +18,9 @@ import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.TxnRequest;
+import java.util.Iterator;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -122,12 +124,16 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
     /** About how many keys and events an operation looks at. */
     private static long work(Operation operation, Store store) {
         if (operation instanceof Request.Txn txn) {
-            return txn.allConditions()
-                            .mapToLong(one -> count(one.keys(), store))
-                            .sum()
-                    + txn.allOperations()
-                            .mapToLong(one -> one instanceof Request.Txn ? 1 : work(one, store))
-                            .sum();
+            // With many parts, the estimate itself would take long.
+            Iterator<LongSupplier> parts = Stream.<LongSupplier>concat(
+                            txn.allConditions().map(one -> () -> count(one.keys(), store)),
+                            txn.allOperations().map(one -> () -> one instanceof Request.Txn ? 1 : work(one, store)))
+                    .iterator();
+            long sum = 0;
+            while (sum <= FrontEnd.LITTLE_WORK && parts.hasNext()) {
+                sum += parts.next().getAsLong();
+            }
+            return sum;
         } else if (operation instanceof Request.Range range) {
             long page = Reads.mostKeysRead(range);
             return copied(range.keys(), page <= SHORT_PAGE ? page : Long.MAX_VALUE, store)

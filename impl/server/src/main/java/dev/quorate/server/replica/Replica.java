@@ -183,6 +183,9 @@ public final class Replica<S, E, M> implements Turns {
     private volatile Optional<Configuration> configuration;
     private volatile boolean impaired;
 
+    /** Its leader may be to blame, so it still helps to depose that. */
+    private volatile boolean isFarBehind;
+
     /**
      * Creates a replica that continues from what is on disk.
      *
@@ -290,7 +293,7 @@ public final class Replica<S, E, M> implements Turns {
 
     @Override
     public boolean isImpaired() {
-        return impaired;
+        return impaired || isFarBehind;
     }
 
     /** @throws DiskException if the disk failed; the replica cannot be used any more */
@@ -660,10 +663,10 @@ public final class Replica<S, E, M> implements Turns {
         }
         status = now;
         configuration = adapter.features().configuration(state);
+        isFarBehind = services.stream().anyMatch(Service::isFarBehind);
         impaired = health.alarm().isPresent()
                 || stuckAt == machine.applied()
                 || released.recovering()
-                || services.stream().anyMatch(Service::isFarBehind)
                 || backlog.lastsLong(driver.alarms().now());
     }
 

@@ -55,7 +55,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     private final FrontEndThread thread;
     private final EventBudget budget;
 
-    /** The replica's thread reads the keys, too. */
+    /** The replica's thread reads it, too. */
     private final Map<Long, SessionClient> clients = new ConcurrentHashMap<>();
 
     /** The clients that wait for their session. After an interruption, that answer never comes. */
@@ -72,6 +72,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     private long turnBegan;
 
     private long lookedAt;
+    private long freeAt;
 
     /** At how many looks of the replica's thread in a row this thread was busy. */
     private final AtomicInteger missedLooks = new AtomicInteger();
@@ -167,9 +168,14 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     private void vouchWhileBusy() {
         int missed = missedLooks.getAndIncrement();
         if (missed == 0) {
+            freeAt = turnBegan;
             thread.afterTurn(() -> missedLooks.set(0));
         } else if (missed < MAX_MISSED_LOOKS) {
-            clients.keySet().forEach(service::touch);
+            clients.forEach((session, client) -> {
+                if (client.wasAliveAt(freeAt)) {
+                    service.touch(session);
+                }
+            });
         }
     }
 

@@ -14,6 +14,7 @@ import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.zookeeper.proto.AuthPacket;
@@ -59,6 +60,7 @@ final class SessionClient {
     private Optional<Answer.Connected> session = Optional.empty();
     private long writes;
     private boolean closing;
+    private volatile long aliveUntil;
 
     /** An estimate of {@link WriteCost#ofEnd} that overlooks deletions. A session may have moved here, so it begins high. */
     private long costOfEnd = WriteCost.MAX_OF_SESSION_END;
@@ -99,7 +101,18 @@ final class SessionClient {
                 throw new IOException(NO_CONTACT);
             }
             frontEnd.touch(session());
+            noteLife();
         }
+    }
+
+    private void noteLife() {
+        aliveUntil = frontEnd.host().nanos()
+                + TimeUnit.MILLISECONDS.toNanos(session.orElseThrow().timeout());
+    }
+
+    /** Whether the client was heard within its timeout before this time, in nanoseconds, or since. Any thread may ask. */
+    boolean wasAliveAt(long nanos) {
+        return aliveUntil - nanos > 0;
     }
 
     private void connect(ByteBuf packet) throws IOException {
@@ -153,6 +166,7 @@ final class SessionClient {
         }
         if (answer instanceof Answer.Connected connected) {
             session = Optional.of(connected);
+            noteLife();
             frontEnd.add(connected.session(), this);
             connection.closeAfterSilence(connected.timeout());
             connection.send(List.of(new ConnectResponse(
