@@ -169,6 +169,7 @@ final class Proof {
     /** The types come first among the invariants, because the translation of the others relies on them. */
     private Map<String, Symbolic> declare() {
         Map<String, Expr> own = claims.of(theorem.invariants());
+        own.values().forEach(signature()::expect);
         for (Map<String, Expr> some : List.of(claims.of(claims.inherited("Inductive")), own)) {
             some.forEach((name, claim) -> {
                 int before = signature().state().size();

@@ -96,7 +96,7 @@ public final class Prover {
                         proved,
                         proof -> flaw.map(List::of)
                                 .map(Verdict::undecided)
-                                .orElseGet(() -> Verdict.of(proof, new Solver(seed), progress)));
+                                .orElseGet(() -> Verdict.of(proof, new Solver(seed), 1, progress)));
             });
             results.put(model.id(), result);
         }
@@ -107,15 +107,18 @@ public final class Prover {
      * Tries to prove a theorem about the root module of any model. The result is like that of {@link #prove(Model, Consumer)}.
      *
      * @param library the folders and jars with more modules
+     * @param effort multiplies the limit on the work for each obligation; usually 1
      */
-    public static Result prove(Model model, List<Path> library, Theorem theorem, int seed, Consumer<String> progress) {
+    public static Result prove(
+            Model model, List<Path> library, Theorem theorem, int seed, int effort, Consumer<String> progress) {
         List<String> proved = Stream.concat(theorem.invariants().stream(), theorem.consequences().stream())
                 .distinct()
                 .toList();
         return Spec.withPlain(
                 model,
                 library,
-                spec -> run(model, spec, theorem, proved, proof -> Verdict.of(proof, new Solver(seed), progress)));
+                spec -> run(
+                        model, spec, theorem, proved, proof -> Verdict.of(proof, new Solver(seed), effort, progress)));
     }
 
     /** Why no layer can build on a proof module. That of the spec {@code raft-rules} is called {@code RaftRulesProof}. */

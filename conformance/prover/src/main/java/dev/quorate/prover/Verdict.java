@@ -23,9 +23,10 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
     /**
      * Tries a proof. A small counterexample is much cheaper than the last attempt, so the search for one comes before it.
      *
+     * @param effort multiplies the limit of the last attempt
      * @throws BadInputException if the ASSUMEs contradict each other or the model
      */
-    static Verdict of(Proof proof, Solver solver, Consumer<String> progress) {
+    static Verdict of(Proof proof, Solver solver, int effort, Consumer<String> progress) {
         Examples examples = new Examples(proof, solver);
         if (!areConsistent(proof, examples, solver)) {
             return undecided(
@@ -38,7 +39,7 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
         if (counterexample.isPresent()) {
             return new Verdict(Status.FAILED, List.of(counterexample.get()), List.of());
         }
-        List<Obligation> open = attempt(doubtful, solver, 10 * FIRST_LIMIT, progress);
+        List<Obligation> open = attempt(doubtful, solver, 10 * FIRST_LIMIT * effort, progress);
         if (open.isEmpty()) {
             return unlessVacuous(proof, examples, solver);
         }

@@ -54,9 +54,17 @@ final class PlainSpecs {
             description = "A TLC configuration with small constants, for examples. Default: the module's own.")
     private Optional<Path> config = Optional.empty();
 
+    @Option(names = "--effort", paramLabel = "N", description = "Let the solver try N times as long. Default: 1.")
+    private Optional<Integer> effort = Optional.empty();
+
+    int effort() {
+        BadInputException.checkRange("--effort", effort.orElse(1), 1, 1000);
+        return effort.orElse(1);
+    }
+
     boolean isGiven() {
         return Stream.of(invariants, lemmas, consequences).anyMatch(names -> !names.isEmpty())
-                || Stream.of(init, next, config).anyMatch(Optional::isPresent);
+                || Stream.of(init, next, config, effort).anyMatch(Optional::isPresent);
     }
 
     /** The models that a module, a configuration or a folder stands for. A module without constants needs no configuration. */

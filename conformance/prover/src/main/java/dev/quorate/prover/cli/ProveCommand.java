@@ -130,10 +130,11 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
                             Project.libraryInThisJvm(model.module(), home.library()),
                             plain.theorem(model),
                             seed,
+                            plain.effort(),
                             progress));
         } else if (plain.isGiven()) {
             throw new BadInputException(
-                    "--invariant, --lemma, --implies, --init, --next and --config are for a file, such as Spec.tla");
+                    "--invariant, --lemma, --implies, --init, --next, --config and --effort are for a file, such as Spec.tla");
         }
         Catalog catalog = home.catalog();
         return new Proofs(models(catalog), new Prover(catalog, seed)::prove);

@@ -40,7 +40,7 @@ public final class Sort {
         return Optional.ofNullable(element);
     }
 
-    boolean isOpaque() {
+    public boolean isOpaque() {
         return isOpaque;
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.checker.value.Value;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A TLA+ expression without LET, INSTANCE and parameters. Expressions share their parts, and are compared by identity. */
 public final class Expr {
@@ -86,6 +87,13 @@ public final class Expr {
     /** Whether an operator occurs anywhere in this expression. */
     public boolean uses(Operator part) {
         return uses.contains(part);
+    }
+
+    /** The outermost parts of this expression that have an operator. */
+    public Stream<Expr> all(Operator part) {
+        return is(part)
+                ? Stream.of(this)
+                : operands.stream().filter(each -> each.uses(part)).flatMap(each -> each.all(part));
     }
 
     /** This expression without the names of definitions around it. */

@@ -88,13 +88,20 @@ public record Definedness(Translator translator) {
                 translator
                         .set(expr.operand(0), scope)
                         .isSubsetOf(translator.set(expr.operand(1), scope))
-                        .and(translator.isFinite(expr.operand(1), scope));
+                        .and(hasMajorities(expr.operand(1), scope));
             case AT_MOST_ONE ->
                 translator
                         .formula(expr, scope)
                         .or(translator.signature().isInFiniteConstant(translator.set(expr.operand(0), scope)));
             default -> Term.TRUE;
         };
+    }
+
+    private Term hasMajorities(Expr whole, Scope scope) {
+        SymbolicSet set = translator.set(whole, scope);
+        return translator.signature().changingMajorities(set).isPresent()
+                ? translator.signature().isInFiniteConstant(set)
+                : translator.isFinite(whole, scope);
     }
 
     private Term junction(Expr expr, int from, Scope scope) {

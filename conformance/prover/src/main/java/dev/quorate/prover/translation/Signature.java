@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -33,6 +34,9 @@ public final class Signature {
     private final Set<String> operators = new HashSet<>();
     private final Map<String, Expr> finite = new TreeMap<>();
     private final Map<String, Symbol> majorities = new LinkedHashMap<>();
+
+    private final Set<String> configurations = new HashSet<>();
+    private Optional<ChangingMajorities> changing = Optional.empty();
 
     Signature(Spec spec, Function<Expr, SymbolicSet> types) {
         this.spec = spec;
@@ -81,6 +85,11 @@ public final class Signature {
         }
     }
 
+    /** Notes whose majorities an invariant speaks of. This comes before any variable is declared. */
+    public void expect(Expr invariant) {
+        configurations.addAll(ChangingMajorities.variablesIn(invariant));
+    }
+
     /** Takes what a formula that is part of the invariant says about the types of variables. */
     public void declareVariables(Expr invariant) {
         Expr formula = invariant.body();
@@ -89,8 +98,34 @@ public final class Signature {
         } else if (isType(formula)
                 && subject(formula).is(Operator.VARIABLE)
                 && !variables.containsKey(subject(formula).name())) {
-            variables.put(subject(formula).name(), shape(formula, List.of(), List.of()));
+            Shape shape = shape(formula, List.of(), List.of());
+            String name = subject(formula).name();
+            variables.put(name, configurations.contains(name) ? asTerm(shape, formula) : shape);
         }
+    }
+
+    /** A subset of a finite constant, or a function to these, with one term for each set. Other shapes stay. */
+    private Shape asTerm(Shape shape, Expr type) {
+        if (shape instanceof Shape.Mapping function) {
+            return new Shape.Mapping(
+                    function.domain(),
+                    function.keys(),
+                    asTerm(function.result(), type.operand(1).body()));
+        }
+        if (!(shape instanceof Shape.Predicate set)
+                || set.key().isTuple()
+                || type.operands().size() != 2) {
+            return shape;
+        }
+        Expr sets = type.operand(1).body();
+        Expr all = sets.is(Operator.SUBSETS) ? sets.operand(0) : sets;
+        Sort element = set.key().sorts().get(0);
+        if (!isFinite(all) || !element.isOpaque()) {
+            return shape;
+        }
+        changing = changing.or(() -> Optional.of(new ChangingMajorities(types.apply(all))));
+        List<Sort> parameters = set.has().parameters();
+        return new Shape.Scalar(new Symbol(parameters.subList(0, parameters.size() - 1), element.sets()));
     }
 
     private static boolean isType(Expr formula) {
@@ -177,6 +212,18 @@ public final class Signature {
         return found;
     }
 
+    /** The majorities of a set that is no constant; empty if they must be counted. */
+    Optional<SymbolicSet> changingMajorities(SymbolicSet whole) {
+        return changing.filter(any -> whole.term() != null && whole.sort().isOpaque())
+                .map(known -> known.of(whole.term()));
+    }
+
+    static Value isMajority(Value part, Value whole) {
+        Set<Value> set = ((Value.SetValue) part).elements();
+        Set<Value> all = ((Value.SetValue) whole).elements();
+        return Value.of(all.containsAll(set) && 2 * set.size() > all.size());
+    }
+
     /** A cheap reason why a set is finite. */
     Term isInFiniteConstant(SymbolicSet set) {
         List<Term> reasons = new ArrayList<>();
@@ -221,9 +268,9 @@ public final class Signature {
         return values;
     }
 
-    /** The constants whose majorities occur. */
+    /** The sets whose majorities occur, in words. */
     public Set<String> counted() {
-        return majorities.keySet();
+        return changing.isPresent() ? Set.of("a finite set") : majorities.keySet();
     }
 
     /** A structure in which the constants have the values of the spec's model. */
@@ -242,12 +289,10 @@ public final class Signature {
             }
         });
         majorities.forEach((name, isMajority) -> {
-            Set<Value> all = ((Value.SetValue) valueOf(name)).elements();
-            structure.compute(isMajority, arguments -> {
-                Set<Value> set = ((Value.SetValue) arguments.get(0)).elements();
-                return Value.of(all.containsAll(set) && 2 * set.size() > all.size());
-            });
+            Value all = valueOf(name);
+            structure.compute(isMajority, arguments -> isMajority(arguments.get(0), all));
         });
+        changing.ifPresent(known -> known.interpret(structure));
         return structure;
     }
 

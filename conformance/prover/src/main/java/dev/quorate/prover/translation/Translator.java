@@ -12,11 +12,13 @@ import dev.quorate.prover.translation.SymbolicSet.Generator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Evaluates the expressions of one spec on symbolic values. Its methods throw a {@link Refusal} for what it does not know. */
 public class Translator {
@@ -84,7 +86,7 @@ public class Translator {
 
             case NOT -> Symbolic.of(formula(expr.operand(0), scope).not());
             case AND, OR -> Symbolic.of(junction(expr, scope));
-            case EQUAL -> Symbolic.of(value.apply(0).isEqualTo(value.apply(1)));
+            case EQUAL -> Symbolic.of(areEqual(value.apply(0), value.apply(1)));
             case FORALL -> Symbolic.of(set.apply(1).all(condition));
             case EXISTS -> Symbolic.of(extrema.exists(expr, scope));
             case CHOOSE -> choose(expr, scope);
@@ -135,6 +137,15 @@ public class Translator {
             case STUTTERING -> Symbolic.of(formula(expr.operand(2), scope).or(formula(expr.operand(0), scope)));
             case UNKNOWN, ALWAYS, LIVENESS -> throw new Refusal("the prover does not know " + expr.name());
         };
+    }
+
+    /** From equal elements alone, the solver would not see that two sets have the same majorities. */
+    private Term areEqual(Symbolic one, Symbolic other) {
+        return Stream.of(one, other)
+                        .allMatch(each -> each instanceof SymbolicSet set
+                                && signature.changingMajorities(set).isPresent())
+                ? one.asSet().term().isEqualTo(other.asSet().term())
+                : one.isEqualTo(other);
     }
 
     /** The body of a quantifier or the like, for one element. */
@@ -188,13 +199,16 @@ public class Translator {
     /** A subset is a majority if it contains one. Said so, the solver sees that it stays one as it grows. */
     private Term isMajority(Expr part, Expr whole, Scope scope) {
         SymbolicSet set = set(part, scope);
-        if (!signature.isFinite(whole)) {
+        Optional<SymbolicSet> known = signature.isFinite(whole)
+                ? Optional.of(signature.majorities(whole))
+                : signature.changingMajorities(set(whole, scope));
+        if (known.isEmpty()) {
             return set.count()
                     .times(Term.of(2))
                     .atMost(set(whole, scope).count())
                     .not();
         }
-        SymbolicSet majorities = signature.majorities(whole);
+        SymbolicSet majorities = known.get();
         return set.term() != null
                 ? majorities.has(set)
                 : majorities.some(each -> each.asSet().isSubsetOf(set));

@@ -41,6 +41,24 @@ class PlainSpecsTest {
     }
 
     @Test
+    void majoritiesOfAVariableSetMeetButNotThoseOfTwo() throws IOException {
+        Files.writeString(module, """
+        ---- MODULE Clock ----
+        EXTENDS Naturals, FiniteSets  CONSTANT Node  ASSUME IsFiniteSet(Node)  VARIABLE config
+        Quorums(S) == {Q \\in SUBSET S : 2 * Cardinality(Q) > Cardinality(S)}
+        Init == \\E S \\in SUBSET Node : config = [n \\in Node |-> S]
+        Next == \\E n, p \\in Node : config' = [config EXCEPT ![n] = config[p]]
+        Jump == \\E n \\in Node, S \\in SUBSET Node : config' = [config EXCEPT ![n] = S]
+        Meet == \\A n, p \\in Node : \\A Q \\in Quorums(config[n]), R \\in Quorums(config[p]) : Q \\cap R # {}
+        Inv == config \\in [Node -> SUBSET Node] /\\ Meet
+        ====""");
+        Files.writeString(
+                module.resolveSibling("Clock.cfg"), "CONSTANT Node = {a, b} INIT Init NEXT Next INVARIANT Inv");
+        prove().assertEnds(0, "any two majorities of a finite set");
+        prove("--init", "Init", "--next", "Jump").assertEnds(1, "keeps Meet");
+    }
+
+    @Test
     void badInputIsRefused() {
         prove().assertEnds(2, "there is nothing to prove");
         prove("--invariant", "Missing").assertEnds(2, "must define Missing");

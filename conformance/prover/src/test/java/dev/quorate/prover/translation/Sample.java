@@ -71,6 +71,7 @@ final class Sample {
                 .toList();
         assumptions.forEach(translator.signature()::declareConstant);
         assumptions.forEach(this::formula);
+        spec.definition("Changing").ifPresent(translator.signature()::expect);
         translator.signature().declareVariables(get("TypeOK"));
         symbolic = translator.signature().state();
         states = IntStream.range(0, STATES)
@@ -88,6 +89,9 @@ final class Sample {
         List<String> lines = new ArrayList<>(List.of(RandomTla.DEFINITIONS));
         lines.add("VARIABLES " + forEachType(", ", type -> "%s"));
         lines.add("TypeOK == " + forEachType(" /\\ ", type -> "%s \\in " + RandomTla.all(type)));
+        if (seed % 2 != 0) {
+            lines.add("Changing == 2 * Cardinality({}) > Cardinality(vSetNode)");
+        }
         lines.add("Init == TypeOK  Next == UNCHANGED vInt");
         for (int i = 0; i < STATES; i++) {
             String state = "S" + i;
