@@ -623,6 +623,23 @@
   finds: proved ChosenStays, Agreement, HighestSuffices
   verdict: proved
 
+- id: multi-paxos/forgetting-is-safe
+  claim: >-
+    The rules of Multi-Paxos stay safe with each node's own log, with snapshots, and with new disks that ask all other
+    nodes at one instant.
+  source: Chandra, Griesemer and Redstone, Paxos Made Live (2007), sections 5.1 and 5.5; the rule for disks is ours
+  command: prove multi-paxos-log-rules
+  finds: proved AppliedIsCommitted, Agreement, Consistency
+  verdict: proved
+
+- id: multi-paxos/read-index-is-safe
+  claim: >-
+    Under the rules of Multi-Paxos, a leader's read that asks a quorum sees all that was committed when it began.
+  source: Ongaro (2014), section 6.4, which is about Raft
+  command: prove multi-paxos-read-rules
+  finds: proved ReadsLinearizable
+  verdict: proved
+
 - id: multi-paxos/keeps-the-rules
   claim: The textbook version of Multi-Paxos keeps the rules that are proved safe.
   source: Lamport (2001), section 3
@@ -1265,6 +1282,23 @@
   source: Junqueira, Reed and Serafini (2011), section 3
   command: prove zab-rules
   finds: proved OneLeaderPerEpoch, Agreement, LocalPrimaryOrder, GlobalPrimaryOrder, PrimaryIntegrity
+  verdict: proved
+
+- id: zab/forgetting-is-safe
+  claim: >-
+    The rules of Zab stay safe with each node's own log, with snapshots, and with new disks that ask all other nodes at
+    one instant.
+  source: Junqueira, Reed and Serafini (2011), section IV; the rule for disks is ours
+  command: prove zab-log-rules
+  finds: proved DeliveredIsCommitted, Agreement, PrimaryIntegrity, SnapshotsKept
+  verdict: proved
+
+- id: zab/read-index-is-safe
+  claim: >-
+    Under the rules of Zab, a leader's read that asks a quorum sees all that was committed when it began.
+  source: Ongaro (2014), section 6.4, which is about Raft
+  command: prove zab-read-rules
+  finds: proved ReadsLinearizable
   verdict: proved
 
 - id: zab/keeps-the-rules

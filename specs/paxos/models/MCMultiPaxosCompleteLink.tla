@@ -1,44 +1,44 @@
 ---------------------- MODULE MCMultiPaxosCompleteLink ----------------------
 (***************************************************************************)
-(* MultiPaxosComplete keeps the rules of MultiPaxosRules.tla, in a full    *)
-(* search and on the scripts of MCMultiPaxosCompletePairs.tla.             *)
-(* MultiPaxosLink.tla explains how this is checked.                        *)
+(* MultiPaxosComplete.tla keeps the proved rules, in a full search and on  *)
+(* the scripts of MCMultiPaxosCompletePairs.tla. Links.tla explains how    *)
+(* this is checked.                                                        *)
 (***************************************************************************)
-EXTENDS MCMultiPaxosCompletePairs
+EXTENDS MCMultiPaxosCompletePairs, MCMultiPaxosCompleteUnsynced
 
-VARIABLES promised, proposals, accepted, commits
+VARIABLES
+    promised, proposals, accepted, commits, ballot, role, backers, adopted, log, applied, compacted,
+    promises, told, heartbeats, leaders, snapshots, rounds, answers, confirmed, begun, todo
 
-history == <<promised, proposals, accepted, commits>>
+linkVars ==
+    <<promised, proposals, accepted, commits, ballot, role, backers, adopted, log, applied, compacted,
+      promises, told, heartbeats, leaders, snapshots, rounds, answers, confirmed, begun, todo>>
 
 \* The steps that cross a bound are checked, too.
+Numbers == 1..MaxBallot + Len(Order)
+InTurns == [k \in Numbers |-> BallotOwner(Order, k)]
 Link == INSTANCE MultiPaxosLink WITH
-    Command <- AnyCommand, Ballot <- 1..MaxBallot + Len(Order), Slot <- 1..MaxSlot + Window
+    Command <- Command \cup {NoOp}, Ballot <- Numbers, Slot <- 1..MaxSlot + Window, Round <- 1..3, Owner <- InTurns, reads <- begun
 
-Stored ==
-    [n \in Node |-> {ProposalAt(nodes[n], i) @@ [slot |-> i] :
-                        i \in {i \in 1..LastSlot(nodes[n]) : ProposalAt(nodes[n], i) # Hole}}]
-Settled == Link!Settled(Stored)
-
-\* A full search.
+\* A full search. A leader that restarts may lose its unsynced proposals.
 LinkNext ==
-    IF Settled THEN MCNext /\ Informed /\ UNCHANGED <<history, progress>>
-    ELSE Link!CatchUp(Stored) /\ event' = [type |-> "Record"] /\ UNCHANGED <<vars, progress>>
-LinkSpec == MCInit /\ progress = 0 /\ Link!Rules!Init /\ [][LinkNext]_<<mcVars, progress, history>>
-LinkView == <<View, history>>
-LinkBounds == Bounds \/ ~Settled
+    IF todo = <<>> THEN (IF "Restart" \in Without THEN MCNext ELSE UnsyncedNext) /\ Informed /\ Link!Observe /\ UNCHANGED progress
+    ELSE Link!CatchUp /\ event' = [type |-> "Record"] /\ UNCHANGED <<vars, progress>>
+LinkSpec == MCInit /\ progress = 0 /\ Link!LinkInit /\ [][LinkNext]_<<mcVars, progress, linkVars>>
+LinkView == <<View, linkVars>>
+LinkBounds == Bounds \/ todo # <<>>
 
-\* The scripts. The event stays, because it has yet to be counted.
+\* The scripts. A step is counted first, and then the rules catch up.
 ScriptNext ==
-    IF Settled THEN PairsNext /\ UNCHANGED history ELSE Link!CatchUp(Stored) /\ UNCHANGED <<mcVars, progress>>
-ScriptSpec == MCInit /\ ScriptInit /\ Link!Rules!Init /\ [][ScriptNext]_<<mcVars, progress, history>>
-LinkOnScript == OnScript \/ ~Settled
+    IF ~IsCounted(event) THEN Count(event) /\ event' = [type |-> "Count"] /\ UNCHANGED <<vars, linkVars>>
+    ELSE IF todo = <<>> THEN PairsNext /\ OnScript /\ Link!Observe
+    ELSE Link!CatchUp /\ UNCHANGED <<mcVars, progress>>
+ScriptSpec == MCInit /\ ScriptInit /\ Link!LinkInit /\ [][ScriptNext]_<<mcVars, progress, linkVars>>
 
-KeepsRules == Link!Rules!Spec
+KeepsRules == Link!KeepsRules
+TakesOnlyRules == [][todo = <<>> \/ Link!Next]_linkVars
+NeverChosenTwice == Link!NeverChosenTwice
 
-\* So the Agreement of the rules is that of the nodes' logs and snapshots.
-LogsAreCommitted ==
-    Settled => \A n \in Node : Link!Entries(Commands(nodes[n], nodes[n].commitIndex)) \subseteq commits
-
-\* Witness.
-NeverChosenTwice == ~Link!ChosenTwice
+\* Planted fault, for Answers: any promise of its ballot counts for a candidate.
+AnyPromise(s, m) == TRUE
 =============================================================================

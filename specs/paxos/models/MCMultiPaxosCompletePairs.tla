@@ -95,6 +95,10 @@ Script(name) ==
                     \o Reads(A, B, 1) \o Does("Suspect", C) \o Does("Suspect", Order[5]) \o Does("Suspect", D)
                     \o Arrives("PreVote", D, C, 0) \o Arrives("Refusal", C, D, 1) \o Does("Suspect", D)
                     \o Agrees(D, C, 1) \o Agrees(D, Order[5], 1) \o Joins(D, C, 4) \o Joins(D, Order[5], 4)
+      [] name = "late promise" ->
+            Does("Timeout", A) \o Does("Timeout", A) \o Replaces(A, 1) \o Elects(B, C, 2) \o Requests(B, a)
+                \o Chooses(B, C, 2, 1) \o CatchesUp(B, A, 2, "Accept") \o Requests(B, b) \o Chooses(B, C, 2, 2)
+                \o Arrives("Prepare", A, C, 4) \o Does("Timeout", A) \o Arrives("Promise", C, A, 4)
       [] name = "two disks" ->
             Does("Timeout", A) \o Does("Timeout", A) \o Does("Timeout", A) \o Replaces(A, 1)
                 \o Elects(B, C, 2) \o Beats(B, A, 2) \o Arrives("Prepare", A, C, 7) \o Replaces(C, 3)
@@ -109,6 +113,7 @@ INSTANCE Scripts
 Situation(name) ==
     CASE name = "reads, snapshots"       -> nodes[A].reading.confirmed = 1 /\ nodes[C].snapshot.lastIndex = 1
       [] name = "reads, restarts"        -> Leads(A, 4) /\ nodes[A].reading.confirmed = 1
+      [] name = "late promise"           -> nodes[A].role = "Candidate"
       [] name = "reads, disks"           -> nodes[C].reading.confirmed = 1 /\ nodes[B].recovering
       [] name = "reads, re-election"     -> Leads(A, 4) /\ nodes[A].reading.round > nodes[A].reading.confirmed
       [] name = "snapshots, restarts"    -> nodes[C].snapshot.lastIndex = 1 /\ nodes[C].commitIndex = 1

@@ -1,33 +1,31 @@
 -------------------------- MODULE MCMultiPaxosLink --------------------------
 (***************************************************************************)
-(* MultiPaxos keeps the rules of MultiPaxosRules.tla. MultiPaxosLink.tla   *)
-(* explains how this is checked.                                           *)
+(* MultiPaxos.tla keeps the proved rules. Links.tla explains how this is   *)
+(* checked.                                                                *)
 (***************************************************************************)
 EXTENDS MCMultiPaxos
 
-VARIABLES promised, proposals, accepted, commits
+VARIABLES
+    promised, proposals, accepted, commits, ballot, role, backers, adopted, log, applied, compacted,
+    promises, told, heartbeats, leaders, snapshots, rounds, answers, confirmed, begun, todo
 
-history == <<promised, proposals, accepted, commits>>
+linkVars ==
+    <<promised, proposals, accepted, commits, ballot, role, backers, adopted, log, applied, compacted,
+      promises, told, heartbeats, leaders, snapshots, rounds, answers, confirmed, begun, todo>>
 
 \* The steps that cross a bound are checked, too.
+Numbers == 1..MaxBallot + Len(Order)
+InTurns == [k \in Numbers |-> BallotOwner(Order, k)]
 Link == INSTANCE MultiPaxosLink WITH
-    Command <- Command \cup {NoOp}, Ballot <- 1..MaxBallot + Len(Order), Slot <- 1..MaxSlot + 1
-
-Stored == [n \in Node |-> {nodes[n].accepted[i] @@ [slot |-> i] : i \in DOMAIN nodes[n].accepted}]
-Settled == Link!Settled(Stored)
+    Command <- Command \cup {NoOp}, Ballot <- Numbers, Slot <- 1..MaxSlot + 1, Round <- {}, Owner <- InTurns, reads <- begun
 
 LinkNext ==
-    IF Settled THEN MCNext /\ UNCHANGED history
-    ELSE Link!CatchUp(Stored) /\ event' = [type |-> "Record"] /\ UNCHANGED vars
-LinkSpec == MCInit /\ Link!Rules!Init /\ [][LinkNext]_<<mcVars, history>>
-LinkView == <<View, history>>
-LinkBounds == Bounds \/ ~Settled
+    IF todo = <<>> THEN MCNext /\ Link!Observe
+    ELSE Link!CatchUp /\ event' = [type |-> "Record"] /\ UNCHANGED vars
+LinkSpec == MCInit /\ Link!LinkInit /\ [][LinkNext]_<<mcVars, linkVars>>
+LinkView == <<View, linkVars>>
+LinkBounds == Bounds \/ todo # <<>>
 
-KeepsRules == Link!Rules!Spec
-
-\* So the Agreement of the rules is that of the nodes' logs.
-LogsAreCommitted == Settled => \A n \in Node : Link!Entries(nodes[n].log) \subseteq commits
-
-\* Witness.
-NeverChosenTwice == ~Link!ChosenTwice
+KeepsRules == Link!KeepsRules
+NeverChosenTwice == Link!NeverChosenTwice
 =============================================================================

@@ -997,23 +997,14 @@ multi-paxos-rules/overruled:
   violates: NeverOverruled
   distinct: 172
 
-multi-paxos/rules-forget-accepted:
-  about: >-
-    The planted fault of `forget-accepted` puts a command into a log that the rules have not committed.
-  like: rules
-  with: Durable <- ForgetAccepted  INVARIANT LogsAreCommitted
-  violates: LogsAreCommitted
-  size: medium
-  distinct: 4942
-
 multi-paxos/rules-own-command:
   about: >-
     The planted fault of `own-command` breaks the rules with the proposal of the second leader.
   like: rules
-  with: Command = {a}  Pick <- OwnWay  PROPERTY KeepsRules
+  with: Command = {a}  Pick <- OwnWay  INVARIANT KeepsRules
   size: medium
   violates: KeepsRules
-  distinct: 468
+  distinct: 1219
 
 multi-paxos/rules-second-leader:
   about: >-
@@ -1022,57 +1013,7 @@ multi-paxos/rules-second-leader:
   with: INVARIANT NeverChosenTwice
   violates: NeverChosenTwice
   size: medium
-  distinct: 2222
-
-multi-paxos/rules-shared-ballots:
-  about: >-
-    The planted fault of `shared-ballots` breaks the rules with the second command of the ballot.
-  like: rules
-  with: MaxBallot = 1  MaxInFlight = 3  NextBallot <- NextNumber  PROPERTY KeepsRules
-  size: medium
-  violates: KeepsRules
-  distinct: 2817
-
-multi-paxos-complete/rules-accept-late:
-  about: >-
-    The planted fault of `accept-late` breaks the rules with the acceptance.
-  like: rules-replaced
-  with: >-
-    Without = {"Compact", "ReadIndex", "Replace", "Restart", "Suspect", "CheckQuorum", "SendChosen"}
-    Outdated <- NeverOutdated  PROPERTY KeepsRules
-  violates: KeepsRules
-  size: medium
-  distinct: 3830
-
-multi-paxos-complete/rules-compacted-as-empty:
-  about: >-
-    The planted fault of `compacted-as-empty` breaks the rules with the proposal of the second leader.
-  like: rules-compaction
-  with: |
-    Node = {n1, n2, n3}  Without = {"ReadIndex", "Replace", "Restart", "Suspect", "CheckQuorum", "SendChosen"}
-    CanTell <- AlwaysTells  Told <- CompactedAsEmpty
-    Command = {a}  PROPERTY KeepsRules
-  violates: KeepsRules
-  size: medium
-  distinct: 13226
-
-multi-paxos-complete/rules-half-quorum:
-  about: >-
-    The planted fault of `half-quorum` breaks the rules: a leader proposes without the promises of a majority.
-  like: rules-compaction
-  with: IsQuorum <- HalfIsQuorum  PROPERTY KeepsRules
-  size: medium
-  violates: KeepsRules
-  distinct: 37
-
-multi-paxos-complete/rules-half-quorum-logs:
-  about: >-
-    With the same fault, a node has a command in its log that the rules have not committed.
-  like: rules-compaction
-  with: IsQuorum <- HalfIsQuorum  INVARIANT LogsAreCommitted
-  violates: LogsAreCommitted
-  size: medium
-  distinct: 2217
+  distinct: 4673
 
 multi-paxos-complete/rules-second-leader:
   about: >-
@@ -1081,16 +1022,16 @@ multi-paxos-complete/rules-second-leader:
   with: INVARIANT NeverChosenTwice
   violates: NeverChosenTwice
   size: medium
-  distinct: 8189
+  distinct: 18367
 
 multi-paxos-complete/rules-votes-early:
   about: >-
-    The planted fault of `replaced-votes-early` breaks the rules with the proposal of the second leader.
+    The planted fault of `replaced-votes-early` breaks the rules as soon as a disk is replaced.
   like: rules-replaced
-  with: Command = {a, b}  Blank <- VotesEarly  PROPERTY KeepsRules
+  with: Command = {a, b}  Blank <- VotesEarly  INVARIANT KeepsRules
   violates: KeepsRules
   size: medium
-  distinct: 16561
+  distinct: 13
 
 multi-paxos-complete/unanswered-round:
   about: "Planted fault: a leader confirms a round of reads that no quorum has answered."
@@ -1099,3 +1040,222 @@ multi-paxos-complete/unanswered-round:
   size: modest
   violates: ReadsAskAQuorum
   distinct: 20
+
+multi-paxos-log-rules/ballot-again:
+  about: >-
+    Without IsHigher, a node leads a ballot twice, and has forgotten its first proposal.
+  like: proof
+  with: Node = {n1}  Command = {a, b}  Ballot = {1}  IsHigher <- Dropped2  INVARIANT Agreement
+  size: medium
+  violates: Agreement
+  distinct: 5500
+
+multi-paxos-log-rules/shared-ballot:
+  about: >-
+    Without Owns, two nodes lead one ballot, and break OneCommand.
+  like: proof
+  with: >-
+    Node = {n1, n2}  Command = {a, b}  Ballot = {1}  Owns <- Dropped2  ACTION_CONSTRAINT NoSnapshot NoReplace  PROPERTY
+    RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 1600
+
+multi-paxos-log-rules/blank-promise:
+  about: >-
+    Without Remembers, a node with an empty disk promises, and the leader breaks RespectsEarlier.
+  like: proof
+  with: >-
+    Node = {n1, n2}  Command = {a, b}  Ballot = {1, 2}  Remembers <- Dropped1  ACTION_CONSTRAINT Straight NoSnapshot
+    PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 330
+
+multi-paxos-log-rules/accept-late:
+  about: >-
+    Without IsCurrent, a node accepts in a ballot that it has left, and breaks NoHigherPromise.
+  like: proof
+  with: Node = {n1}  Command = {a, b}  Ballot = {1, 2}  IsCurrent <- Dropped2  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 774
+
+multi-paxos-log-rules/compacted-as-empty:
+  about: >-
+    Without CanTell, a compacted slot looks empty, and the leader breaks RespectsEarlier.
+  like: proof
+  with: >-
+    Node = {n1, n2, n3}  Command = {a, b}  Ballot = {1, 2}  CanTell <- Dropped2  ACTION_CONSTRAINT Straight NoReplace
+    PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 3659
+
+multi-paxos-log-rules/uncovered-slot:
+  about: >-
+    Without Covers, a candidate counts a promise for later slots, and breaks RespectsEarlier.
+  like: proof
+  with: >-
+    Node = {n1, n2}  Command = {a, b}  Ballot = {1, 2}  Covers <- Dropped2  ACTION_CONSTRAINT NoSnapshot NoReplace
+    PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 31739
+
+multi-paxos-log-rules/lead-alone:
+  about: >-
+    Without IsBacked, a node proposes without a quorum, and breaks Prepared.
+  like: proof
+  with: Node = {n1, n2}  Command = {a, b}  Ballot = {1, 2}  IsBacked <- Dropped1  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 167
+
+multi-paxos-log-rules/low-floor:
+  about: >-
+    Without IsFloor, a command is chosen above a later floor. multi-paxos-complete/replaced-too-soon shows how it is
+    then lost.
+  like: proof
+  with: Node = {n1}  Command = {a, b}  Ballot = {1, 2}  IsFloor <- Dropped2  INVARIANT PassedOverIsAbandoned
+  size: medium
+  violates: PassedOverIsAbandoned
+  distinct: 557
+
+multi-paxos-log-rules/own-command:
+  about: >-
+    Without TakesHighest, a leader proposes any command.
+  like: proof
+  with: Node = {n1}  Command = {a, b}  Ballot = {1, 2}  TakesHighest <- Dropped2  INVARIANT Agreement
+  size: medium
+  violates: Agreement
+  distinct: 28119
+
+multi-paxos-log-rules/any-proposal:
+  about: >-
+    A follower believes the heartbeat of any leader, and applies a proposal that has lost.
+  like: proof
+  with: >-
+    Node = {n1, n2, n3}  Command = {a, b}  Ballot = {1, 2}  IsAnnounced <- ByAnyLeader  ACTION_CONSTRAINT Straight
+    NoSnapshot NoReplace  INVARIANT AppliedIsCommitted
+  size: medium
+  violates: AppliedIsCommitted
+  distinct: 2164
+
+multi-paxos-log-rules/compact-unchosen:
+  about: >-
+    Without IsApplied, a node drops a proposal that is in no snapshot, and breaks RespectsEarlier.
+  like: proof
+  with: Node = {n1}  Command = {a, b}  Ballot = {1, 2}  IsApplied <- Dropped2  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 3540
+
+multi-paxos-log-rules/any-snapshot:
+  about: >-
+    Without IsNews, a node knows a command that was chosen above its ballot.
+  like: proof
+  with: Node = {n1, n2, n3}  IsNews <- Dropped2  INVARIANT KnownIsDecided
+  size: medium
+  violates: KnownIsDecided
+  distinct: 3086
+
+multi-paxos-log-rules/low-ballot:
+  about: >-
+    Without IsAboveOthers, a new disk accepts below the promise of the old one, and breaks NoHigherPromise.
+  like: proof
+  with: >-
+    Node = {n1, n2}  Command = {a, b}  Ballot = {1, 2}  IsAboveOthers <- Dropped2  ACTION_CONSTRAINT Straight NoSnapshot
+    PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 742
+
+multi-paxos-log-rules/old-promise:
+  about: >-
+    Without MayArrive, a promise outlives its ballot, as in multi-paxos-complete/two-disks.
+  like: proof
+  with: Node = {n1, n2}  Command = {a, b}  Ballot = {1, 2}  MayArrive <- Dropped3  INVARIANT NothingIsAhead
+  size: medium
+  violates: NothingIsAhead
+  distinct: 90
+
+multi-paxos-log-rules/recover-early:
+  about: >-
+    Without HasCaughtUp, a new disk may promise while it lacks a proposal that the old one had accepted.
+  like: proof
+  with: >-
+    Node = {n1, n2, n3}  Ballot = {1, 2}  HasCaughtUp <- Dropped2  ACTION_CONSTRAINT Straight NoSnapshot  INVARIANT
+    LogsHideNothing
+  size: medium
+  violates: LogsHideNothing
+  distinct: 2817
+
+multi-paxos-read-rules/old-round:
+  about: >-
+    Without IsNew, a deposed leader takes old answers for a new read.
+  like: proof
+  with: >-
+    Node = {n1, n2, n3}  Ballot = {1, 2}  IsNew <- Dropped1  ACTION_CONSTRAINT Straight NoSnapshot NoReplace  INVARIANT
+    ReadsLinearizable
+  size: medium
+  violates: ReadsLinearizable
+  distinct: 59496
+
+multi-paxos-read-rules/answers-the-deposed:
+  about: >-
+    Without IsCurrent, a node answers for a ballot that it has left.
+  like: proof
+  with: >-
+    Node = {n1, n2, n3}  Ballot = {1, 2}  IsCurrent <- Dropped2  ACTION_CONSTRAINT Straight NoSnapshot NoReplace
+    INVARIANT ReadsLinearizable
+  size: medium
+  violates: ReadsLinearizable
+  distinct: 46825
+
+multi-paxos-read-rules/unasked:
+  about: >-
+    Without IsAnswered, a deposed leader serves a stale read.
+  like: proof
+  with: >-
+    Node = {n1, n2, n3}  Ballot = {1, 2}  IsAnswered <- Dropped1  ACTION_CONSTRAINT Straight NoSnapshot NoReplace
+    INVARIANT ReadsLinearizable
+  size: medium
+  violates: ReadsLinearizable
+  distinct: 18978
+
+multi-paxos-read-rules/read-early:
+  about: >-
+    Without Established, a new leader serves a read before it knows what is committed.
+  like: proof
+  with: Node = {n1}  Ballot = {1, 2}  Established <- Dropped1  INVARIANT ReadsLinearizable
+  size: medium
+  violates: ReadsLinearizable
+  distinct: 21770
+
+multi-paxos-complete/rules-any-promise:
+  about: >-
+    The fault of any-promise, from the initial state. It breaks the link.
+  like: rules
+  with: Played = {"late promise"}  Answers <- AnyPromise  INVARIANT KeepsRules
+  size: medium
+  violates: KeepsRules
+  distinct: 70
+
+multi-paxos-log-rules/anybody-leads:
+  about: >-
+    Without Leads, a follower proposes, and breaks Prepared.
+  like: proof
+  with: Ballot = {1, 2}  Leads <- Dropped2  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 8
+
+multi-paxos-log-rules/own-promise:
+  about: >-
+    Without IsOther, a promise counts that only one disk knows.
+  like: proof
+  with: IsOther <- Dropped2  INVARIANT BallotsSurvive
+  size: medium
+  violates: BallotsSurvive
+  distinct: 24

@@ -1,22 +1,11 @@
 ------------------------------ MODULE RaftLink ------------------------------
 (***************************************************************************)
 (* Raft.tla and RaftComplete.tla keep all layers of the proved rules.      *)
-(*                                                                         *)
-(* The rules run beside the protocol. One step of a node can be several of *)
-(* theirs: a single voter votes, leads and commits at once. So Observe     *)
-(* lists these steps, and the protocol waits while CatchUp takes them.     *)
-(* KeepsRules says that the rules allow each, and that both sides then     *)
-(* have the same terms, logs, commits, snapshots and reads.                *)
-(*                                                                         *)
-(* The list is not trusted. With a wrong one, KeepsRules fails.            *)
+(* Links.tla explains how this is checked.                                 *)
 (***************************************************************************)
-EXTENDS RaftMemberRules, TLC
+EXTENDS RaftMemberRules, Links, TLC
 
 CONSTANT None               \* the command of a no-op, and of a change of the members
-
-VARIABLES
-    nodes, network, event,  \* as in the models of both specs
-    todo                    \* the steps that the rules still have to take
 
 Snapshots == INSTANCE RaftSnapshotRules
 
@@ -26,16 +15,13 @@ Completed(s) ==
     ELSE [log     |-> [snapshot |-> [lastIndex |-> 0], entries |-> s.log],
           leading |-> [round |-> 0, confirmed |-> 0]] @@ s
 
-Field(record, name, otherwise) == IF name \in DOMAIN record THEN record[name] ELSE otherwise
 Covered(s) == s.log.snapshot.lastIndex
 LastIndex(s) == Covered(s) + Len(s.log.entries)
 EntryAt(s, i) == s.log.entries[i - Covered(s)]
 IsChange(entry) == "configuration" \in DOMAIN entry
 
 -----------------------------------------------------------------------------
-\* Node n goes from the state `old` to s. Each step of the rules is a name and arguments.
-If(condition, step) == IF condition THEN <<step>> ELSE <<>>
-
+\* Node n goes from the state `old` to s.
 AsFollower(n, t, m) ==
     LET replies == {r \in network' : r.type = "AppendEntriesReply" /\ r.from = n /\ r.to = m.from /\ r.term = t}
         Accepts(k) == \E r \in replies : r.success /\ r.matchIndex = k /\ (m.term = t \/ r \notin network)
@@ -71,12 +57,7 @@ Steps(n, old, s) ==
               <<"Restart", LastIndex(s), s.commitIndex>>)
 
 \* To be conjoined to each step of the protocol.
-Observe ==
-    /\ todo' = IF "node" \notin DOMAIN event' \/ (event'.type # "ReadIndex" /\ UNCHANGED <<nodes, network>>) THEN <<>>
-               ELSE LET n == event'.node
-                        steps == Steps(n, Completed(nodes[n]), Completed(nodes'[n]))
-                    IN  [i \in DOMAIN steps |-> [node |-> n, name |-> Head(steps[i]), with |-> Tail(steps[i])]]
-    /\ Snapshots!Idle /\ Reads!NoRead
+Observe == List(LAMBDA n : Steps(n, Completed(nodes[n]), Completed(nodes'[n]))) /\ Snapshots!Idle /\ Reads!NoRead
 
 -----------------------------------------------------------------------------
 \* Each case is a part of Next. A model checks that with TakesOnlyRules.

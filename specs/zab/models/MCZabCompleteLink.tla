@@ -1,46 +1,40 @@
 -------------------------- MODULE MCZabCompleteLink -------------------------
 (***************************************************************************)
-(* ZabComplete.tla keeps the rules of ZabRules.tla. ZabLink.tla explains   *)
-(* how this is checked. A model follows the scripts of MCZabCompletePairs, *)
-(* or searches freely.                                                     *)
+(* ZabComplete.tla keeps the proved rules, in a full search and on the     *)
+(* scripts of MCZabCompletePairs.tla. Links.tla explains how this is       *)
+(* checked.                                                                *)
 (***************************************************************************)
-EXTENDS MCZabCompletePairs, MCZabCompleteFaults, MCZabCompleteCompaction
+EXTENDS MCZabCompletePairs, MCZabCompleteFaults, MCZabCompleteCompaction, MCZabCompleteUnsynced
 
-VARIABLES accepts, leaders, led, initial, acked, commits, owed
+VARIABLES
+    accepts, leaders, led, initial, acked, commits, acceptedEpoch, currentEpoch, history, delivered, compacted, role,
+    replaced, invitations, offered, announced, round, answered, confirmed, begun, todo
 
-linkVars == <<accepts, leaders, led, initial, acked, commits, owed>>
+linkVars ==
+    <<accepts, leaders, led, initial, acked, commits, acceptedEpoch, currentEpoch, history, delivered, compacted, role,
+      replaced, invitations, offered, announced, round, answered, confirmed, begun, todo>>
 
 \* The longest script has three epochs, and a detour may add one.
-Link == INSTANCE ZabLink WITH Voter <- Node \ Observer, Epoch <- 0..4
+Link == INSTANCE ZabLink WITH Server <- Node, Node <- Node \ Observer, Epoch <- 0..4, reads <- begun
 
-Server(n) ==
-    LET s == nodes[n]
-    IN  [acceptedEpoch |-> s.acceptedEpoch, currentEpoch |-> s.currentEpoch, phase |-> s.phase, leader |-> s.leader,
-         history |-> Whole(s.history, committed), delivered |-> Delivered(s), replaced |-> s.replaced]
+\* A full search. A leader may lose its unsynced transactions.
+LinkNext ==
+    IF todo = <<>> THEN (IF "LoseTail" \in Without THEN MCNext ELSE UnsyncedNext) /\ Informed /\ Link!Observe /\ UNCHANGED progress
+    ELSE Link!CatchUp /\ event' = [type |-> "Record"] /\ UNCHANGED <<vars, progress>>
+LinkSpec == MCInit /\ progress = 0 /\ Link!LinkInit /\ [][LinkNext]_<<mcVars, progress, linkVars>>
+LinkView == <<View, linkVars>>
 
-Linked(e) ==
-    /\ Do(e)
-    /\ IF e.type = "Disconnect" THEN UNCHANGED linkVars ELSE Link!Owe(e.node, Server(e.node), Server(e.node)')
+\* No constraint may stop the catching up within the bounds.
+LinkCalm == todo = <<>> => FollowLeaders /\ OneLeads /\ CalmFollowers
 
-ServerStep == owed = <<>> /\ ((\E e \in OwnEvents : Linked(e)) \/ (\E m \in Arriving : Linked(Receipt(m))))
-
-LinkNext == ServerStep \/ (Link!CatchUp /\ event' = [type |-> "CatchUp"] /\ UNCHANGED <<vars, progress>>)
-
-\* Here, catching up is a part of the count that follows each step, so OnScript never stops it.
+\* The scripts. A step is counted first, and then the rules catch up.
 ScriptNext ==
-    \/ ServerStep
-    \/ Count(event) /\ event' = [type |-> "Count"] /\ UNCHANGED <<vars, linkVars>>
-    \/ IsCounted(event) /\ Link!CatchUp /\ UNCHANGED <<mcVars, progress>>
-
-LinkSpec == MCInit /\ progress = 0 /\ Link!Init /\ [][LinkNext]_<<mcVars, progress, linkVars>>
-ScriptSpec == MCInit /\ ScriptInit /\ Link!Init /\ [][ScriptNext]_<<mcVars, progress, linkVars>>
-LinkView == <<View, progress, linkVars>>
-
-\* For an ACTION_CONSTRAINT, which must never stop the catching up. A CONSTRAINT on the servers
-\* cannot stop it, because they do not change meanwhile.
-LinkCalm == owed = <<>> => Informed /\ FollowLeaders /\ OneLeads /\ CalmFollowers
+    IF ~IsCounted(event) THEN Count(event) /\ event' = [type |-> "Count"] /\ UNCHANGED <<vars, linkVars>>
+    ELSE IF todo = <<>> THEN PairsNext /\ OnScript /\ Link!Observe
+    ELSE Link!CatchUp /\ UNCHANGED <<mcVars, progress>>
+ScriptSpec == MCInit /\ ScriptInit /\ Link!LinkInit /\ [][ScriptNext]_<<mcVars, progress, linkVars>>
 
 KeepsRules == Link!KeepsRules
-ServersMatchRules == \A n \in Node : Link!Matches(Server(n))
+TakesOnlyRules == [][todo = <<>> \/ Link!Next]_linkVars
 NeverSecondLeader == Link!NeverSecondLeader
 =============================================================================

@@ -1,44 +1,29 @@
 ------------------------------ MODULE MCZabLink -----------------------------
 (***************************************************************************)
-(* Zab.tla keeps the rules of ZabRules.tla. ZabLink.tla explains how this  *)
-(* is checked.                                                             *)
+(* Zab.tla keeps the proved rules. Links.tla explains how this is checked. *)
 (***************************************************************************)
 EXTENDS MCZab
 
-VARIABLES accepts, leaders, led, initial, acked, commits, owed
+VARIABLES
+    accepts, leaders, led, initial, acked, commits, acceptedEpoch, currentEpoch, history, delivered, compacted, role,
+    replaced, invitations, offered, announced, round, answered, confirmed, begun, todo
 
-linkVars == <<accepts, leaders, led, initial, acked, commits, owed>>
+linkVars ==
+    <<accepts, leaders, led, initial, acked, commits, acceptedEpoch, currentEpoch, history, delivered, compacted, role,
+      replaced, invitations, offered, announced, round, answered, confirmed, begun, todo>>
 
-Link == INSTANCE ZabLink WITH Voter <- Node, Epoch <- 0..MaxEpoch + 1
-
-Server(s) ==
-    [acceptedEpoch |-> s.acceptedEpoch, currentEpoch |-> s.currentEpoch, phase |-> s.phase, leader |-> s.leader,
-     history |-> s.history, delivered |-> Delivered(s), replaced |-> FALSE]
-
-Named(e) == event' = e /\ Link!Owe(e.node, Server(nodes[e.node]), Server(nodes'[e.node]))
-
-\* MCNext with the link in each disjunct, so that the engine can reuse local steps.
-ServerStep ==
-    \/ \E n, p \in Node : Elect(n, p) /\ Named([type |-> "Elect", node |-> n, leader |-> p])
-    \/ \E n \in Node : Timeout(n) /\ Named([type |-> "Timeout", node |-> n])
-    \/ \E n \in Node : Restart(n) /\ Named([type |-> "Restart", node |-> n])
-    \/ \E n \in Node, c \in Command :
-          ClientRequest(n, c) /\ Named([type |-> "ClientRequest", node |-> n, command |-> c])
-    \/ \E m \in Heads(network) : Receive(m) /\ Named([type |-> "Receive", node |-> m.to, message |-> m])
+Link == INSTANCE ZabLink WITH Server <- Node, Epoch <- 0..MaxEpoch + 1, reads <- begun
 
 LinkNext ==
-    \/ owed = <<>> /\ ServerStep
-    \/ Link!CatchUp /\ event' = [type |-> "CatchUp"] /\ UNCHANGED vars
-
-LinkSpec == MCInit /\ Link!Init /\ [][LinkNext]_<<mcVars, linkVars>>
+    IF todo = <<>> THEN MCNext /\ Link!Observe
+    ELSE Link!CatchUp /\ event' = [type |-> "Record"] /\ UNCHANGED vars
+LinkSpec == MCInit /\ Link!LinkInit /\ [][LinkNext]_<<mcVars, linkVars>>
 LinkView == <<View, linkVars>>
 
-\* For an ACTION_CONSTRAINT, which must never stop the catching up. A CONSTRAINT on the servers
-\* cannot stop it, because they do not change meanwhile.
-LinkCalm == owed = <<>> => Calm
-LinkNoRestart == owed = <<>> => NoRestart
+\* No constraint may stop the catching up within the bounds.
+LinkCalm == todo = <<>> => Calm
+LinkNoRestart == todo = <<>> => NoRestart
 
 KeepsRules == Link!KeepsRules
-ServersMatchRules == \A n \in Node : Link!Matches(Server(nodes[n]))
 NeverSecondLeader == Link!NeverSecondLeader
 =============================================================================

@@ -1,80 +1,118 @@
-------------------------------- MODULE ZabLink -------------------------------
+------------------------------- MODULE ZabLink ------------------------------
 (***************************************************************************)
-(* What a step of a server means in terms of ZabRules.tla. Models use this *)
-(* to check that Zab.tla and ZabComplete.tla keep the rules.               *)
-(*                                                                         *)
-(* The variables of the rules are history variables. One step of a server  *)
-(* may be several steps of the rules, so it only lists them in `owed`.     *)
-(* Then the servers wait while CatchUp takes these steps, one at a time.   *)
-(* CatchUp has no guards, so it cannot get stuck. KeepsRules checks that   *)
-(* the rules allow each of its steps.                                      *)
-(*                                                                         *)
-(* Below, a server is a record of its epochs, phase and leader, its whole  *)
-(* history, what it has delivered, and whether its disk was replaced.      *)
+(* Zab.tla and ZabComplete.tla keep all layers of the proved rules.        *)
+(* Links.tla explains how this is checked.                                 *)
 (***************************************************************************)
-EXTENDS Integers, Sequences
+EXTENDS ZabReadRules, Links, TLC
 
-CONSTANTS Voter, Command, Epoch
+\* A server of Zab.tla, as one of ZabComplete.tla that has no snapshot and no reads.
+Completed(s) ==
+    IF "replaced" \in DOMAIN s THEN s
+    ELSE [history |-> [snapshot |-> [lastIndex |-> 0], transactions |-> s.history], replaced |-> FALSE,
+          learners |-> <<>>, round |-> 0, acked |-> <<>>, confirmed |-> 0] @@ s
 
-VARIABLES accepts, leaders, led, initial, acked, commits, owed
+Covered(s) == s.history.snapshot.lastIndex
+LastIndex(s) == Covered(s) + Len(s.history.transactions)
+ZxidAt(s, i) == IF i = Covered(s) THEN s.history.snapshot.lastZxid ELSE s.history.transactions[i - Covered(s)].zxid
+IsLeading(n, s) == s.leader = n /\ s.phase \in {"Synchronization", "Broadcast"}
+IsBroadcasting(n, s) == s.leader = n /\ s.phase = "Broadcast"
 
-Rules == INSTANCE ZabRules WITH Node <- Voter
-
-Entries(history) == [i \in DOMAIN history |-> [epoch |-> history[i].zxid.epoch, command |-> history[i].command]]
-
-\* The steps of the rules that server n takes when its state changes from s to t.
-Steps(n, s, t) ==
-    LET If(condition, step) == IF condition THEN <<step>> ELSE <<>>
-        Leads(state) == state.leader = n /\ state.phase \in {"Synchronization", "Broadcast"}
-        Last(state) == Rules!At(state.currentEpoch, Len(state.history))
-        begins == Leads(t) /\ ~Leads(s)
-        e == t.currentEpoch
-    IN  \* A candidate tells nobody that it accepts its own epoch. So this counts only when it begins
-        \* to lead; until then, it may even forget the epoch with its disk.
-        If(~s.replaced /\ (begins \/ (t.leader \in Voter \ {n} /\ t.acceptedEpoch > s.acceptedEpoch)),
-           [rule |-> "Accept", accept |-> [by |-> n, for |-> t.leader, epoch |-> t.acceptedEpoch, last |-> Last(s)]])
-        \o If(begins, [rule |-> "Lead", node |-> n, epoch |-> e, history |-> Entries(t.history)])
-        \o If(Leads(s) /\ Leads(t) /\ t.history # s.history,
-              [rule |-> "Broadcast", epoch |-> e, history |-> Entries(t.history)])
-        \o If(e > 0 /\ Last(t) # Last(s), [rule |-> "Acknowledge", node |-> n, epoch |-> e, index |-> Len(t.history)])
-        \o If(Leads(t) /\ t.phase = "Broadcast" /\ (s.phase # "Broadcast" \/ t.delivered # s.delivered),
-              [rule |-> "Commit", epoch |-> e, history |-> Entries(t.delivered)])
-
-Init == Rules!Init /\ owed = <<>>
-
-\* Goes with each step of server n. The rules do not know of observers.
-Owe(n, s, t) ==
-    /\ owed' = IF n \in Voter THEN Steps(n, s, t) ELSE <<>>
-    /\ UNCHANGED <<accepts, leaders, led, initial, acked, commits>>
-
-Take(step) ==
-    CASE step.rule = "Accept" ->
-            accepts' = accepts \cup {step.accept} /\ UNCHANGED <<leaders, led, initial, acked, commits>>
-      [] step.rule = "Lead" ->
-            /\ leaders' = leaders \cup {[node |-> step.node, epoch |-> step.epoch]}
-            /\ led' = [led EXCEPT ![step.epoch] = step.history]
-            /\ initial' = [initial EXCEPT ![step.epoch] = Len(step.history)]
-            /\ UNCHANGED <<accepts, acked, commits>>
-      [] step.rule = "Broadcast" ->
-            led' = [led EXCEPT ![step.epoch] = step.history] /\ UNCHANGED <<accepts, leaders, initial, acked, commits>>
-      [] step.rule = "Acknowledge" ->
-            /\ acked' = [acked EXCEPT ![step.node][step.epoch] = step.index]
-            /\ UNCHANGED <<accepts, leaders, led, initial, commits>>
-      [] step.rule = "Commit" ->
-            /\ commits' = commits \cup {[epoch |-> step.epoch, history |-> step.history]}
-            /\ UNCHANGED <<accepts, leaders, led, initial, acked>>
-
-CatchUp == owed # <<>> /\ Take(Head(owed)) /\ owed' = Tail(owed)
+\* The rules have no counters. Within an epoch, a zxid is as good as an index.
+IndexOf(zxid) == initial[zxid.epoch] + zxid.counter
 
 -----------------------------------------------------------------------------
-KeepsRules == Rules!Spec
+\* Server n goes from the state `old` to s. It receives m, or has an event of its own.
+Offers(n, s) ==
+    LET IsOffered(c) == /\ c[1] = n /\ network'[c] \notin {<<>>, Field(network, c, <<>>)}
+                        /\ network'[c][Len(network'[c])].type = "NewLeader"
+    IN  Each("Offer", {<<c[2], LastIndex(s)>> : c \in {c \in DOMAIN network' : IsOffered(c)}})
 
-\* A server, even an observer, holds the history that its currentEpoch names, and has delivered a
-\* prefix of a commit. So what is proved about commits is true of deliveries.
-Matches(s) ==
-    owed = <<>> =>
-        /\ Rules!IsPrefix(Entries(s.history), led[s.currentEpoch])
-        /\ s.delivered # <<>> => \E c \in commits : Rules!IsPrefix(Entries(s.delivered), c.history)
+AsLeader(n, old, s, m) ==
+    LET delivers == s.phase = "Broadcast" /\ (old.phase # "Broadcast" \/ s.lastCommitted # old.lastCommitted)
+    IN  If(~IsLeading(n, old) /\ ~old.replaced, <<"AcceptOwn">>)
+        \o If(~IsLeading(n, old), <<"Lead", LastIndex(s), IF LastIndex(s) = 0 THEN 0 ELSE ZxidAt(s, LastIndex(s)).epoch>>)
+        \o If(m.type = "ClientRequest", <<"Broadcast", m.command>>)
+        \o If(delivers, <<"Acknowledge", s.lastCommitted>>) \o If(delivers, <<"Commit", s.lastCommitted>>)
+        \o Offers(n, s)
+        \o If(m.type = "ReadIndex", <<"BeginRead">>) \o If(m.type = "ReadIndex", <<"Answer", s.round>>)
+        \o If(s.confirmed > old.confirmed, <<"Confirm", s.confirmed>>)
+
+AsFollower(n, old, s, m) ==
+    If(m.type = "NewLeader", <<"Synchronize">>) \o If(m.type = "Propose", <<"Receive">>)
+    \o If(n \in Node /\ m.type \in {"NewLeader", "Propose"}, <<"Acknowledge", LastIndex(s)>>)
+    \o If(s.lastCommitted > old.lastCommitted, <<"Deliver", s.lastCommitted>>)
+    \o If(n \in Node /\ m.type = "Ping", <<"Answer", m.round>>)
+
+Steps(n, old, s, m) ==
+    IF m.type = "Replace" THEN << <<"Replace">> >> ELSE
+    If(s.acceptedEpoch # old.acceptedEpoch,
+       CASE s.leader = n -> <<"Stand">>
+         [] s.leader # n /\ m.type = "NewEpoch" /\ n \in Node /\ ~old.replaced -> <<"Accept", m.from>>
+         [] OTHER -> <<"Adopt">>)
+    \o (IF IsLeading(n, s) THEN AsLeader(n, old, s, m)
+        ELSE IF s.phase # "Election" THEN AsFollower(n, old, s, m)
+        ELSE If(role[n] # "Follower" \/ m.type = "Restart", <<"Restart", LastIndex(s), s.lastCommitted>>))
+    \o If(Covered(s) # Covered(old), <<"Compact", Covered(s)>>)
+
+\* To be conjoined to each step of the protocol.
+Observe ==
+    /\ List(LAMBDA n : Steps(n, Completed(nodes[n]), Completed(nodes'[n]), Field(event', "message", event')))
+    /\ OnlyReads /\ NoRead
+
+-----------------------------------------------------------------------------
+\* Each case is a part of Next. A model checks that with TakesOnlyRules.
+TakeAsVoter(n, e, name, a) ==
+    CASE name = "Stand"       -> Logs!Stand(n, e) /\ NoRead
+      [] name = "Accept"      -> Logs!Accept(n, a[1], e) /\ NoRead
+      [] name = "AcceptOwn"   -> Logs!AcceptOwn(n, e) /\ NoRead
+      [] name = "Lead"        -> \E last \in {r.last : r \in {r \in accepts : r.for = n /\ r.epoch = e}} :
+                                    /\ last.index = a[1] /\ (a[1] > 0 => led[last.currentEpoch][a[1]].epoch = a[2])
+                                    /\ Logs!Lead(n, e, last) /\ NoRead
+      [] name = "Offer"       -> Logs!Offer(n, a[1][1], e, a[1][2]) /\ NoRead
+      [] name = "Broadcast"   -> Logs!Broadcast(n, e, a[1]) /\ NoRead
+      [] name = "Acknowledge" -> a[1] <= Len(history[n]) /\ Logs!Acknowledge(n, e, a[1]) /\ NoRead
+      [] name = "Commit"      -> a[1] <= Len(history[n]) /\ Logs!Commit(n, e, a[1]) /\ NoRead
+      [] name = "BeginRead"   -> BeginRead(n, e)
+      [] name = "Answer"      -> a[1] \in 1..round[e] /\ Answer(n, e, a[1])
+      [] name = "Confirm"     -> a[1] \in confirmed[e] + 1..round[e] /\ Confirm(e, a[1])
+
+\* Each k that Synchronize allows gives the same history, and IsSame compares that.
+Take(n, e, name, a) ==
+    CASE name = "Adopt"       -> Logs!Adopt(n, e) /\ NoRead
+      [] name = "Synchronize" -> Logs!Synchronize(n, e, 0) /\ NoRead
+      [] name = "Receive"     -> Logs!Receive(n, e) /\ NoRead
+      [] name = "Deliver"     -> a[1] <= Len(history[n]) /\ Logs!Deliver(n, a[1]) /\ NoRead
+      [] name = "Compact"     -> Logs!Compact(n, a[1]) /\ NoRead
+      [] name = "Restart"     -> /\ a[1] <= Len(history[n]) /\ a[2] \in compacted[n]..delivered[n]
+                                 /\ Logs!Restart(n, a[1], a[2]) /\ NoRead
+      [] name = "Replace"     -> Logs!Replace(n, e) /\ NoRead
+      [] OTHER                -> n \in Node /\ TakeAsVoter(n, e, name, a)
+
+LinkInit == Init /\ todo = <<>>
+
+CatchUp ==
+    /\ todo # <<>> /\ todo' = Tail(todo)
+    /\ \E step \in {Head(todo)} : \E e \in {nodes[step.node].acceptedEpoch} : Take(step.node, e, step.name, step.with)
+
+-----------------------------------------------------------------------------
+IsSame(n, s) ==
+    /\ s.acceptedEpoch = acceptedEpoch[n] /\ s.currentEpoch = currentEpoch[n] /\ s.replaced = (n \in replaced)
+    /\ IsLeading(n, s) = Logs!Leads(n, acceptedEpoch[n]) /\ IsBroadcasting(n, s) = IsPrimary(n)
+    /\ s.lastCommitted = delivered[n] /\ Covered(s) = compacted[n] /\ LastIndex(s) = Len(history[n])
+    /\ Covered(s) > 0 => s.history.snapshot.state = [i \in 1..Covered(s) |-> history[n][i].command]
+    /\ \A i \in (Covered(s)..LastIndex(s)) \ {0} : ZxidAt(s, i).epoch = history[n][i].epoch /\ IndexOf(ZxidAt(s, i)) = i
+    /\ \A i \in DOMAIN s.history.transactions : s.history.transactions[i].command = history[n][Covered(s) + i].command
+    /\ IF IsLeading(n, s) THEN s.round = round[s.acceptedEpoch] /\ s.confirmed = confirmed[s.acceptedEpoch] ELSE s.confirmed = 0
+
+\* The theorems need only IsSame. This finds a false acknowledgement before it does harm.
+IsBacked(s) ==
+    /\ \A p \in Node \cap DOMAIN s.acked : s.acked[p] <= answered[p][s.acceptedEpoch] /\ s.acked[p] <= s.round
+    /\ \A p \in Node \cap DOMAIN s.learners :
+          s.learners[p].stage = "Active" => IndexOf(s.learners[p].zxid) <= acked[p][s.newEpoch]
+
+KeepsRules ==
+    IF todo # <<>> THEN ENABLED CatchUp
+    ELSE \A n \in Server : \E s \in {Completed(nodes[n])} : IsSame(n, s) /\ IsBacked(s)
 
 \* Witness: two different leaders have delivered the same transaction.
 NeverSecondLeader ==

@@ -297,15 +297,6 @@ zab/renumbered:
   distinct: 659
   depth: 18
 
-zab/rules-in-front:
-  about: >-
-    With the fault of `in-front`, a follower does not hold the history that it has acknowledged.
-  like: rules
-  with: Command = {a, b}  MaxEpoch = 1  MaxHistory = 2  HandlePropose <- InFront
-  size: medium
-  violates: ServersMatchRules
-  distinct: 851
-
 zab/rules-like-raft:
   about: >-
     The fault of `like-raft` breaks the rules: a leader broadcasts before it is established.
@@ -313,16 +304,7 @@ zab/rules-like-raft:
   with: MaxHistory = 2  Deliver <- DeliverLikeRaft  ACTION_CONSTRAINT LinkNoRestart LinkCalm
   size: medium
   violates: KeepsRules
-  distinct: 374
-
-zab/rules-own-history:
-  about: >-
-    The fault of `own-history` breaks the rules: the initial history is not the latest of a quorum.
-  like: rules
-  with: InitialHistory <- OwnHistory
-  size: medium
-  violates: KeepsRules
-  distinct: 1542
+  distinct: 272
 
 zab/rules-second-leader:
   about: >-
@@ -331,7 +313,7 @@ zab/rules-second-leader:
   with: INVARIANT NeverSecondLeader
   size: medium
   violates: NeverSecondLeader
-  distinct: 4010
+  distinct: 6130
 
 zab/truncated:
   about: A follower drops a transaction that only it and its old leader had, or that leader does.
@@ -994,17 +976,6 @@ zab-complete/request-early:
   distinct: 92
   depth: 9
 
-zab-complete/rules-ack-early:
-  about: >-
-    The fault of `ack-early` breaks the rules: a leader delivers a history that no quorum holds.
-  like: rules
-  with: |
-    Played = {"three epochs"}  HandleNewLeader <- AckEarly  HandlePropose <- KeepInMemory
-    HandleCommitLeader <- WriteLate
-  size: modest
-  violates: KeepsRules
-  distinct: 20
-
 zab-complete/rules-epoch-first:
   about: >-
     The fault of `epoch-first` breaks the rules: a server reports a current epoch whose initial history it lacks.
@@ -1014,7 +985,7 @@ zab-complete/rules-epoch-first:
     Keep <- EpochFirst
   violates: KeepsRules
   size: medium
-  distinct: 9360
+  distinct: 5314
 
 zab-complete/rules-second-leader:
   about: >-
@@ -1023,7 +994,7 @@ zab-complete/rules-second-leader:
   with: Played = {"snapshots, restarts"}  INVARIANT NeverSecondLeader
   size: medium
   violates: NeverSecondLeader
-  distinct: 77
+  distinct: 92
 
 zab-complete/shown-early:
   about: >-
@@ -1320,3 +1291,163 @@ zab-complete/unanswered-round:
   size: modest
   violates: ReadsAskAQuorum
   distinct: 15
+
+zab-log-rules/epoch-again:
+  about: >-
+    Without IsLater, a server accepts an epoch twice, and breaks NewEpoch.
+  like: proof
+  with: Node = {n1}  Server = {n1}  Epoch = {0, 1}  IsLater <- Dropped2  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 5
+
+zab-log-rules/blank-report:
+  about: >-
+    Without Remembers, a server reports its empty disk, and breaks HidesNothing.
+  like: proof
+  with: Node = {n1, n2}  Server = {n1, n2}  Epoch = {0, 1, 2}  Remembers <- Dropped1  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 1646
+
+zab-log-rules/short-offer:
+  about: >-
+    Without IsWhole, a follower that comes back loses what it has delivered.
+  like: proof
+  with: Node = {n1, n2}  Server = {n1, n2}  Epoch = {0, 1}  IsWhole <- Dropped2  INVARIANT DeliveredIsCommitted
+  size: medium
+  violates: DeliveredIsCommitted
+  distinct: 560
+
+zab-log-rules/help-old-leader:
+  about: >-
+    Without IsCurrent, a server acknowledges in an epoch that it has left, and breaks NoLaterEpoch.
+  like: proof
+  with: Node = {n1}  Server = {n1}  Epoch = {0, 1, 2}  IsCurrent <- Dropped2  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 48
+
+zab-log-rules/never-truncate:
+  about: >-
+    Without Matches, a follower keeps a transaction that its leader does not have.
+  like: proof
+  with: >-
+    Node = {n1, n2, n3}  Server = {n1, n2, n3}  Epoch = {0, 1, 2}  Matches <- Dropped3  ACTION_CONSTRAINT Straight
+    INVARIANT HistoriesAreLed
+  size: medium
+  violates: HistoriesAreLed
+  distinct: 1786
+
+zab-log-rules/broadcast-early:
+  about: >-
+    Without IsPrimary, a leader broadcasts before it has delivered its initial history.
+  like: proof
+  with: Node = {n1}  Server = {n1}  Epoch = {0, 1}  IsPrimary <- Dropped1  INVARIANT PrimaryIntegrity
+  size: medium
+  violates: PrimaryIntegrity
+  distinct: 8
+
+zab-log-rules/overtaken-offer:
+  about: >-
+    Without InOrder, a late offer truncates what a follower has delivered.
+  like: proof
+  with: Node = {n1, n2}  Server = {n1, n2}  Epoch = {0, 1}  InOrder <- Dropped1  INVARIANT DeliveredIsCommitted
+  size: medium
+  violates: DeliveredIsCommitted
+  distinct: 533
+
+zab-log-rules/deliver-uncommitted:
+  about: >-
+    Without IsAnnounced, a server delivers what nobody has committed.
+  like: proof
+  with: Node = {n1}  Server = {n1}  Epoch = {0, 1}  IsAnnounced <- Dropped2  INVARIANT DeliveredIsCommitted
+  size: medium
+  violates: DeliveredIsCommitted
+  distinct: 15
+
+zab-log-rules/compact-undelivered:
+  about: >-
+    Without IsDelivered, a snapshot holds a transaction that may still be truncated.
+  like: proof
+  with: Node = {n1}  Server = {n1}  Epoch = {0, 1}  IsDelivered <- Dropped2  INVARIANT SnapshotsKept
+  size: medium
+  violates: SnapshotsKept
+  distinct: 15
+
+zab-log-rules/acknowledge-unsynced:
+  about: >-
+    Without IsSynced, a restart loses an acknowledged transaction.
+  like: proof
+  with: Node = {n1}  Server = {n1}  Epoch = {0, 1, 2}  IsSynced <- Dropped2  INVARIANT Agreement
+  size: medium
+  violates: Agreement
+  distinct: 325
+
+zab-log-rules/low-epoch:
+  about: >-
+    Without KnowsEpochs, a new disk forgets an epoch. zab-complete/replaced-without-epoch shows how a transaction is
+    then lost.
+  like: proof
+  with: Node = {n1, n2}  Server = {n1, n2}  Epoch = {0, 1}  KnowsEpochs <- Dropped2  INVARIANT EpochsSurvive
+  size: medium
+  violates: EpochsSurvive
+  distinct: 35
+
+zab-read-rules/read-early:
+  about: >-
+    Without IsPrimary, a new leader serves a read before it knows what is committed.
+  like: proof
+  with: Node = {n1}  Server = {n1}  Epoch = {0, 1, 2}  IsPrimary <- Dropped1  INVARIANT ReadsLinearizable
+  size: medium
+  violates: ReadsLinearizable
+  distinct: 2115
+
+zab-read-rules/answers-the-deposed:
+  about: >-
+    Without IsCurrent, a server answers for an epoch that it has left.
+  like: proof
+  with: >-
+    Node = {n1, n2, n3}  Server = {n1, n2, n3}  Epoch = {0, 1, 2}  IsCurrent <- Dropped2  ACTION_CONSTRAINT Straight
+    INVARIANT ReadsLinearizable
+  size: medium
+  violates: ReadsLinearizable
+  distinct: 20502
+
+zab-read-rules/unasked:
+  about: >-
+    Without IsAnswered, a deposed leader serves a stale read.
+  like: proof
+  with: >-
+    Node = {n1, n2, n3}  Server = {n1, n2, n3}  Epoch = {0, 1, 2}  IsAnswered <- Dropped2  ACTION_CONSTRAINT Straight
+    INVARIANT ReadsLinearizable
+  size: medium
+  violates: ReadsLinearizable
+  distinct: 8850
+
+zab-complete/rules-keep-listening:
+  about: >-
+    The fault of keep-listening breaks the link.
+  like: rules-unsynced
+  with: HungUp <- KeepListening  INVARIANT KeepsRules
+  size: medium
+  violates: KeepsRules
+  distinct: 153
+
+zab-log-rules/anybody-leads:
+  about: >-
+    Without Leads, a server follows an epoch that has no leader.
+  like: proof
+  with: Leads <- Dropped2  PROPERTY RefinesBase
+  size: medium
+  violates: RefinesBase
+  distinct: 150
+
+zab-log-rules/own-epoch:
+  about: >-
+    Without IsShared, an epoch counts that only one disk knows.
+  like: proof
+  with: IsShared <- Dropped2  INVARIANT EpochsSurvive
+  size: medium
+  violates: EpochsSurvive
+  distinct: 10

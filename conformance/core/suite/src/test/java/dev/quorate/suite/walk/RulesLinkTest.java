@@ -1,19 +1,21 @@
 package dev.quorate.suite.walk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.quorate.checker.Repository;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.value.Value;
-import dev.quorate.checker.verdict.Status;
 import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.walk.RulesLink;
+import dev.quorate.harness.walk.WalkSpec;
 import dev.quorate.harness.walk.Walks;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -21,25 +23,35 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The link from Raft to its proved rules accepts the real protocol, and no fault that breaks what is proved. */
+/** The links to the proved rules accept the real protocols, and no fault that breaks what is proved. */
 @Tag("long")
 class RulesLinkTest {
-    private static final RulesLink LINK =
-            RulesLink.of("Raft", Repository.CATALOG.library()).orElseThrow();
+    private static RulesLink link(String spec) {
+        return RulesLink.of(Binding.of(spec).orElseThrow().module(), Repository.CATALOG.library())
+                .orElseThrow();
+    }
 
-    /** The rules say nothing about these: progress, limits, leases and transfers, and two claims that are false of Raft itself. */
+    /** The rules say nothing about these: progress, limits, leases, transfers, clients, and a claim that is false of Raft. */
     private static final Set<String> OTHERS = Set.of("""
         MinorityAnswered LeaderElected LeaderForGood RequestCommitted WriteCommitted AnotherLeads SomebodyLeads
         CatchesUp StepsDown TermsBounded UndisturbedLeader GrantsBindNobody CandidatesDeposeNobody LeadersAreVoters
         VotersHaveCaughtUp FlowControl MatchIndexMonotonic IsAsExpected LeaseReadsLinearizable ContactIsKept
-        TransfersStayInTerm CompletenessByEntryTerm PrimaryIntegrity""".split("\\s"));
+        TransfersStayInTerm CompletenessByEntryTerm
+        SurvivorsCommit SurvivorsLead AllCatchUp LeaderStays QuorumFollows ReachesSituation LeaderEstablished
+        RequestDelivered AllFollow CallersCanJoin HealthyDeliver LoadIsNotBounded Nontriviality ClientsOK
+        WritesLinearizable SequentiallyConsistent ReadsBehindWritesLinearizable LocalReadsLinearizable
+        SyncedReadsLinearizable""".split("\\s"));
 
-    /** Their shortest traces show a case that the rules allow. So each has a model of the link instead. */
-    private static final Set<String> MILD = Set.of("overeager-reply", "without-configuration");
+    /** Their shortest traces show a case that the rules allow, or begin with an invented past. So each has a model of the link instead. */
+    private static final Set<String> MILD =
+            Set.of("overeager-reply", "without-configuration", "keep-listening", "any-promise");
 
     static Stream<Model> faults() {
         return Repository.CATALOG.models().stream()
-                .filter(model -> Set.of("raft", "raft-complete").contains(model.spec()))
+                .filter(model -> model.spec().matches("(raft|multi-paxos|zab)(-complete)?"))
+                // Neither is a fault of its own.
+                .filter(model ->
+                        !Set.of("primary-integrity", "any-promise-shifts").contains(model.name()))
                 .filter(model -> model.expectation()
                         .violates()
                         .filter(name -> !name.startsWith("Never") && !OTHERS.contains(name))
@@ -53,18 +65,20 @@ class RulesLinkTest {
     @MethodSource("faults")
     void eachPlantedFaultBreaksTheLink(Model fault) {
         Trace trace = Itf.read(Repository.TRACES.fileOf(fault));
-        Trace start =
-                new Trace(trace.header(), trace.variables(), trace.states().subList(0, 1), trace.loop());
-        assertEquals(Status.OK, LINK.follow(start).status());
-        assertEquals(List.of("KeepsRules"), LINK.follow(trace).violated());
+        RulesLink link = link(fault.spec());
+        WalkSpec.Answer answer = link.follow(trace);
+        assertEquals(List.of("KeepsRules"), answer.violated());
+        // Otherwise the constants would be to blame, or an invented past.
+        String problem = answer.problem().orElseThrow().toString();
+        assertFalse(Pattern.compile("event +(Init|Past)").matcher(problem).find(), problem);
     }
 
     @Tag("sized")
     @ParameterizedTest
-    @ValueSource(strings = {"raft", "raft-complete"})
+    @ValueSource(strings = {"raft", "raft-complete", "multi-paxos-complete", "zab-complete"})
     void freeWalksOfFiveNodesKeepTheRules(String spec) {
         Binding<?, ?, ?> binding = Binding.of(spec).orElseThrow();
-        assertEquals(Optional.of(LINK), RulesLink.of(binding.module(), Repository.CATALOG.library()));
+
         Walks walks = new Walks(binding, 1);
         LongStream.iterate(1, number -> number + 1)
                 .mapToObj(number -> walks.get(number).trace())
@@ -74,6 +88,6 @@ class RulesLinkTest {
                         == 5)
                 .limit(Boolean.getBoolean("quorate.full") ? 10 : 2)
                 .forEach(trace ->
-                        assertEquals(Optional.empty(), LINK.follow(trace).problem()));
+                        assertEquals(Optional.empty(), link(spec).follow(trace).problem()));
     }
 }
