@@ -28,7 +28,7 @@ CandidatesAreNew ==
         /\ role[n] \in {"Candidate", "Elected"} => currentEpoch[n] < acceptedEpoch[n] /\ Rules!LeadsOnce(n, acceptedEpoch[n])
         /\ role[n] = "Candidate" => Rules!NewEpoch(n, acceptedEpoch[n])
 LeadersHoldAll ==
-    \A n \in Server, e \in Epoch : Leads(n, e) =>
+    \A n \in Server, e \in Epoch : role[n] \in {"Leader", "Primary"} /\ acceptedEpoch[n] = e =>
         /\ [node |-> n, epoch |-> e] \in leaders /\ currentEpoch[n] = e /\ Len(history[n]) = Len(led[e])
         /\ role[n] = "Primary" => Rules!Established(e)
 

@@ -61,9 +61,13 @@ Steps(n, old, s, m, sent) ==
         \o Each("Answer", {RoundOf(r.ballot, r.round) : r \in Sent("CommitReply")})
         \o If(s.reading.confirmed > old.reading.confirmed, <<"Confirm", RoundOf(b, s.reading.confirmed)>>)
 
+\* The rules end where the only voter loses its disk. If it ever voted again, KeepsRules would fail.
+IsOver(states) == \E n \in Node : Node = {n} /\ Field(states[n], "recovering", FALSE)
+
 \* To be conjoined to each step of the protocol.
 Observe ==
-    /\ List(LAMBDA n : Steps(n, Seen(nodes[n]), Seen(nodes'[n]), Field(event', "message", event'), network' \ network))
+    /\ IF IsOver(nodes') THEN todo' = <<>>
+       ELSE List(LAMBDA n : Steps(n, Seen(nodes[n]), Seen(nodes'[n]), Field(event', "message", event'), network' \ network))
     /\ OnlyReads /\ NoRead
 
 -----------------------------------------------------------------------------
@@ -109,6 +113,7 @@ IsBacked(m) ==
 
 KeepsRules ==
     IF todo # <<>> THEN ENABLED CatchUp
+    ELSE IF IsOver(nodes) THEN \A n \in Node : nodes[n].role = "Follower"
     ELSE /\ \A n \in Node : \E s \in {Seen(nodes[n])} : IsSame(n, s)
          /\ \A m \in network : m.type = "Promise" => IsBacked(m)
 

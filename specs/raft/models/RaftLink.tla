@@ -102,7 +102,8 @@ IsSame(n, s) ==
           LET entry == EntryAt(s, i)
           IN  /\ entry.term = log[n][i].term /\ Field(entry, "command", None) = log[n][i].command
               /\ IF IsChange(entry) THEN entry.configuration.voters = log[n][i].config ELSE log[n][i].since < i
-    /\ n \in leading => s.leading.round = round[term[n]] /\ s.leading.confirmed = confirmed[term[n]]
+    /\ IF n \in leading THEN s.leading.round = round[term[n]] /\ s.leading.confirmed = confirmed[term[n]]
+       ELSE s.leading.confirmed = 0
 
 \* The theorems need only IsSame. This finds a forgotten vote or a false acknowledgement before it does harm.
 IsBacked(n, s) ==

@@ -54,9 +54,13 @@ Steps(n, old, s, m) ==
         ELSE If(role[n] # "Follower" \/ m.type = "Restart", <<"Restart", LastIndex(s), s.lastCommitted>>))
     \o If(Covered(s) # Covered(old), <<"Compact", Covered(s)>>)
 
+\* The rules end where the only voter loses its disk. If it ever voted again, KeepsRules would fail.
+IsOver(states) == \E n \in Node : Node = {n} /\ Field(states[n], "replaced", FALSE)
+
 \* To be conjoined to each step of the protocol.
 Observe ==
-    /\ List(LAMBDA n : Steps(n, Completed(nodes[n]), Completed(nodes'[n]), Field(event', "message", event')))
+    /\ IF IsOver(nodes') THEN todo' = <<>>
+       ELSE List(LAMBDA n : Steps(n, Completed(nodes[n]), Completed(nodes'[n]), Field(event', "message", event')))
     /\ OnlyReads /\ NoRead
 
 -----------------------------------------------------------------------------
@@ -112,6 +116,7 @@ IsBacked(s) ==
 
 KeepsRules ==
     IF todo # <<>> THEN ENABLED CatchUp
+    ELSE IF IsOver(nodes) THEN \A n \in Node : ~IsLeading(n, nodes[n])
     ELSE \A n \in Server : \E s \in {Completed(nodes[n])} : IsSame(n, s) /\ IsBacked(s)
 
 \* Witness: two different leaders have delivered the same transaction.

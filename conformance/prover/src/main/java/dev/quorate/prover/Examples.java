@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Looks for small concrete states, with the constants of the proof's model. The solver proposes them from the translated
@@ -44,7 +45,8 @@ record Examples(Proof proof, Solver solver) {
         formulas.add(Term.or(action.steps().stream().map(isTaken).toList()));
         return SIZES.stream()
                 .anyMatch(size -> find(formulas, size, proof.signature().structure())
-                        .filter(found -> holds(action.given(), found))
+                        .filter(found ->
+                                valuesOf(action.given(), found).noneMatch(Optional.of(Value.of(false))::equals))
                         .filter(found -> action.steps().stream()
                                 .anyMatch(step -> found.valueOf(isTaken.apply(step), Map.of())
                                                 .equals(TRUE.get())
@@ -90,8 +92,9 @@ record Examples(Proof proof, Solver solver) {
         return seemingly(obligation, proof.signature()::structure)
                 .map(found -> "It seems false that " + obligation
                         + ", but TLC does not confirm it. Is a function applied outside its domain?\n"
+                        + "Is a majority no subset? Or does TLC fail on a quantifier over an infinite set?\n"
                         + report(obligation, found))
-                .or(() -> seemingly(obligation, Structure::new).map(found -> {
+                .or(() -> seemingly(obligation, proof.signature()::anyStructure).map(found -> {
                     List<String> lines = new ArrayList<>(List.of("It seems false that " + obligation
                             + ", with other constants than the model's. Is an ASSUME missing?"));
                     values(proof.signature().constants(), found)
@@ -101,9 +104,12 @@ record Examples(Proof proof, Solver solver) {
     }
 
     private Optional<Structure> seemingly(Obligation obligation, Supplier<Structure> constants) {
+        // With other constants, only the sizes say what a majority is.
+        List<Term> formulas = against(obligation);
+        formulas.addAll(proof.signature().sizes());
         return SIZES.stream()
                 .limit(3)
-                .flatMap(size -> find(against(obligation), size, constants.get()).stream())
+                .flatMap(size -> find(formulas, size, constants.get()).stream())
                 .filter(found -> holdsWithoutBounds(obligation.goal().not(), found))
                 .findFirst();
     }
@@ -138,9 +144,12 @@ record Examples(Proof proof, Solver solver) {
     }
 
     private boolean holds(List<String> names, Structure found) {
+        return valuesOf(names, found).allMatch(TRUE::equals);
+    }
+
+    private Stream<Optional<Value>> valuesOf(List<String> names, Structure found) {
         Map<String, Value> state = names.isEmpty() ? Map.of() : values(proof.state(), found);
-        return names.stream()
-                .allMatch(name -> spec().value(name, List.of(), state).equals(TRUE));
+        return names.stream().map(name -> spec().value(name, List.of(), state));
     }
 
     private boolean isStep(boolean isInit, Step step, Structure found) {

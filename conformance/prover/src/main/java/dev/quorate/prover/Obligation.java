@@ -40,6 +40,21 @@ record Obligation(
         return new Obligation(kind, claim, given, step, facts, goal, stronger);
     }
 
+    boolean isOfAStep() {
+        return kind == Kind.KEPT || kind == Kind.ALLOWED;
+    }
+
+    Obligation onlyWith(List<Term> allowed) {
+        return new Obligation(
+                kind,
+                claim,
+                given,
+                step,
+                List.of(facts.get(0).stream().filter(allowed::contains).toList()),
+                goal,
+                guess);
+    }
+
     List<Term> allFacts() {
         return facts.get(facts.size() - 1);
     }

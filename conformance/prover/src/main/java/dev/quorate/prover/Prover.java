@@ -193,7 +193,10 @@ public final class Prover {
                 case "CONSTANT", "SYMMETRY", "VIEW", "ALIAS" -> names.clear();
                 case "CHECK_DEADLOCK" -> names.remove("FALSE");
                 case "INVARIANT", "PROPERTY" -> names.removeAll(proved);
-                case "INIT", "NEXT", "SPECIFICATION" -> names.removeAll(List.of(theorem.init(), theorem.next()));
+                case "INIT" -> names.remove(theorem.init());
+                case "NEXT" -> names.remove(theorem.next());
+                case "SPECIFICATION" ->
+                    names.removeIf(name -> name.equals(theorem.init()) && name.equals(theorem.next()));
                 default -> {}
             }
             if (!names.isEmpty() && !text.isBlank()) {

@@ -35,7 +35,13 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
         }
         List<Obligation> doubtful = attempt(proof.obligations(), solver, FIRST_LIMIT, progress);
         progress.accept("examples");
-        Optional<String> counterexample = examples.refute(doubtful);
+        // The model may break an ASSUME that neither TLC nor the prover can read.
+        boolean isModel =
+                proof.unused().isEmpty() || proof.spec().assumptionsHold().isPresent();
+        Optional<String> counterexample = isModel
+                ? examples.refute(stepsBehind(doubtful, proof, solver, progress))
+                        .or(() -> examples.refute(doubtful))
+                : Optional.empty();
         if (counterexample.isPresent()) {
             return new Verdict(Status.FAILED, List.of(counterexample.get()), List.of());
         }
@@ -51,6 +57,19 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
                                 .distinct(),
                         Stream.of(suspicion.orElse("A lemma or a hint may help.")))
                 .toList());
+    }
+
+    /** A planted fault may break only a lemma, from which its step was then shown to be safe. The step itself says more. */
+    private static List<Obligation> stepsBehind(
+            List<Obligation> doubtful, Proof proof, Solver solver, Consumer<String> progress) {
+        if (proof.spec().replacements().isEmpty() || doubtful.stream().allMatch(Obligation::isOfAStep)) {
+            return List.of();
+        }
+        List<Obligation> withoutLemmas = proof.obligations().stream()
+                .filter(Obligation::isOfAStep)
+                .map(each -> each.onlyWith(proof.facts(each.given(), each.step())))
+                .toList();
+        return attempt(withoutLemmas, solver, FIRST_LIMIT / 10, progress);
     }
 
     private static boolean areConsistent(Proof proof, Examples examples, Solver solver) {
@@ -76,6 +95,8 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
                     .allMatch(step ->
                             solver.proves(proof.facts(action.given(), Optional.of(step)), Term.FALSE, FIRST_LIMIT))) {
                 problems.add("No state allows " + action.name() + ". So the proof may be vacuous.");
+            } else if (action.given().isEmpty()) {
+                problems.add("No small initial state was found. So the proof may be vacuous.");
             } else {
                 notes.add("no small state was found that allows " + action.name());
             }

@@ -14,6 +14,7 @@ import dev.quorate.checker.verdict.Status;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,6 +201,25 @@ class ProverTest {
                 "TinyProof", "EXTENDS Rules  Base == INSTANCE LowProof  Init == x = 0  Next == Act  Bad == x' = 1");
         String message = rejection(modules.model("proof", layer, "Act <- Bad"));
         assertTrue(message.contains("must not replace"), message);
+    }
+
+    @Test
+    void aLayerCannotChangeWhatItsBaseMeans() {
+        modules.write("Loose", "VARIABLE x  Spec == TRUE");
+        modules.write("Rules", "VARIABLE x  Base == INSTANCE Loose");
+        modules.write("LowProof", "CONSTANT N  VARIABLE x  Inductive == x = N  Spec == x = N");
+        Map.of(
+                        "EXTENDS Rules  Base == INSTANCE LowProof WITH N <- {}",
+                        "two meanings",
+                        "VARIABLE x  Base == INSTANCE LowProof WITH N <- 2",
+                        "by an ASSUME",
+                        "EXTENDS FiniteSets  VARIABLE x  Base == INSTANCE LowProof WITH N <- Cardinality({})",
+                        "by an ASSUME")
+                .forEach((text, expected) -> {
+                    String message = rejection(modules.model(
+                            "proof", modules.write("TinyProof", text + "  Init == x = 0  Next == x' = x"), ""));
+                    assertTrue(message.contains(expected), message);
+                });
     }
 
     private Model bounded(String change) {

@@ -34,11 +34,16 @@ import tla2sany.st.Location;
 /**
  * Turns the parser's tree into an {@link Expr}. It puts in the definitions, and rewrites many operators with a few.
  *
+ * @param declared the constants and variables of the root module
  * @param hidden the constant definitions that stay unexpanded
  * @param replacements the definitions that take the place of others
  * @param isNative whether TLC runs Java code in the place of a body. Its text may then be a mere stand-in
  */
-record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements, Predicate<SemanticNode> isNative) {
+record Expander(
+        Set<OpDeclNode> declared,
+        Set<OpDefNode> hidden,
+        Map<OpDefNode, OpDefNode> replacements,
+        Predicate<SemanticNode> isNative) {
     static final Set<String> STANDARD = Set.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets", "TLC");
 
     /** Of the operators that TLC implements in Java, these have their true definitions. */
@@ -233,6 +238,8 @@ record Expander(Set<OpDefNode> hidden, Map<OpDefNode, OpDefNode> replacements, P
         String name = symbol.getName().toString();
         if (scope.find(symbol).isPresent()) {
             return scope.find(symbol).get();
+        } else if (symbol instanceof OpDeclNode && !declared.contains(symbol)) {
+            return arguments -> here.unknown(name + " inside a module that is nested in an INSTANCE");
         } else if (symbol instanceof OpDeclNode || (hidden.contains(symbol) && !scope.isInInstance())) {
             Operator operator =
                     symbol.getLevel() == LevelConstants.ConstantLevel ? Operator.CONSTANT : Operator.VARIABLE;

@@ -30,6 +30,7 @@ import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.Subst;
@@ -83,6 +84,18 @@ final class TlcReader implements Spec.Reader, Spec {
         library.forEach(TlcReader::refuseStandardNames);
         refuseStandardNames(model.module().getParent());
         evaluator = SpecEvaluator.read(model, library);
+        // The parser keeps the first of two definitions. A layer could so take its steps and its facts from two bases.
+        for (String warning : evaluator
+                .tool()
+                .getSpecProcessor()
+                .getSpecObj()
+                .getSemanticErrors()
+                .getWarnings()) {
+            if (warning.contains("Multiple declarations") || warning.contains("conflicts with")) {
+                throw new BadInputException(
+                        "a name has two meanings: " + warning.strip().replaceAll("\\s+", " "));
+            }
+        }
         return evaluator.root();
     }
 
@@ -92,6 +105,10 @@ final class TlcReader implements Spec.Reader, Spec {
             OpDefNode old = module.getOpDef(name);
             boolean readsState = usesVariable(evaluator.root().getOpDef(by));
             if (old != null && (readsState || usesVariable(old))) {
+                if (old.getBody() instanceof SubstInNode) {
+                    throw new BadInputException(name + " <- " + by + ": " + name
+                            + " comes from an INSTANCE, whose other definitions would not see this");
+                }
                 replaced.put(old, defined(evaluator.root(), by));
             } else if (readsState && evaluator.root().getOpDef(name) == null) {
                 throw new BadInputException(
@@ -101,7 +118,9 @@ final class TlcReader implements Spec.Reader, Spec {
         refuseActionsInModules();
         outsiders().forEach(hidden::add);
         int tool = evaluator.tool().getId();
-        expander = new Expander(hidden, replaced, body -> body.getToolObject(tool) instanceof OpValue);
+        Set<OpDeclNode> declared = new HashSet<>(List.of(evaluator.root().getVariableDecls()));
+        declared.addAll(List.of(evaluator.root().getConstantDecls()));
+        expander = new Expander(declared, hidden, replaced, body -> body.getToolObject(tool) instanceof OpValue);
     }
 
     private void refuseActionsInModules() {
@@ -180,6 +199,11 @@ final class TlcReader implements Spec.Reader, Spec {
                     : !value.is(Operator.VARIABLE)) {
                 throw new BadInputException(value.place()
                         + ": Base needs a plain constant for each constant, and a variable for each variable");
+            } else if (Stream.of(Operator.LITERAL, Operator.TIMES, Operator.CARDINALITY)
+                    .anyMatch(value.body()::is)) {
+                // It could complete the form of a majority, for which the base has not shown that it counts a subset.
+                throw new BadInputException(
+                        value.place() + ": Base needs a constant here; give it this value by an ASSUME");
             } else if (isConstant) {
                 constants.add(value);
             }

@@ -46,6 +46,18 @@ final class ChangingMajorities {
         return SymbolicSet.where(sets, part -> isMajority.of(List.of(part, whole)));
     }
 
+    /** For formulas that count anyway, such as one about a set that a node has just joined. */
+    Term definition() {
+        Term part = Symbol.variable(sets);
+        Term whole = Symbol.variable(sets);
+        Term isMost = SymbolicSet.valueOf(part)
+                .asSet()
+                .isSubsetOf(SymbolicSet.valueOf(whole).asSet())
+                .and(Term.of(0).atMost(whole.size()))
+                .and(part.size().times(Term.of(2)).atMost(whole.size()).not());
+        return isMajority.of(List.of(part, whole)).select(isMost, isMost.not()).forAll(List.of(part, whole));
+    }
+
     void interpret(Structure structure) {
         structure.compute(isMajority, arguments -> Signature.isMajority(arguments.get(0), arguments.get(1)));
     }

@@ -240,6 +240,7 @@ public final class Signature {
     /** What the ASSUMEs say about sizes. A formula that does not count has no use for it. */
     public List<Term> sizes() {
         List<Term> facts = new ArrayList<>();
+        changing.map(ChangingMajorities::definition).ifPresent(facts::add);
         finite.forEach((name, set) -> {
             if (constants.get(name) instanceof Shape.Predicate shape
                     && !shape.key().isTuple()) {
@@ -273,9 +274,16 @@ public final class Signature {
         return changing.isPresent() ? Set.of("a finite set") : majorities.keySet();
     }
 
+    /** A structure in which the constants have no values yet. */
+    public Structure anyStructure() {
+        Structure structure = new Structure();
+        changing.ifPresent(known -> known.interpret(structure));
+        return structure;
+    }
+
     /** A structure in which the constants have the values of the spec's model. */
     public Structure structure() {
-        Structure structure = new Structure();
+        Structure structure = anyStructure();
         constants.forEach((name, shape) -> {
             shape.symbols().forEach(structure::know);
             if (!operators.contains(name)) {
@@ -292,7 +300,7 @@ public final class Signature {
             Value all = valueOf(name);
             structure.compute(isMajority, arguments -> isMajority(arguments.get(0), all));
         });
-        changing.ifPresent(known -> known.interpret(structure));
+
         return structure;
     }
 
