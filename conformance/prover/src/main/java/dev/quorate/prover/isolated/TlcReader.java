@@ -209,6 +209,10 @@ final class TlcReader implements Spec.Reader, Spec {
             }
         }
         ModuleNode below = instance.getInstantiatedModule();
+        if (!below.getName().toString().equals(below.getLocation().source())) {
+            throw new BadInputException(
+                    name() + ": Base must be a module with a file of its own, because it is known by name");
+        }
         return new Base(
                 below.getName().toString(),
                 constants,
