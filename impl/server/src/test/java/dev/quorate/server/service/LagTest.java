@@ -16,10 +16,10 @@ class LagTest {
         Lag lag = new Lag();
         for (long time = 1; time < 100; time++) {
             lag.look(time * SECOND, Math.max(0, time - seconds), time, false);
-            assertEquals(isLong && time > 6, lag.isLong(), "after " + time + " s");
+            assertEquals(isLong && time > 5, lag.isLong(), "after " + time + " s");
         }
         lag.look(100 * SECOND, 100, 100, false);
-        lag.look(101 * SECOND, 101, 101, false);
+
         assertFalse(lag.isLong());
     }
 }
