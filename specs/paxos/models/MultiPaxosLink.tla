@@ -103,6 +103,7 @@ IsSame(n, s) ==
     /\ s.ballot = ballot[n] /\ s.role = role[n] /\ OnDisk(s) = log[n]
     /\ s.applied = applied[n] /\ s.commitIndex = Len(applied[n]) /\ s.compacted = compacted[n]
     /\ s.reading.confirmed > 0 => RoundOf(s.ballot, s.reading.confirmed) \in confirmed
+    /\ \A p \in DOMAIN s.reading.acked : s.reading.acked[p] > 0 => HasAnswered(p, RoundOf(s.ballot, s.reading.acked[p]))
 
 \* The theorems need only IsSame. This finds a false promise before it does harm. A node that answers
 \* again may have accepted that very ballot's proposal in between.

@@ -109,6 +109,7 @@ IsSame(n, s) ==
 IsBacked(n, s) ==
     /\ \A v \in votes : v.by = n /\ v.term = term[n] => s.votedFor = v.for
     /\ \A r \in network : r.type = "AppendEntriesReply" /\ r.from = n /\ r.success => r.matchIndex <= acked[n][r.term]
+    /\ \A p \in DOMAIN Field(s.leading, "acked", <<>>) : s.leading.acked[p] <= answered[p][term[n]]
     /\ LET matched == Field(s, "matchIndex", s.leading.matchIndex)
        IN  \A p \in DOMAIN matched : matched[p] <= acked[p][term[n]]
 

@@ -90,4 +90,18 @@ class RulesLinkTest {
                 .forEach(trace ->
                         assertEquals(Optional.empty(), link(spec).follow(trace).problem()));
     }
+
+    /** A search shows the link only the beginnings of a few walks. */
+    @Tag("soak")
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "raft-complete", "multi-paxos-complete", "zab-complete"})
+    void manyWalksOfAnySizeKeepTheRules(String spec) {
+        Walks walks = new Walks(Binding.of(spec).orElseThrow(), 1);
+        for (long number = 1; number <= 200; number++) {
+            assertEquals(
+                    Optional.empty(),
+                    link(spec).follow(walks.get(number).trace()).problem(),
+                    "walk " + number);
+        }
+    }
 }
