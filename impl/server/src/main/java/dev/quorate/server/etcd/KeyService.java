@@ -161,7 +161,7 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
     }
 
     private static long length(KeyValue one) {
-        return one.key().length() + one.value().length();
+        return (long) one.key().length() + one.value().length();
     }
 
     private static long count(KeyRange keys, Store store) {

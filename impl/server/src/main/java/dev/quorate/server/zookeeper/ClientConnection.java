@@ -11,6 +11,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
@@ -40,6 +41,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** The data of a znode needs memory only once it is encoded. That is outside the heap, where there is more room. */
     private static final int COPY_TO_RESERVED = 4;
+
+    /** Linux reports progress only when a third of this has left. With its own 4 MB, a slow reader would seem dead. */
+    private static final int SOCKET_BYTES = 128 << 10;
 
     /** After its requests have taken this long, a connection lets the others go first. */
     private static final long TURN_NANOS = 10_000_000;
@@ -79,6 +83,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         channel = context.channel();
+        channel.config().setOption(ChannelOption.SO_SNDBUF, SOCKET_BYTES);
         watchMemory = port.watchMemory.open(channel);
     }
 
@@ -258,9 +263,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             port.limitUnread(-1);
             Unread next = unread.remove();
             ByteBuf packet = Packets.write(channel.alloc(), next.records());
-            long copy = next.bytes() == 0 && packet.readableBytes() > FEW_BYTES
-                    ? packet.readableBytes() / COPY_TO_RESERVED
-                    : 0;
+            long copy =
+                    next.bytes() == 0 && packet.readableBytes() > FEW_BYTES ? packet.capacity() / COPY_TO_RESERVED : 0;
             count(copy);
             ChannelFuture written = channel.write(packet);
             if (next.bytes() + copy > 0) {
