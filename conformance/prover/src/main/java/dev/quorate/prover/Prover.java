@@ -110,15 +110,19 @@ public final class Prover {
      * @param effort multiplies the limit on the work for each obligation; usually 1
      */
     public static Result prove(
-            Model model, List<Path> library, Theorem theorem, int seed, int effort, Consumer<String> progress) {
-        List<String> proved = Stream.concat(theorem.invariants().stream(), theorem.consequences().stream())
-                .distinct()
-                .toList();
-        return Spec.withPlain(
-                model,
-                library,
-                spec -> run(
-                        model, spec, theorem, proved, proof -> Verdict.of(proof, new Solver(seed), effort, progress)));
+            Model model,
+            List<Path> library,
+            Function<Spec, Theorem> wanted,
+            int seed,
+            int effort,
+            Consumer<String> progress) {
+        return Spec.withPlain(model, library, spec -> {
+            Theorem theorem = wanted.apply(spec);
+            List<String> proved = Stream.concat(theorem.invariants().stream(), theorem.consequences().stream())
+                    .distinct()
+                    .toList();
+            return run(model, spec, theorem, proved, proof -> Verdict.of(proof, new Solver(seed), effort, progress));
+        });
     }
 
     /** Why no layer can build on a proof module. That of the spec {@code raft-rules} is called {@code RaftRulesProof}. */
@@ -193,8 +197,8 @@ public final class Prover {
                 case "CONSTANT", "SYMMETRY", "VIEW", "ALIAS" -> names.clear();
                 case "CHECK_DEADLOCK" -> names.remove("FALSE");
                 case "INVARIANT", "PROPERTY" -> names.removeAll(proved);
-                case "INIT" -> names.remove(theorem.init());
-                case "NEXT" -> names.remove(theorem.next());
+                case "INIT" -> names.removeIf(name -> name.equals(theorem.init()) || Theorem.isGenerated(model));
+                case "NEXT" -> names.removeIf(name -> name.equals(theorem.next()) || Theorem.isGenerated(model));
                 case "SPECIFICATION" ->
                     names.removeIf(name -> name.equals(theorem.init()) && name.equals(theorem.next()));
                 default -> {}

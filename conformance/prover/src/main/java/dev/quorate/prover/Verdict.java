@@ -95,8 +95,6 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
                     .allMatch(step ->
                             solver.proves(proof.facts(action.given(), Optional.of(step)), Term.FALSE, FIRST_LIMIT))) {
                 problems.add("No state allows " + action.name() + ". So the proof may be vacuous.");
-            } else if (action.given().isEmpty()) {
-                problems.add("No small initial state was found. So the proof may be vacuous.");
             } else {
                 notes.add("no small state was found that allows " + action.name());
             }

@@ -6,6 +6,8 @@ import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.Size;
+import dev.quorate.prover.spec.Behaviour;
+import dev.quorate.prover.spec.Spec;
 import dev.quorate.prover.spec.Theorem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,10 +44,13 @@ final class PlainSpecs {
     @Option(
             names = "--init",
             paramLabel = "NAME",
-            description = "The initial predicate. Default: the configuration's, or Init.")
+            description = "The initial predicate. Default: the configuration's, that of Spec, or Init.")
     private Optional<String> init = Optional.empty();
 
-    @Option(names = "--next", paramLabel = "NAME", description = "The action. Default: the configuration's, or Next.")
+    @Option(
+            names = "--next",
+            paramLabel = "NAME",
+            description = "The action. Default: the configuration's, that of Spec, or Next.")
     private Optional<String> next = Optional.empty();
 
     @Option(
@@ -131,8 +136,13 @@ final class PlainSpecs {
         return module.getFileName().toString().replaceFirst("\\.tla$", "");
     }
 
-    Theorem theorem(Model model) {
-        List<String> behaviour = Theorem.behaviourOf(model);
+    /** Unless a configuration or an option says otherwise, a reader takes the result for a statement about Spec. */
+    Theorem theorem(Model model, Spec spec) {
+        boolean isOpen = Theorem.isGenerated(model) && init.isEmpty() && next.isEmpty();
+        List<String> behaviour =
+                isOpen && spec.definition("Spec").filter(Behaviour::isTemporal).isPresent()
+                        ? List.of("Spec", "Spec")
+                        : Theorem.behaviourOf(model);
         List<String> inductive = invariants.isEmpty() ? model.configuration().invariants() : invariants;
         if (inductive.isEmpty()) {
             throw new BadInputException(

@@ -128,7 +128,7 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
                     (model, progress) -> Prover.prove(
                             model,
                             Project.libraryInThisJvm(model.module(), home.library()),
-                            plain.theorem(model),
+                            spec -> plain.theorem(model, spec),
                             seed,
                             plain.effort(),
                             progress));

@@ -209,9 +209,13 @@ final class TlcReader implements Spec.Reader, Spec {
             }
         }
         ModuleNode below = instance.getInstantiatedModule();
-        if (!below.getName().toString().equals(below.getLocation().source())) {
-            throw new BadInputException(
-                    name() + ": Base must be a module with a file of its own, because it is known by name");
+        // A base is known by its name. An inner module could bear that name, or add claims of its own.
+        if (Stream.concat(Stream.of(module), module.getExtendedModuleSet().stream())
+                        .anyMatch(each -> each.getInnerModules().length > 0)
+                || !invariant.getLocation().source().equals(name())
+                || !instance.getInstantiatingModule().equals(module)) {
+            throw new BadInputException(name()
+                    + ": a layer must define Base itself, as an instance of a proof module, and have no inner modules");
         }
         return new Base(
                 below.getName().toString(),

@@ -44,6 +44,11 @@ public record Theorem(
                 consequences);
     }
 
+    /** Whether the INIT and NEXT of a model were added only because TLC needs some. */
+    public static boolean isGenerated(Model model) {
+        return model.file().equals(model.module());
+    }
+
     /** The names that a model gives for {@link #init} and {@link #next}. */
     public static List<String> behaviourOf(Model model) {
         Map<String, String> sections = ModelFile.sections(model);

@@ -59,6 +59,12 @@ class PlainSpecsTest {
     }
 
     @Test
+    void withoutAConfigurationTheProofIsAboutSpec() throws IOException {
+        Files.writeString(module, Files.readString(module).replace("Spec == FALSE", "Spec == Real"));
+        prove("--invariant", "Inv").assertEnds(1, "Skip keeps Even");
+    }
+
+    @Test
     void badInputIsRefused() {
         prove().assertEnds(2, "there is nothing to prove");
         prove("--invariant", "Missing").assertEnds(2, "must define Missing");
