@@ -36,8 +36,9 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
         List<Obligation> doubtful = attempt(proof.obligations(), solver, FIRST_LIMIT, progress);
         progress.accept("examples");
         // The model may break an ASSUME that neither TLC nor the prover can read.
-        boolean isModel =
-                proof.unused().isEmpty() || proof.spec().assumptionsHold().isPresent();
+        boolean isModel = proof.unused().isEmpty()
+                || (proof.spec().assumptionsHold().isPresent()
+                        && proof.spec().overrides().isEmpty());
         Optional<String> counterexample = isModel
                 ? examples.refute(stepsBehind(doubtful, proof, solver, progress))
                         .or(() -> examples.refute(doubtful))
@@ -55,7 +56,10 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
                         open.stream()
                                 .map(each -> "The solver has neither shown nor refuted that " + each + ".")
                                 .distinct(),
-                        Stream.of(suspicion.orElse("A lemma or a hint may help.")))
+                        Stream.of(
+                                isModel
+                                        ? suspicion.orElse("A lemma or a hint may help.")
+                                        : "No counterexample was sought, because an ASSUME cannot be checked in the model."))
                 .toList());
     }
 

@@ -205,10 +205,13 @@ class ProverTest {
 
     @Test
     void aLayerCannotChangeWhatItsBaseMeans() {
+        modules.write("Twin", "VARIABLE y  Base == INSTANCE Loose WITH x <- y");
         modules.write("Loose", "VARIABLE x  Spec == TRUE");
         modules.write("Rules", "VARIABLE x  Base == INSTANCE Loose");
         modules.write("LowProof", "CONSTANT N  VARIABLE x  Inductive == x = N  Spec == x = N");
         Map.of(
+                        "EXTENDS Rules, Twin",
+                        "two meanings",
                         "EXTENDS Rules  Base == INSTANCE LowProof WITH N <- {}",
                         "two meanings",
                         "VARIABLE x  Base == INSTANCE LowProof WITH N <- 2",

@@ -82,10 +82,8 @@ final class PlainSpecs {
             return found.stream().map(this::model).toList();
         }
         Path module = given.toAbsolutePath();
-        Optional<Path> file = config.or(
-                () -> Optional.of(module.resolveSibling(stem(module) + ".cfg")).filter(Files::exists));
-        if (file.isPresent()) {
-            return List.of(model(file.get().toAbsolutePath(), module));
+        if (config.isPresent()) {
+            return List.of(model(config.get().toAbsolutePath(), module));
         }
         List<Model> own = SpecFolder.of(module).stream().map(this::model).toList();
         return own.isEmpty() ? List.of(withBehaviour(module, "proof", "", List.of())) : own;

@@ -1,19 +1,24 @@
 package dev.quorate.prover.cli;
 
+import dev.quorate.checker.folder.SpecFolder;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.model.Size;
+import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.prover.Prover;
+import dev.quorate.prover.spec.Theorem;
 import dev.quorate.suite.cli.ClaimDecider;
 import dev.quorate.suite.cli.Console;
 import dev.quorate.suite.cli.Home;
 import dev.quorate.suite.cli.JsonReport;
 import dev.quorate.suite.report.Results;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -123,8 +128,11 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
         BadInputException.checkRange("--seed", seed, 0, Integer.MAX_VALUE);
         List<Path> files = home.files(selectors);
         if (!files.isEmpty()) {
+            List<Model> models =
+                    files.stream().flatMap(file -> plain.models(file).stream()).toList();
+            warn(files, models);
             return new Proofs(
-                    files.stream().flatMap(file -> plain.models(file).stream()).toList(),
+                    models,
                     (model, progress) -> Prover.prove(
                             model,
                             Project.libraryInThisJvm(model.module(), home.library()),
@@ -138,6 +146,21 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
         }
         Catalog catalog = home.catalog();
         return new Proofs(models(catalog), new Prover(catalog, seed)::prove);
+    }
+
+    /** What {@code check} would say about the same files. */
+    private void warn(List<Path> files, List<Model> models) {
+        List<String> lines = new ArrayList<>();
+        SpecFolder.below(files).forEach(file -> lines.add(file + " is skipped: it is in a folder below"));
+        for (Model model : models) {
+            List<Path> library = Project.libraryInThisJvm(model.module(), home.library());
+            lines.addAll(new ModuleTexts(model.module(), library).warnings());
+            if (!Theorem.isGenerated(model)) {
+                ModelFile.unknownConstant(model.file(), model.module(), library).ifPresent(lines::add);
+            }
+        }
+        Console console = new Console();
+        lines.stream().distinct().forEach(line -> console.line("%s", line));
     }
 
     private List<Model> models(Catalog catalog) {

@@ -6,6 +6,7 @@ import dev.quorate.checker.isolated.TlcMaker;
 import dev.quorate.checker.isolated.TlcValues;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.value.Value;
 import dev.quorate.prover.spec.Expr;
 import dev.quorate.prover.spec.Operator;
@@ -71,6 +72,10 @@ final class TlcReader implements Spec.Reader, Spec {
         hide();
         definitions.clear();
         base = Optional.ofNullable(module.getOpDef("Base!Inductive")).map(this::base);
+        if (base.isPresent() && new ModuleTexts(model.module(), library).hasFollowing()) {
+            throw new BadInputException(
+                    name() + ": a layer needs one module in each file, or its base could read other ones");
+        }
         return this;
     }
 
@@ -85,12 +90,10 @@ final class TlcReader implements Spec.Reader, Spec {
         refuseStandardNames(model.module().getParent());
         evaluator = SpecEvaluator.read(model, library);
         // The parser keeps the first of two definitions. A layer could so take its steps and its facts from two bases.
-        for (String warning : evaluator
-                .tool()
-                .getSpecProcessor()
-                .getSpecObj()
-                .getSemanticErrors()
-                .getWarnings()) {
+        var parsed = evaluator.tool().getSpecProcessor().getSpecObj();
+        for (String warning : Stream.of(parsed.getSemanticErrors(), parsed.getGlobalContextErrors())
+                .flatMap(each -> Stream.of(each.getWarnings()))
+                .toList()) {
             if (warning.contains("Multiple declarations") || warning.contains("conflicts with")) {
                 throw new BadInputException(
                         "a name has two meanings: " + warning.strip().replaceAll("\\s+", " "));
@@ -185,7 +188,7 @@ final class TlcReader implements Spec.Reader, Spec {
             throw new BadInputException(name()
                     + ": Base must be an INSTANCE without parameters, and the model must not replace anything inside");
         }
-        if (module.getOpDef("Base!Hidden") != null) {
+        if (instance.getInstantiatedModule().getOpDef("Hidden") != null) {
             throw new BadInputException(
                     name()
                             + ": a base cannot have Hidden, because its proof has not shown that those definitions have a meaning");
@@ -242,7 +245,7 @@ final class TlcReader implements Spec.Reader, Spec {
     public List<String> overrides() {
         Map<String, String> all = changedDefinitions();
         all.keySet().removeAll(replacements().keySet());
-        hidden.forEach(each -> all.remove(each.getName().toString()));
+        hidden.forEach(each -> all.remove(each.getName().toString(), "%s = %<s".formatted(each.getName())));
         ModelConfig model = evaluator.tool().getModelConfig();
         Stream<String> inModules = Stream.<Map<?, ?>>of(model.getModOverrides(), model.getModConstants())
                 .flatMap(byModule -> byModule.keySet().stream())

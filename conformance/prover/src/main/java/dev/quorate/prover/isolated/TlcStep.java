@@ -37,7 +37,11 @@ record TlcStep(Tool tool, TLCState from, TLCState to, boolean isFirst) {
                 Arrays.stream(node.getArgs()).map(ExprNode.class::cast).toList();
         return switch (node.getOperator().getName().toString()) {
             case "$ConjList", "\\land" -> operands.stream().allMatch(each -> conjunctsHold(each, context));
-            case "[]" -> isFirst || holds(operands.get(0), context);
+            // An invariant in a specification would also have to hold after the step. TLC cannot evaluate it whole.
+            case "[]" ->
+                operands.get(0).getLevel() < LevelConstants.ActionLevel
+                        ? holds(node, context)
+                        : (isFirst || holds(operands.get(0), context));
             default ->
                 (tool.lookup(node.getOperator(), context, false) instanceof OpDefNode definition
                                 && definition.getBody() != null)

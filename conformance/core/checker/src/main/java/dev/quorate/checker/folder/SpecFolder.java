@@ -90,7 +90,7 @@ public final class SpecFolder {
     }
 
     /** The configurations that are a few folders below these folders, or that may belong to these modules from there. */
-    static Stream<Path> below(List<Path> given) {
+    public static Stream<Path> below(List<Path> given) {
         return given.stream()
                 .map(Library::absolute)
                 .flatMap(path -> Files.isDirectory(path)

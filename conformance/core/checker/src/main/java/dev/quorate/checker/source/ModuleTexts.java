@@ -155,6 +155,11 @@ public final class ModuleTexts {
                 .findFirst();
     }
 
+    /** Whether a file has further modules after its first. */
+    public boolean hasFollowing() {
+        return !following.isEmpty();
+    }
+
     /** The files of the modules, apart from the standard ones. */
     public List<Path> files() {
         return modules.values().stream().map(module -> module.file).distinct().toList();
