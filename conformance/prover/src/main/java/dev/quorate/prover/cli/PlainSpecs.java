@@ -44,13 +44,13 @@ final class PlainSpecs {
     @Option(
             names = "--init",
             paramLabel = "NAME",
-            description = "The initial predicate. Default: the configuration's, that of Spec, or Init.")
+            description = "The initial predicate. Default: the configuration's, or Init; without --next, that of Spec.")
     private Optional<String> init = Optional.empty();
 
     @Option(
             names = "--next",
             paramLabel = "NAME",
-            description = "The action. Default: the configuration's, that of Spec, or Next.")
+            description = "The action. Default: the configuration's, or Next; without --init, that of Spec.")
     private Optional<String> next = Optional.empty();
 
     @Option(

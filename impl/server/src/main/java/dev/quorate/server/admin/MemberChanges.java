@@ -148,7 +148,7 @@ public final class MemberChanges {
                     && other.role() == Role.VOTER
                     && other.condition() == Condition.NEW) {
                 throw new IllegalArgumentException(
-                        "server %s is accepted, but waits for server %s, whose folder is empty, too; mount its disk, or run `quorate admin replace %<s`"
+                        "server %s is accepted, but may wait for server %s, whose folder is empty, too; mount its disk, or run `quorate admin replace %<s`"
                                 .formatted(admitted, other.id()));
             }
         }

@@ -136,7 +136,8 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
             return sum;
         } else if (operation instanceof Request.Range range) {
             long page = Reads.mostKeysRead(range);
-            return copied(range.keys(), page <= SHORT_PAGE ? page : Long.MAX_VALUE, store)
+            long most = page <= SHORT_PAGE ? page : Long.MAX_VALUE;
+            return (range.countOnly() ? Math.min(count(range.keys(), store), most) : copied(range.keys(), most, store))
                     + (range.revision() > 0
                             ? store.eventsSince(range.revision()).size()
                             : 0);

@@ -115,6 +115,9 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     private boolean isDiskStalled;
     private boolean isFetching;
 
+    /** A clock that leaves out the pauses of the process. */
+    private long awake;
+
     /** When this server was last held up by itself: its process did not run, its disk was slow, or it had much to apply. */
     private long stalledAt;
 
@@ -367,11 +370,12 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         if (isDiskStalled || now - turnedAt > timeout / 2) {
             stalledAt = now;
         }
+        awake += Math.max(0, Math.min(now - turnedAt, timeout / 2));
         turnedAt = now;
         boolean isExcused = node.serving() && now > node.reads().contact() + timeout && now <= servesUntil();
         List<Node.Goal> goals = node.reads().goals();
         lag.look(
-                now,
+                awake,
                 machine.applied(),
                 goals.isEmpty() ? 0 : goals.get(goals.size() - 1).index(),
                 isFetching);
@@ -412,12 +416,12 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
 
     @Override
     public boolean isFarBehind() {
-        return lag.isLong();
+        return lag.isLong() && node.leader().isPresent();
     }
 
     @Override
     public List<String> alarms() {
-        return lag.isLong() ? List.of("it is far behind the leader, and serves no clients") : List.of();
+        return isFarBehind() ? List.of("it is far behind the leader, and serves no clients") : List.of();
     }
 
     private void followLeader() {

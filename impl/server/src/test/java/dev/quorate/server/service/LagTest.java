@@ -2,7 +2,9 @@ package dev.quorate.server.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,6 +22,18 @@ class LagTest {
         }
         lag.look(100 * SECOND, 100, 100, false);
 
+        assertFalse(lag.isLong());
+    }
+
+    @Test
+    void aFetchCountsSoonAndEndsOnlyWhenTheServerIsNear() {
+        Lag lag = new Lag();
+        lag.look(0, 0, 1, true);
+        lag.look(2 * SECOND, 0, 2, true);
+        assertTrue(lag.isLong());
+        lag.look(4 * SECOND, 1, 3, false);
+        assertTrue(lag.isLong());
+        lag.look(5 * SECOND, 2, 3, false);
         assertFalse(lag.isLong());
     }
 }
