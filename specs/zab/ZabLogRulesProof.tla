@@ -45,7 +45,7 @@ OffersHideNothing ==
         IN  /\ e = currentEpoch[n] => Len(history[n]) <= offered[n].index
             /\ n \in Node => acked[n][e] <= offered[n].index
 
-\* Step 3. What is delivered in an epoch was committed in it, or earlier.
+\* Step 3. A server delivers only the commits of its current epoch, or of earlier ones.
 IsCommitted(e, i) == i = 0 \/ \E c \in commits : c.epoch <= e /\ i <= Len(c.history)
 
 AnnouncedIsCommitted == \A e \in Epoch : IsCommitted(e, announced[e])
