@@ -389,7 +389,7 @@ public final class Membership implements Service, Transport.Handler {
         if (asks && saving.isIdle()) {
             decide();
         }
-        if (hasLeftovers && mailbox.offer(new Input.Task(() -> sweeps--))) {
+        if (hasLeftovers && mailbox.offer(new Input.Barrier(() -> sweeps--))) {
             hasLeftovers = false;
             sweeps++;
         }

@@ -79,8 +79,8 @@ public final class Participant implements Turns {
             refuse(read.reply());
         } else if (input instanceof Input.Transfer transfer) {
             refuse(transfer.reply());
-        } else if (input instanceof Input.Task task) {
-            task.task().run();
+        } else if (input instanceof Input.Barrier barrier) {
+            barrier.task().run();
         }
     }
 

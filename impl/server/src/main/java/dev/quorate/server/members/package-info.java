@@ -45,7 +45,7 @@
  * cluster, and two clusters with the same name refuse each other.
  *
  * <p>The new server begins when every other server has accepted its folder, or is new itself and has heard from this
- * one. A server says that it has accepted a folder only after it has closed the connections with the old server, and has handled
+ * one. A server says that it has accepted a folder only after it has closed the connections with the old server, and has handled or dropped
  * all messages that had arrived on them. So nothing from the old server arrives after the new one has begun.
  *
  * <p>With Multi-Paxos and Zab, the new server continues the node of the old one. It begins above the ballots or epochs of

@@ -124,7 +124,8 @@ final class HeldMessages<S, E, M> {
                 .isPresent();
     }
 
-    private void drop() {
+    /** Loses the waiting messages. The protocol repeats them if their sender still exists. */
+    void drop() {
         first = Optional.empty();
         later.clear();
         laterBytes = 0;

@@ -52,8 +52,11 @@ public sealed interface Input {
      */
     record Configure(NodeId member, Configuration.Role role) implements Input {}
 
-    /** Does something when all earlier inputs were handled, in a turn whose status shows their effects. */
-    record Task(Runnable task) implements Input {}
+    /**
+     * Does something when all earlier inputs were handled, in a turn whose status shows their effects. A message that still
+     * waits for its snapshot is lost, so that none can have an effect afterwards.
+     */
+    record Barrier(Runnable task) implements Input {}
 
     /** An administrator wants another replica to lead. */
     record Transfer(NodeId to, Consumer<Reply> reply) implements Input {}

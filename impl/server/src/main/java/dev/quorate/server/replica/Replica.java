@@ -383,8 +383,9 @@ public final class Replica<S, E, M> implements Turns {
             adapter.features()
                     .configure(self, configure.member(), configure.role())
                     .ifPresent(driver::step);
-        } else if (input instanceof Input.Task task) {
-            driver.afterSteps(task.task());
+        } else if (input instanceof Input.Barrier barrier) {
+            held.drop();
+            driver.afterSteps(barrier.task());
         } else {
             throw new IllegalArgumentException("unknown input: " + input);
         }

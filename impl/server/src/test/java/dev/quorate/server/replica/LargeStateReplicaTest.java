@@ -63,6 +63,32 @@ class LargeStateReplicaTest {
         }
     }
 
+    /** Its sender may have lost its disk, and the successor relies on what this replica reports at the barrier. */
+    @ParameterizedTest
+    @EnumSource
+    void aMessageThatWaitsForItsSnapshotDoesNotOutliveABarrier(TestAdapters engines) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS, 1)) {
+            NodeId id = follower(cluster);
+            Replicas.Running away = cluster.at(id);
+            cluster.isolate(id);
+            for (int i = 0; i < 500; i++) {
+                cluster.apply(cluster.put("k" + i, VALUE));
+            }
+            long before = cluster.sentBytes();
+            cluster.limitLinks(500 * PIECE);
+            cluster.heal();
+            assertTrue(cluster.until(() -> cluster.sentBytes() > before + 50 * PIECE, 20 * Replicas.SECOND));
+
+            cluster.deafen(id);
+            away.replica.mailbox().offer(new Input.Barrier(() -> {}));
+            cluster.pass(5 * Replicas.SECOND);
+            assertEquals(0, away.replica.status().snapshotIndex());
+
+            cluster.heal();
+            assertTrue(cluster.until(() -> away.value("k499").isPresent(), 20 * Replicas.SECOND));
+        }
+    }
+
     /** Once, the replica's thread wrote the snapshot. Clients waited for seconds, and another leader was elected. */
     @ParameterizedTest
     @EnumSource

@@ -78,6 +78,7 @@ final class Replicas implements AutoCloseable {
 
     private final Set<Set<NodeId>> cut = new HashSet<>();
     private final Set<NodeId> paused = new HashSet<>();
+    private final Set<NodeId> deaf = new HashSet<>();
     private int toLose;
     private long now;
     private int sent;
@@ -393,8 +394,14 @@ final class Replicas implements AutoCloseable {
         toLose = messages;
     }
 
+    /** Loses the protocol's messages to a replica. Pieces of snapshots still arrive. */
+    void deafen(NodeId id) {
+        deaf.add(id);
+    }
+
     void heal() {
         cut.clear();
+        deaf.clear();
     }
 
     Running at(NodeId id) {
@@ -455,7 +462,9 @@ final class Replicas implements AutoCloseable {
         while (!underWay.isEmpty() && underWay.peek().arrival() <= now) {
             Packet packet = underWay.poll();
             Running to = running.get(packet.to());
-            if (to != null && !cut.contains(Set.copyOf(List.of(packet.from(), packet.to())))) {
+            boolean isUnheard = deaf.contains(packet.to())
+                    && Service.Kind.read(new Decoder(packet.payload())) == Service.Kind.PROTOCOL;
+            if (to != null && !isUnheard && !cut.contains(Set.copyOf(List.of(packet.from(), packet.to())))) {
                 to.replica.mailbox().offer(new Input.Received(packet.from(), packet.payload()));
             }
         }

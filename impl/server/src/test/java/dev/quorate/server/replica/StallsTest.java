@@ -119,17 +119,17 @@ class StallsTest {
         assertEquals(List.of(), interrupted);
     }
 
-    /** A server reports its term to the successor of another one in such a task. */
+    /** A server reports its term to the successor of another one after such a barrier. */
     @ParameterizedTest
     @EnumSource
-    void aTaskWaitsUntilTheEarlierInputsAreOnDisk(TestAdapters protocol) {
+    void aBarrierWaitsUntilTheEarlierInputsAreOnDisk(TestAdapters protocol) {
         start(protocol);
         Running follower = server(false);
         follower.stallLog();
         assertTrue(cluster.until(write(server(true)), SECOND));
         AtomicBoolean done = new AtomicBoolean();
 
-        follower.replica.mailbox().offer(new Input.Task(() -> done.set(true)));
+        follower.replica.mailbox().offer(new Input.Barrier(() -> done.set(true)));
 
         assertFalse(cluster.until(done::get, SECOND));
         follower.continueLog();
