@@ -20,6 +20,7 @@ import dev.quorate.prover.translation.Symbolic;
 import dev.quorate.prover.translation.Translator;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -130,15 +131,12 @@ final class Proof {
                 .flatMap(each -> each.formula().body().conjuncts().stream())
                 .toList();
         Scope scope = new Scope(Map.of());
-        List<Expr> declarations = new ArrayList<>();
-        all.forEach(each -> unlessRefused(() -> {
-            if (signature().declareConstant(each)) {
-                declarations.add(each);
-            }
-        }));
-        for (Expr each : all) {
+        Map<String, Expr> declarations = new HashMap<>();
+        all.forEach(each ->
+                unlessRefused(() -> signature().declareConstant(each).ifPresent(name -> declarations.put(name, each))));
+        for (Expr each : typesFirst(all, declarations)) {
             // The translation relies on a type, so that must have a meaning.
-            if (declarations.contains(each)) {
+            if (declarations.containsValue(each)) {
                 assume(each, scope);
             } else {
                 unlessRefused(() -> assume(each, scope));
@@ -149,6 +147,30 @@ final class Proof {
                     .forEach(each -> add(Kind.DEFINED, "the constant at " + each.place(), definedness.of(each, scope)));
             base.assumptions().forEach(each -> add(Kind.IMPLIED, "the ASSUME at " + each.place(), isTrue(each, scope)));
         });
+    }
+
+    /** Puts off each ASSUME until the types of its constants have come. Otherwise, a type could help to show its own meaning. */
+    private static List<Expr> typesFirst(List<Expr> assumptions, Map<String, Expr> types) {
+        List<Expr> sorted = new ArrayList<>();
+        List<Expr> waiting = new ArrayList<>(assumptions);
+        while (!waiting.isEmpty()) {
+            Expr ready = waiting.stream()
+                    .filter(each -> constantsIn(each)
+                            .map(types::get)
+                            .allMatch(type -> type == null || type.equals(each) || sorted.contains(type)))
+                    .findFirst()
+                    .orElseThrow(() -> new Refusal("the types of some constants depend on each other")
+                            .at(waiting.get(0).place()));
+            waiting.remove(ready);
+            sorted.add(ready);
+        }
+        return sorted;
+    }
+
+    private static Stream<String> constantsIn(Expr formula) {
+        return formula.all(Operator.CONSTANT)
+                .flatMap(constant -> Stream.concat(
+                        Stream.of(constant.name()), constant.operands().stream().flatMap(Proof::constantsIn)));
     }
 
     private void assume(Expr assumption, Scope scope) {

@@ -209,7 +209,13 @@ class ProverTest {
         modules.write("Loose", "VARIABLE x  Spec == TRUE");
         modules.write("Rules", "VARIABLE x  Base == INSTANCE Loose");
         modules.write("LowProof", "CONSTANT N  VARIABLE x  Inductive == x = N  Spec == x = N");
+        modules.write("Lies", "VARIABLE x  Lemmas == x = 0");
+        modules.write("Wrapper", "VARIABLE x  Base == INSTANCE Lies");
         Map.of(
+                        "VARIABLE x  INSTANCE Wrapper  Base == INSTANCE LowProof WITH N <- {}",
+                        "Base!Lemmas does not come from",
+                        "VARIABLE x  Init == x = 0  Next == x' = x\n====\n---- MODULE NaturalsInduction ----\nASSUME FALSE",
+                        "one module in each file",
                         "EXTENDS Rules, Twin",
                         "two meanings",
                         "EXTENDS Rules  Base == INSTANCE LowProof WITH N <- {}",

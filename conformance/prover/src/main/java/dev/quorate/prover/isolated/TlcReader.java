@@ -72,9 +72,9 @@ final class TlcReader implements Spec.Reader, Spec {
         hide();
         definitions.clear();
         base = Optional.ofNullable(module.getOpDef("Base!Inductive")).map(this::base);
-        if (base.isPresent() && new ModuleTexts(model.module(), library).hasFollowing()) {
+        if (new ModuleTexts(model.module(), library).hasFollowing()) {
             throw new BadInputException(
-                    name() + ": a layer needs one module in each file, or its base could read other ones");
+                    name() + ": a proof needs one module in each file, or another layer could read other ones");
         }
         return this;
     }
@@ -219,6 +219,12 @@ final class TlcReader implements Spec.Reader, Spec {
                 || !instance.getInstantiatingModule().equals(module)) {
             throw new BadInputException(name()
                     + ": a layer must define Base itself, as an instance of a proof module, and have no inner modules");
+        }
+        for (OpDefNode each : module.getOpDefs()) {
+            String name = each.getName().toString();
+            if (name.startsWith("Base!") && !each.getLocation().equals(invariant.getLocation())) {
+                throw new BadInputException(name() + ": " + name + " does not come from " + below.getName());
+            }
         }
         return new Base(
                 below.getName().toString(),

@@ -43,8 +43,8 @@ public final class Signature {
         this.types = types;
     }
 
-    /** Takes what one conjunct of an ASSUME says about the type of a constant. Returns whether the type is this one's. */
-    public boolean declareConstant(Expr assumption) {
+    /** Takes what one conjunct of an ASSUME says about the type of a constant. Returns that constant if the type is this one's. */
+    public Optional<String> declareConstant(Expr assumption) {
         Expr formula = assumption.body();
         if (formula.is(Operator.IS_FINITE) && formula.operand(0).body().is(Operator.CONSTANT)) {
             finite.put(formula.operand(0).body().name(), formula.operand(0));
@@ -72,9 +72,9 @@ public final class Signature {
             if (!binders.isEmpty()) {
                 operators.add(subject.name());
             }
-            return true;
+            return Optional.of(subject.name());
         }
-        return false;
+        return Optional.empty();
     }
 
     /** For {@code \A Q \in Quorum : Q \subseteq Acceptor}. */

@@ -64,6 +64,22 @@ class PlainSpecsTest {
         prove("--invariant", "Inv").assertEnds(1, "Skip keeps Even");
     }
 
+    /** The translation of {@code K % N} is exact only for a small K, and the domain of F would seem to show that. */
+    @Test
+    void aTypeCannotShowItsOwnMeaning() throws IOException {
+        Files.writeString(module, """
+                ---- MODULE Clock ----
+                EXTENDS Integers  CONSTANTS K, N, F  VARIABLE x
+                ASSUME K \\in Nat /\\ N \\in Nat /\\ N > 0
+                ASSUME DOMAIN F \\subseteq 0..(N - 1)  ASSUME F \\in [0..(K % N) -> Nat]
+                Zeros == [i \\in 0..(K % N) |-> 0]  Init == x = K  Next == x' = 0  Inv == x \\in Nat /\\ x < 2 * N
+                ====""");
+        Files.writeString(
+                module.resolveSibling("Clock.cfg"),
+                "CONSTANTS K = 1 N = 2 F <- Zeros INIT Init NEXT Next INVARIANT Inv");
+        prove().assertEnds(3, "the ASSUME at");
+    }
+
     @Test
     void badInputIsRefused() {
         prove().assertEnds(2, "there is nothing to prove");
