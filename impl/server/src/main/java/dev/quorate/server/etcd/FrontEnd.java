@@ -53,6 +53,11 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     static final int LITTLE_WORK = 1000;
 
+    /** Once other answers have taken {@link #BUSY_NANOS}, only those with so little work are still given at once. */
+    private static final int TINY_WORK = 16;
+
+    private static final long BUSY_NANOS = 100_000_000;
+
     /** For so long, listeners may hear only of {@linkplain Listener#passed skipped} states. */
     private static final long SKIP_NANOS = 200_000_000;
 
@@ -122,6 +127,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     private final Set<Object> served = new HashSet<>();
 
     private boolean isComputing;
+
+    /** The time for answers that are not tiny, since the thread has last read its sockets. */
+    private long answeringNanos;
 
     /** How many bytes all compactions have freed. */
     private long compactedBytes;
@@ -449,10 +457,19 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** Answers a call with what looks at this many keys, events or leases. */
     void answer(Call call, long work, Supplier<MessageLite> answer) {
-        if (work > LITTLE_WORK) {
-            aside(call, answer);
-        } else if (!call.hasEnded()) {
+        if (call.hasEnded()) {
+            return;
+        } else if (work <= TINY_WORK) {
             call.reply(answer.get());
+        } else if (work > LITTLE_WORK || answeringNanos > BUSY_NANOS) {
+            aside(call, answer);
+        } else {
+            if (answeringNanos++ == 0) {
+                later(0, () -> answeringNanos = 0);
+            }
+            long start = nanos();
+            call.reply(answer.get());
+            answeringNanos += nanos() - start;
         }
     }
 
@@ -464,10 +481,11 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** Suppose that ended calls were computed, too. Clients that time out and try again would let the queue grow for ever. */
     private void computeNext() {
-        asides.keySet().removeIf(Call::hasEnded);
         if (isComputing) {
             return;
-        } else if (served.size() > asides.size()
+        }
+        asides.keySet().removeIf(Call::hasEnded);
+        if (served.size() > asides.size()
                 || asides.keySet().stream().map(Call::connection).allMatch(served::contains)) {
             served.clear();
         }
@@ -483,12 +501,11 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         CompletableFuture<MessageLite> computing =
                 CompletableFuture.supplyAsync(asides.remove(call).answer(), helper);
         await(computing, call, () -> call.reply(computing.join()));
-        var unused = computing.whenCompleteAsync(
-                (answer, failure) -> {
-                    isComputing = false;
-                    computeNext();
-                },
-                thread);
+        // Sending takes long, too, so the thread reads its sockets between two answers.
+        var unused = computing.whenComplete((answer, failure) -> later(0, () -> {
+            isComputing = false;
+            computeNext();
+        }));
     }
 
     /** An answer that waits keeps its state in memory, with all that was compacted since. */

@@ -112,11 +112,17 @@ final class WatchHub implements FrontEnd.Listener {
         keepToBudget(reached);
         Watches.Advanced<ClientWatch> advanced = current.advance(reached);
         current = advanced.watches();
-        // With few events, it is more likely a pause of the process that takes long.
         boolean isMuch = budget < MAX_TOGETHER - MAX_TOGETHER / 100;
-        long start = frontEnd.nanos();
-        advanced.events()
-                .forEach((watch, events) -> send(watch, events, isMuch && frontEnd.nanos() - start > TOGETHER_NANOS));
+        long spent = 0;
+        long longest = 0;
+        for (Map.Entry<ClientWatch, List<Event>> each : advanced.events().entrySet()) {
+            long start = frontEnd.nanos();
+            // With few events, one long delay is more likely a pause of the process.
+            send(each.getKey(), each.getValue(), spent - (isMuch ? 0 : longest) > TOGETHER_NANOS);
+            long took = frontEnd.nanos() - start;
+            spent += took;
+            longest = Math.max(longest, took);
+        }
         messages.clear();
         if (!owed.isEmpty() || isMuch) {
             schedule();

@@ -52,8 +52,10 @@ class WatchHubTest {
         }
     }
 
+    private final CountingTicker ticker = new CountingTicker();
+    private long millisToSend;
     private final EmbeddedChannel thread =
-            EmbeddedChannel.builder().ticker(new CountingTicker()).build();
+            EmbeddedChannel.builder().ticker(ticker).build();
     private final OneServer server = new OneServer();
     private final FrontEnd frontEnd = new FrontEnd(null, server, FrontEndHost.of(thread.eventLoop()), Runnable::run);
     private final WatchHub hub = new WatchHub(frontEnd);
@@ -61,13 +63,22 @@ class WatchHubTest {
     private final WatchStream stream = new WatchStream(hub, frontEnd, call);
     private State state = StateMachine.initial();
 
-    private static final class SlowCall implements Call {
-        private final List<WatchResponse> sent = new ArrayList<>();
+    private final class SlowCall implements Call {
+        private final List<WatchResponse> sent;
         private boolean isReady = true;
+
+        SlowCall() {
+            this(new ArrayList<>());
+        }
+
+        SlowCall(List<WatchResponse> sent) {
+            this.sent = sent;
+        }
 
         @Override
         public void send(MessageLite message) {
             sent.add((WatchResponse) message);
+            ticker.sleep(millisToSend, TimeUnit.MILLISECONDS);
         }
 
         @Override
@@ -211,6 +222,33 @@ class WatchHubTest {
         long events =
                 greedy.sent.stream().mapToLong(WatchResponse::getEventsCount).sum();
         assertTrue(events > 0 && events < 1_010_000, events + " of 2,000,000 events");
+    }
+
+    /** A megabyte takes so long to become JSON. Meanwhile, no lease is renewed. */
+    @Test
+    void oneEventThatIsSlowToSendDoesNotHoldTheThread() {
+        SlowCall greedy = greedyClient(0);
+        millisToSend = 12;
+        apply(Put.of("a", "large"));
+        hub.reached(state);
+        assertAllAreSentButFewAtOnce(greedy);
+    }
+
+    @Test
+    void neitherDoesAHerdOfReads() {
+        millisToSend = 12;
+        for (int i = 0; i < 4_000; i++) {
+            frontEnd.answer(new SlowCall(call.sent), 500, WatchResponse::getDefaultInstance);
+        }
+        assertAllAreSentButFewAtOnce(call);
+    }
+
+    private void assertAllAreSentButFewAtOnce(SlowCall to) {
+        assertTrue(to.sent.size() < 30, to.sent.size() + " at once");
+        for (int turn = 0; turn < 10_000; turn++) {
+            thread.runPendingTasks();
+        }
+        assertEquals(4_000, to.sent.size());
     }
 
     @Test
