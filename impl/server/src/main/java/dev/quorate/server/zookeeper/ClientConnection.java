@@ -72,6 +72,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     private long reservedForNext;
 
+    /** The length of the long packet that is arriving, or 0; and the memory that is reserved for it, or for one that waits. */
+    private int awaitedBytes;
+
+    private int inputBytes;
+
     private record Unread(List<? extends Record> records, long bytes) {}
 
     ClientConnection(ClientPort port) {
@@ -99,6 +104,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof IdleStateEvent) {
+            // The client must not go on receiving what the socket still holds, and believe that its session lasts.
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
             fail(new IOException("nothing was received or sent for too long"));
         }
     }
@@ -107,6 +114,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         port.frontEnd.packetArrived();
         packets.add((ByteBuf) message);
+        awaitedBytes = 0;
         handlePackets();
         if (!packets.isEmpty()) {
             showLife();
@@ -207,10 +215,35 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** A packet of this length has begun to arrive. */
+    void expect(int length) {
+        if (length > FEW_BYTES && awaitedBytes == 0) {
+            awaitedBytes = length;
+            limitInput();
+        }
+    }
+
+    /** A long packet is read only when there is memory for all of it. Otherwise, a herd would fill that with halves of packets. */
+    private boolean hasRoomToRead() {
+        if (awaitedBytes > inputBytes && port.inputBytes < ClientPort.MAX_INPUT_BYTES && isOpen()) {
+            holdForInput(awaitedBytes);
+        }
+        return awaitedBytes <= inputBytes;
+    }
+
+    private void holdForInput(int bytes) {
+        port.inputBytes += bytes - inputBytes;
+        inputBytes = bytes;
+    }
+
     private void limitInput() {
+        if (packets.isEmpty() && awaitedBytes == 0) {
+            holdForInput(0);
+        }
         boolean reads = packets.isEmpty()
                 || (packets.size() < FEW_PACKETS
                         && packets.stream().mapToLong(ByteBuf::readableBytes).sum() < FEW_BYTES);
+        reads &= hasRoomToRead();
         channel.config().setAutoRead(reads);
         if (!reads && !vouching && isOpen()) {
             vouching = true;
@@ -218,10 +251,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A client that has taken all its replies waits only for this server, which does not read its pings. */
+    /**
+     * While this server does not read a client's pings, it keeps the session alive. If the client is dead, the silence ends the
+     * connection first.
+     */
     private void vouch() {
         vouching = false;
-        if (!channel.config().isAutoRead() && unread.isEmpty()) {
+        if (!channel.config().isAutoRead()) {
             showLife();
         }
         limitInput();
@@ -288,9 +324,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        if (channel.isWritable() && !channel.config().isAutoRead()) {
-            showLife();
-        }
+
         write();
     }
 
@@ -311,6 +345,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         ending = true;
         packets.forEach(ByteBuf::release);
         packets.clear();
+        holdForInput(0);
         forgetUnread();
         // Its writes are still on their way to the log.
         if (replies.bytes() > 0) {

@@ -51,6 +51,9 @@ public final class ClientPort implements AutoCloseable {
     /** The memory for all lists, paths of events, and replies to multis that have not left yet. */
     static final long MAX_REPLY_BYTES = Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8);
 
+    /** The memory for long packets that are arriving, or wait to be handled. */
+    static final long MAX_INPUT_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
     /**
      * The configuration of the port.
      *
@@ -97,6 +100,7 @@ public final class ClientPort implements AutoCloseable {
     private int unread;
     final SharedMemory watchMemory = new SharedMemory(Runtime.getRuntime().maxMemory() / 4);
     long replyBytes;
+    long inputBytes;
     private long requestBytes;
 
     /** The connections whose next request waits for room, in the order in which they get it. */
@@ -172,7 +176,7 @@ public final class ClientPort implements AutoCloseable {
                         new IdleStateHandler(HANDSHAKE.toMillis(), 0, 0, TimeUnit.MILLISECONDS),
                         new FlushConsolidationHandler(
                                 FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true),
-                        new PacketDecoder(),
+                        new PacketDecoder(connection::expect),
                         new FourLetterWords(this),
                         connection);
     }
@@ -205,7 +209,9 @@ public final class ClientPort implements AutoCloseable {
         while (replyBytes > MAX_REPLY_BYTES) {
             Optional<ClientConnection> most = connections.stream()
                     .filter(one -> one.reserved() > 0)
-                    .max(Comparator.comparingLong(ClientConnection::reserved));
+
+                    // Of equals the youngest, so that the others of a herd get their whole replies.
+                    .reduce((older, younger) -> older.reserved() > younger.reserved() ? older : younger);
             if (most.isEmpty()) {
                 // The rest belongs to connections that have just ended.
                 return;

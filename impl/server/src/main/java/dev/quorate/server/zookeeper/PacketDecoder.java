@@ -6,6 +6,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /**
  * Splits the input of a client into packets. A packet begins with its length. The first four bytes of a connection may be
@@ -17,7 +18,20 @@ final class PacketDecoder extends ByteToMessageDecoder {
 
     private static final int LENGTH_BYTES = 4;
 
+    private final IntConsumer incomplete;
     private boolean first = true;
+
+    /** @param incomplete hears the length of a packet of which only a part is here */
+    PacketDecoder(IntConsumer incomplete) {
+        this.incomplete = incomplete;
+    }
+
+    /** The library would read the rest of a packet even while the connection has stopped its input. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        discardSomeReadBytes();
+        context.fireChannelReadComplete();
+    }
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
@@ -37,6 +51,8 @@ final class PacketDecoder extends ByteToMessageDecoder {
         if (in.readableBytes() >= LENGTH_BYTES + length) {
             in.skipBytes(LENGTH_BYTES);
             out.add(in.readRetainedSlice(length));
+        } else {
+            incomplete.accept(length);
         }
     }
 
