@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  *
  * <p>Operands are read from left to right, as TLC does. The method is that of P. Behm, L. Burdy and J.-M. Meynadier,
  * "Well Defined B" (1998).
+ *
+ * <p>An induction may assume a condition that it shows for the next state. So a condition must depend only on values, and
+ * not on how the translation holds them.
  */
 public record Definedness(Translator translator) {
     public Term of(Expr expr, Scope scope) {
@@ -97,10 +100,12 @@ public record Definedness(Translator translator) {
         };
     }
 
+    /** A set may be one term before a step, and a formula after it. Both must meet what the induction assumes of the first. */
     private Term hasMajorities(Expr whole, Scope scope) {
         SymbolicSet set = translator.set(whole, scope);
-        return translator.signature().changingMajorities(set).isPresent()
-                ? translator.signature().isInFiniteConstant(set)
+        Signature signature = translator.signature();
+        return !signature.isFinite(whole) && signature.mayBeOneTerm(set)
+                ? signature.isInFiniteConstant(set)
                 : translator.isFinite(whole, scope);
     }
 

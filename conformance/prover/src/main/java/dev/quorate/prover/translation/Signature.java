@@ -218,6 +218,11 @@ public final class Signature {
                 .map(known -> known.of(whole.term()));
     }
 
+    /** Whether a set with these elements can have {@link #changingMajorities}. */
+    boolean mayBeOneTerm(SymbolicSet set) {
+        return changing.isPresent() && set.sort().isOpaque();
+    }
+
     static Value isMajority(Value part, Value whole) {
         Set<Value> set = ((Value.SetValue) part).elements();
         Set<Value> all = ((Value.SetValue) whole).elements();

@@ -81,6 +81,24 @@ class PlainSpecsTest {
     }
 
     @Test
+    void anInductionAssumesNoMoreThanItShows() throws IOException {
+        Files.writeString(module, """
+                ---- MODULE Clock ----
+                EXTENDS Naturals, FiniteSets  CONSTANTS Node, Spare, s  VARIABLES config, groups
+                ASSUME IsFiniteSet(Node) /\\ s \\in Spare
+                Most(Q, C) == 2 * Cardinality(Q) > Cardinality(C)
+                Init == config = Node /\\ groups = {}  Next == groups' = {{s}} /\\ UNCHANGED config
+                Types == config \\subseteq Node /\\ groups \\subseteq SUBSET Spare
+                Some == config # {} => Most(config, config)
+                Small == \\A G \\in groups : Cardinality(G) <= 1 /\\ Most(G, G)
+                Inv == Types /\\ Some /\\ Small  OnlyNodes == \\A G \\in groups : G \\subseteq Node
+                ====""");
+        Files.writeString(
+                module.resolveSibling("Clock.cfg"), "CONSTANTS Node = {a} Spare = {a} s = a INIT Init NEXT Next");
+        prove("--invariant", "Inv", "--implies", "OnlyNodes").assertEnds(3, "keeps Small");
+    }
+
+    @Test
     void badInputIsRefused() {
         prove().assertEnds(2, "there is nothing to prove");
         prove("--invariant", "Missing").assertEnds(2, "must define Missing");
