@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +37,16 @@ public final class FileDisk implements Disk {
      */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
+    private static final Executor ASKER = Executors.newCachedThreadPool(new ThreadFactoryBuilder()
+            .setDaemon(true)
+            .setNameFormat("quorate-space")
+            .build());
+
+    private static final long PATIENCE_MILLIS = 50;
+
     private final boolean writes;
+    private CompletableFuture<Void> question = CompletableFuture.completedFuture(null);
+    private volatile long freeBytes;
 
     public FileDisk() {
         this(true);
@@ -100,9 +114,17 @@ public final class FileDisk implements Disk {
         }
     }
 
+    /** On a network's file system, even this question can hang, and the replica's thread asks it. It then gets the last answer. */
     @Override
-    public long freeBytes(Path folder) {
-        return folder.toAbsolutePath().toFile().getUsableSpace();
+    public synchronized long freeBytes(Path folder) {
+        if (question.isDone()) {
+            question = CompletableFuture.runAsync(
+                    () -> freeBytes = folder.toAbsolutePath().toFile().getUsableSpace(), ASKER);
+            question.copy()
+                    .completeOnTimeout(null, PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        return freeBytes;
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.quorate.testing.Await;
 import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
@@ -35,8 +36,8 @@ class FileDiskTest {
 
     @Test
     void freeSpaceIsKnownOnlyForAFolderThatExists() {
-        assertTrue(disk.freeBytes(folder) > 0);
-        assertEquals(0, disk.freeBytes(folder.resolve("missing")));
+        Await.until("some space", () -> disk.freeBytes(folder) > 0);
+        Await.until("no space", () -> disk.freeBytes(folder.resolve("missing")) == 0);
     }
 
     /** Only a power failure would show a missing fsync. So we ask the JVM which ones it has called. */
