@@ -39,6 +39,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** While so few short packets wait, further ones are still read, because they may be pings. */
     private static final int FEW_PACKETS = 256;
 
+    /** A long packet may keep others waiting for so many half ticks. */
+    private static final int MAX_HELD_UP = 5;
+
     /** The data of a znode needs memory only once it is encoded. That is outside the heap, where there is more room. */
     private static final int COPY_TO_RESERVED = 4;
 
@@ -72,10 +75,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     private long reservedForNext;
 
-    /** The length of the long packet that is arriving, or 0; and the memory that is reserved for it, or for one that waits. */
+    /** The length of the long packet that is arriving, or 0; and for how many half ticks others have waited for it. */
     private int awaitedBytes;
 
-    private int inputBytes;
+    private int heldUp;
 
     private record Unread(List<? extends Record> records, long bytes) {}
 
@@ -104,8 +107,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof IdleStateEvent) {
-            // The client must not go on receiving what the socket still holds, and believe that its session lasts.
-            channel.config().setOption(ChannelOption.SO_LINGER, 0);
             fail(new IOException("nothing was received or sent for too long"));
         }
     }
@@ -115,6 +116,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         port.frontEnd.packetArrived();
         packets.add((ByteBuf) message);
         awaitedBytes = 0;
+        heldUp = 0;
         handlePackets();
         if (!packets.isEmpty()) {
             showLife();
@@ -148,6 +150,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     void handlePackets() {
         while (!paused && !ending && busyNanos < TURN_NANOS && !packets.isEmpty() && isKeepingUp() && hasRoom()) {
             ByteBuf packet = packets.remove();
+            if (packet.readableBytes() > FEW_BYTES) {
+                port.inputMemory.release(this);
+            }
             received++;
             port.statistics.received++;
             long start = port.frontEnd.host().nanos();
@@ -223,29 +228,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A long packet is read only when there is memory for all of it. Otherwise, a herd would fill that with halves of packets. */
-    private boolean hasRoomToRead() {
-        if (awaitedBytes > inputBytes && port.inputBytes < ClientPort.MAX_INPUT_BYTES && isOpen()) {
-            holdForInput(awaitedBytes);
-        }
-        return awaitedBytes <= inputBytes;
-    }
-
-    private void holdForInput(int bytes) {
-        port.inputBytes += bytes - inputBytes;
-        inputBytes = bytes;
-    }
-
-    private void limitInput() {
-        if (packets.isEmpty() && awaitedBytes == 0) {
-            holdForInput(0);
-        }
+    void limitInput() {
         boolean reads = packets.isEmpty()
                 || (packets.size() < FEW_PACKETS
                         && packets.stream().mapToLong(ByteBuf::readableBytes).sum() < FEW_BYTES);
-        reads &= hasRoomToRead();
+        reads = reads && (awaitedBytes == 0 || (isOpen() && port.inputMemory.admits(this, awaitedBytes)));
         channel.config().setAutoRead(reads);
-        if (!reads && !vouching && isOpen()) {
+        if ((!reads || awaitedBytes > 0) && !vouching && isOpen()) {
             vouching = true;
             var unused = channel.eventLoop().schedule(this::vouch, port.config.tickMillis() / 2, TimeUnit.MILLISECONDS);
         }
@@ -259,6 +248,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         vouching = false;
         if (!channel.config().isAutoRead()) {
             showLife();
+        }
+        boolean isSlow = channel.config().isAutoRead() || !unread.isEmpty();
+        if (isSlow && port.inputMemory.isHeldUpBy(this) && ++heldUp > MAX_HELD_UP) {
+            fail(new IOException("the client is too slow, and its long request keeps others waiting"));
         }
         limitInput();
     }
@@ -324,7 +317,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-
         write();
     }
 
@@ -337,7 +329,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     void close() {
         ending = true;
         forgetUnread();
-        NettyChannels.close(channel);
+        if (channel.isActive() && !channel.isWritable()) {
+            // A slow reader must not go on receiving what the socket holds, and believe that its session lasts.
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+            NettyChannels.abort(channel);
+        } else {
+            NettyChannels.close(channel);
+        }
     }
 
     @Override
@@ -345,7 +343,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         ending = true;
         packets.forEach(ByteBuf::release);
         packets.clear();
-        holdForInput(0);
+        port.inputMemory.release(this);
         forgetUnread();
         // Its writes are still on their way to the log.
         if (replies.bytes() > 0) {

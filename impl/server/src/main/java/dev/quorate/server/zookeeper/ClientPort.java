@@ -51,9 +51,6 @@ public final class ClientPort implements AutoCloseable {
     /** The memory for all lists, paths of events, and replies to multis that have not left yet. */
     static final long MAX_REPLY_BYTES = Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8);
 
-    /** The memory for long packets that are arriving, or wait to be handled. */
-    static final long MAX_INPUT_BYTES = Runtime.getRuntime().maxMemory() / 4;
-
     /**
      * The configuration of the port.
      *
@@ -100,7 +97,8 @@ public final class ClientPort implements AutoCloseable {
     private int unread;
     final SharedMemory watchMemory = new SharedMemory(Runtime.getRuntime().maxMemory() / 4);
     long replyBytes;
-    long inputBytes;
+    final InputMemory<ClientConnection> inputMemory =
+            new InputMemory<>(Runtime.getRuntime().maxMemory() / 4, ClientConnection::limitInput);
     private long requestBytes;
 
     /** The connections whose next request waits for room, in the order in which they get it. */
@@ -209,7 +207,6 @@ public final class ClientPort implements AutoCloseable {
         while (replyBytes > MAX_REPLY_BYTES) {
             Optional<ClientConnection> most = connections.stream()
                     .filter(one -> one.reserved() > 0)
-
                     // Of equals the youngest, so that the others of a herd get their whole replies.
                     .reduce((older, younger) -> older.reserved() > younger.reserved() ? older : younger);
             if (most.isEmpty()) {
