@@ -78,7 +78,7 @@ final class Proof {
         this.theorem = theorem;
         this.translator = translator;
         claims = new Claims(spec);
-        definedness = new Definedness(translator);
+        definedness = new Definedness(translator, false);
         Map<String, Expr> consequences = claims.of(theorem.consequences());
         List<Map.Entry<String, Behaviour>> behaviours = behaviours(consequences);
         assume();
@@ -113,7 +113,10 @@ final class Proof {
     private List<Map.Entry<String, Behaviour>> behaviours(Map<String, Expr> consequences) {
         Map<String, Expr> all = new LinkedHashMap<>(consequences);
         all.values().removeIf(claim -> !Behaviour.isTemporal(claim));
-        spec.base().ifPresent(base -> all.put(BASE, claims.required(BASE)));
+        if (spec.base().isPresent() && all.put(BASE, claims.required(BASE)) != null) {
+            throw new Refusal("no claim may be called " + BASE + ", which is shown anyway")
+                    .at(consequences.get(BASE).place());
+        }
         return all.entrySet().stream()
                 .map(claim -> {
                     Behaviour parts = Behaviour.of(claim.getValue());
@@ -223,7 +226,9 @@ final class Proof {
         }
         invariants.forEach((name, claim) -> {
             add(Kind.DEFINED, name, counts(claim) ? Term.TRUE : definedness.of(claim, scope));
-            know(name, invariant(claim, scope));
+            // A scope remembers its conditions, so the weaker ones need their own.
+            Term defined = counts(claim) ? new Definedness(translator, true).of(claim, new Scope(state)) : Term.TRUE;
+            know(name, defined.and(translator.formula(claim, scope)));
             given.add(name);
         });
     }

@@ -153,7 +153,7 @@ class StepsTest {
                     .filter(claim -> claim.is(Operator.DEFINITION))
                     .toList();
             claims = translate(proof.state(), translator::formula);
-            defined = translate(proof.state(), new Definedness(translator)::of);
+            defined = translate(proof.state(), new Definedness(translator, false)::of);
             for (Step step : proof.actions().stream()
                     .flatMap(action -> action.steps().stream())
                     .toList()) {

@@ -9,6 +9,7 @@ import dev.quorate.checker.model.Size;
 import dev.quorate.prover.spec.Behaviour;
 import dev.quorate.prover.spec.Spec;
 import dev.quorate.prover.spec.Theorem;
+import dev.quorate.suite.cli.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -145,6 +146,11 @@ final class PlainSpecs {
         if (inductive.isEmpty()) {
             throw new BadInputException(
                     model.file() + ": there is nothing to prove; name an inductive invariant with --invariant");
+        }
+        if (Theorem.isGenerated(model)
+                && !next.orElse(behaviour.get(1)).equals("Spec")
+                && spec.definition("Spec").isPresent()) {
+            new Console().line("%s: the proof ignores Spec, and is about %s", model, next.orElse(behaviour.get(1)));
         }
         return new Theorem(
                 init.orElse(behaviour.get(0)), next.orElse(behaviour.get(1)), inductive, lemmas, consequences);

@@ -36,6 +36,7 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
 import tla2sany.st.Location;
 import tla2sany.st.SyntaxTreeConstants;
 import tla2sany.st.TreeNode;
@@ -97,6 +98,14 @@ final class TlcReader implements Spec.Reader, Spec {
             if (warning.contains("Multiple declarations") || warning.contains("conflicts with")) {
                 throw new BadInputException(
                         "a name has two meanings: " + warning.strip().replaceAll("\\s+", " "));
+            }
+        }
+        for (ModuleNode each :
+                evaluator.tool().getSpecProcessor().getModuleTbl().getModuleNodes()) {
+            if (each.isInstantiated() && each.getInnerModules().length > 0) {
+                // The parser lets their definitions escape the substitution.
+                throw new BadInputException(
+                        each.getName() + ": the prover knows no module that is nested in an INSTANCE");
             }
         }
         return evaluator.root();
@@ -315,8 +324,24 @@ final class TlcReader implements Spec.Reader, Spec {
     }
 
     /** The parser takes {@code 2 * x} for a constant, because the module Naturals says {@code a * b == TRUE}. */
-    private static boolean usesVariable(SemanticNode node) {
-        return reaches(node, each -> each.getKind() == ASTConstants.VariableDeclKind, new HashSet<>());
+    /** Also counts what the model puts in the place of a name, and a prime on a parameter. */
+    private boolean usesVariable(SemanticNode node) {
+        return usesVariable(node, new HashSet<>());
+    }
+
+    private boolean usesVariable(SemanticNode node, Set<SemanticNode> seen) {
+        Map<String, String> overrides = evaluator.tool().getModelConfig().getOverrides();
+        return reaches(
+                node,
+                each -> each instanceof SymbolNode symbol
+                        && (symbol.getKind() == ASTConstants.VariableDeclKind
+                                || symbol.getName().equals("'")
+                                || Optional.ofNullable(
+                                                overrides.get(symbol.getName().toString()))
+                                        .filter(by ->
+                                                usesVariable(evaluator.root().getOpDef(by), seen))
+                                        .isPresent()),
+                seen);
     }
 
     private static boolean reaches(SemanticNode node, Predicate<SemanticNode> isWanted, Set<SemanticNode> seen) {

@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  * <p>Operands are read from left to right, as TLC does. The method is that of P. Behm, L. Burdy and J.-M. Meynadier,
  * "Well Defined B" (1998).
  *
- * <p>An induction may assume a condition that it shows for the next state. So a condition must depend only on values, and
- * not on how the translation holds them.
+ * @param isAssumed whether an induction assumes the condition. It must then leave out that a set is part of a finite
+ *     constant: that is only a cheap reason for being finite, and the step before may have given another
  */
-public record Definedness(Translator translator) {
+public record Definedness(Translator translator, boolean isAssumed) {
     public Term of(Expr expr, Scope scope) {
         return scope.definedness(expr, home -> compute(expr, home));
     }
@@ -93,20 +93,20 @@ public record Definedness(Translator translator) {
                         .isSubsetOf(translator.set(expr.operand(1), scope))
                         .and(hasMajorities(expr.operand(1), scope));
             case AT_MOST_ONE ->
-                translator
-                        .formula(expr, scope)
-                        .or(translator.signature().isInFiniteConstant(translator.set(expr.operand(0), scope)));
+                translator.formula(expr, scope).or(isPlainlyFinite(translator.set(expr.operand(0), scope)));
             default -> Term.TRUE;
         };
     }
 
-    /** A set may be one term before a step, and a formula after it. Both must meet what the induction assumes of the first. */
     private Term hasMajorities(Expr whole, Scope scope) {
         SymbolicSet set = translator.set(whole, scope);
-        Signature signature = translator.signature();
-        return !signature.isFinite(whole) && signature.mayBeOneTerm(set)
-                ? signature.isInFiniteConstant(set)
+        return translator.signature().changingMajorities(set).isPresent()
+                ? isPlainlyFinite(set)
                 : translator.isFinite(whole, scope);
+    }
+
+    private Term isPlainlyFinite(SymbolicSet set) {
+        return isAssumed ? Term.TRUE : translator.signature().isInFiniteConstant(set);
     }
 
     private Term junction(Expr expr, int from, Scope scope) {

@@ -218,11 +218,6 @@ public final class Signature {
                 .map(known -> known.of(whole.term()));
     }
 
-    /** Whether a set with these elements can have {@link #changingMajorities}. */
-    boolean mayBeOneTerm(SymbolicSet set) {
-        return changing.isPresent() && set.sort().isOpaque();
-    }
-
     static Value isMajority(Value part, Value whole) {
         Set<Value> set = ((Value.SetValue) part).elements();
         Set<Value> all = ((Value.SetValue) whole).elements();
@@ -297,8 +292,9 @@ public final class Signature {
                 shape.symbols()
                         .forEach(symbol -> structure.compute(
                                 symbol,
-                                arguments ->
-                                        spec.value(name, arguments, Map.of()).orElse(null)));
+                                arguments -> spec.value(name, arguments, Map.of())
+                                        .map(value -> checked(name, symbol, value))
+                                        .orElse(null)));
             }
         });
         majorities.forEach((name, isMajority) -> {
@@ -309,12 +305,22 @@ public final class Signature {
         return structure;
     }
 
+    private static Value checked(String operator, Symbol symbol, Value result) {
+        Sort sort = symbol.result();
+        if ((sort.equals(Sort.INT) && !(result instanceof Value.Int))
+                || (sort.equals(Sort.BOOL) && !(result instanceof Value.Bool))) {
+            throw new BadInputException("the model's " + operator + " gives " + result + ", against its ASSUME");
+        }
+        return result;
+    }
+
     private void storeConstant(Structure structure, String name, Value value) {
         try {
             constants.get(name).store(structure, List.of(), value);
         } catch (RuntimeException e) {
             throw new BadInputException(
-                    "the model's value of " + name + " does not have the type that its ASSUME gives", e);
+                    "the model's value of " + name + " is infinite, or does not have the type that its ASSUME gives",
+                    e);
         }
     }
 

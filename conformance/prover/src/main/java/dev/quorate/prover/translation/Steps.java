@@ -239,7 +239,7 @@ public final class Steps {
         Scope here = !isAboutNext(expr)
                 ? scope
                 : isInit ? scope.inStep(step.next(), Map.of()) : scope.inStep(before, step.next());
-        demand(step, new Definedness(translator).of(expr, here));
+        demand(step, new Definedness(translator, false).of(expr, here));
         return here;
     }
 

@@ -38,6 +38,9 @@ class PlainSpecsTest {
         Files.writeString(module.resolveSibling("Clock.cfg"), "SPECIFICATION Real INVARIANT Inv");
         Run.of("prove", module.getParent().toString()).assertEnds(1, "Skip keeps Even");
         prove("--init", "Init", "--next", "Next").assertEnds(0, "ignores the model's SPECIFICATION Real");
+        Files.writeString(module.resolveSibling("Other.tla"), "");
+        Files.writeString(module.resolveSibling("skip.cfg"), "INIT Init NEXT Skip");
+        prove().assertEnds(2, "skip.cfg: its module is unclear");
     }
 
     @Test
@@ -62,6 +65,7 @@ class PlainSpecsTest {
     void withoutAConfigurationTheProofIsAboutSpec() throws IOException {
         Files.writeString(module, Files.readString(module).replace("Spec == FALSE", "Spec == Real"));
         prove("--invariant", "Inv").assertEnds(1, "Skip keeps Even");
+        prove("--invariant", "Inv", "--init", "Init").assertEnds(0, "ignores Spec");
     }
 
     /** The translation of {@code K % N} is exact only for a small K, and the domain of F would seem to show that. */
@@ -95,7 +99,7 @@ class PlainSpecsTest {
                 ====""");
         Files.writeString(
                 module.resolveSibling("Clock.cfg"), "CONSTANTS Node = {a} Spare = {a} s = a INIT Init NEXT Next");
-        prove("--invariant", "Inv", "--implies", "OnlyNodes").assertEnds(3, "keeps Small");
+        prove("--invariant", "Inv", "--implies", "OnlyNodes").assertEnds(3, "OnlyNodes");
     }
 
     @Test

@@ -63,7 +63,7 @@ public enum Bug {
                         ? right.asSet().without(SymbolicSet.of(operands.subList(1, 2)))
                         : right;
             case SUBSEQUENCE_IS_DEFINED_BEYOND_THE_END -> {
-                Definedness definedness = new Definedness(translator);
+                Definedness definedness = new Definedness(translator, false);
                 scope.definedness(
                         expr,
                         home -> Term.and(expr.operands().stream()

@@ -137,7 +137,7 @@ final class Sample {
             translator.extrema().inGoal(() -> translation.get().isEqualTo(translation.get()));
         }
         Symbolic value = translation.get();
-        Term defined = new Definedness(translator).of(expr, scope);
+        Term defined = new Definedness(translator, false).of(expr, scope);
         Optional<Term> formula = Optional.ofNullable(value instanceof Symbolic.Scalar scalar ? scalar.term() : null)
                 .filter(term -> term.sort() == Sort.BOOL);
         List<Case> cases = new ArrayList<>();

@@ -82,10 +82,10 @@ public final class SpecFolder {
         return List.copyOf(found.values());
     }
 
-    /** The configurations beside a module that are its own. The module's path is absolute. */
+    /** The configurations beside a module that may be its own. The module's path is absolute. */
     public static List<Configuration> of(Path module) {
         return inFolder(module.getParent(), false).stream()
-                .filter(each -> each.belongsTo(module))
+                .filter(each -> each.mayBelongTo(module))
                 .toList();
     }
 
