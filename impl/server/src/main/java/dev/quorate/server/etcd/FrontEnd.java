@@ -498,8 +498,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     private void compute(Call call) {
         isComputing = true;
         served.add(call.connection());
+        Supplier<MessageLite> slow = asides.remove(call).answer();
         CompletableFuture<MessageLite> computing =
-                CompletableFuture.supplyAsync(asides.remove(call).answer(), helper);
+                CompletableFuture.supplyAsync(() -> call.prepared(slow.get()), helper);
         await(computing, call, () -> call.reply(computing.join()));
         // Sending takes long, too, so the thread reads its sockets between two answers.
         var unused = computing.whenComplete((answer, failure) -> later(0, () -> {

@@ -55,6 +55,11 @@ public interface Call {
         }
     }
 
+    /** Does the slow part of sending a message that will be the reply, and returns that message. Any thread may call this. */
+    default MessageLite prepared(MessageLite reply) {
+        return reply;
+    }
+
     /** The same for a step that may be expensive. It waits if the call's connection has taken much time, and runs even if the call has ended. */
     default void attemptInTurn(Runnable step) {
         attempt(step);

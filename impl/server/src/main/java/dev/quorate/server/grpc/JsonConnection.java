@@ -188,6 +188,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         private final boolean keepAlive;
         private final SharedMemory.Account memory;
         private Optional<Receiver<Q>> receiver = Optional.empty();
+        private volatile Optional<String> printed = Optional.empty();
         private boolean hasBegun;
         private boolean hasEnded;
 
@@ -237,11 +238,18 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
 
         @Override
+        public MessageLite prepared(MessageLite reply) {
+            printed = Optional.of(messages.response(reply));
+            return reply;
+        }
+
+        @Override
         public void send(MessageLite message) {
             if (hasEnded || !server.unread.admits(this, message.getSerializedSize(), isReady())) {
                 return;
             }
-            String json = messages.response(message);
+            String json = printed.orElseGet(() -> messages.response(message));
+            printed = Optional.empty();
             if (!method.isStream()) {
                 respond(context, Page.json(200, json), keepAlive);
                 return;
