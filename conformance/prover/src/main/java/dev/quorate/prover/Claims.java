@@ -1,12 +1,14 @@
 package dev.quorate.prover;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.prover.logic.Refusal;
 import dev.quorate.prover.spec.Behaviour;
 import dev.quorate.prover.spec.Expr;
 import dev.quorate.prover.spec.Operator;
 import dev.quorate.prover.spec.Spec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +26,7 @@ record Claims(Spec spec) {
     /** The conjuncts of some definitions, by name. Those that have none count as the definition itself. */
     Map<String, Expr> of(List<String> definitions) {
         Map<String, Expr> claims = new LinkedHashMap<>();
-        for (String whole : definitions) {
+        for (String whole : new LinkedHashSet<>(definitions)) {
             String instance = whole.substring(0, whole.lastIndexOf('!') + 1);
             Expr body = required(whole);
             // An initial predicate must stay with its temporal formula, or it would be claimed for all states.
@@ -34,10 +36,18 @@ record Claims(Spec spec) {
                 claims.merge(
                         isNamed(instance, part) ? instance + part.name() : whole,
                         part,
-                        (one, other) -> Expr.and(List.of(one, other), body.place()));
+                        (one, other) -> both(one, other, body.place()));
             }
         }
         return claims;
+    }
+
+    /** Beside a temporal formula, a claim about all states would be taken for one about the first. */
+    private static Expr both(Expr one, Expr other, String place) {
+        if (Behaviour.isTemporal(one) != Behaviour.isTemporal(other)) {
+            throw new Refusal("two different claims have the same name").at(place);
+        }
+        return Expr.and(List.of(one, other), place);
     }
 
     /** A LET may use the name of a later definition for another formula. So the places must agree, too. */

@@ -234,8 +234,9 @@ final class Proof {
     }
 
     /** Often only the induction itself shows that a set is finite. So an invariant that counts also says that it has a meaning. */
-    private Term invariant(Expr claim, Scope scope) {
-        return counts(claim) ? isTrue(claim, scope) : translator.formula(claim, scope);
+    private Term invariant(String name, Expr claim, Scope scope) {
+        // So does a type: elsewhere, its meaning is shown only for states that have it.
+        return counts(claim) || types.contains(name) ? isTrue(claim, scope) : translator.formula(claim, scope);
     }
 
     private static boolean counts(Expr claim) {
@@ -268,7 +269,7 @@ final class Proof {
             Map<String, Symbolic> values = framed(step, before);
             Scope after = new Scope(values);
             invariants.forEach((name, claim) ->
-                    obligations.add(obligation(kind, name, Optional.of(step), invariant(claim, after))));
+                    obligations.add(obligation(kind, name, Optional.of(step), invariant(name, claim, after))));
             Scope scope = isInit ? after : after.inStep(before, values);
             for (Map.Entry<String, Behaviour> claim : behaviours) {
                 for (Expr part :

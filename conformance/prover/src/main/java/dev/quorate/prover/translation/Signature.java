@@ -57,7 +57,7 @@ public final class Signature {
         if (binders.size() == 1
                 && formula.is(Operator.SUBSET_OF)
                 && subject.equals(binders.get(0).operand(0))) {
-            declareSets(binders.get(0).operand(1).body(), formula.operand(1));
+            return declareSets(binders.get(0).operand(1).body(), formula.operand(1));
         }
         if (isType(formula)
                 && subject.is(Operator.CONSTANT)
@@ -78,11 +78,14 @@ public final class Signature {
     }
 
     /** For {@code \A Q \in Quorum : Q \subseteq Acceptor}. */
-    private void declareSets(Expr sets, Expr whole) {
+    private Optional<String> declareSets(Expr sets, Expr whole) {
         if (sets.is(Operator.CONSTANT) && sets.operands().isEmpty()) {
-            constants.putIfAbsent(
-                    sets.name(), anySetOf(types.apply(whole).sort().sets()));
+            Shape shape = anySetOf(types.apply(whole).sort().sets());
+            if (constants.putIfAbsent(sets.name(), shape) == null) {
+                return Optional.of(sets.name());
+            }
         }
+        return Optional.empty();
     }
 
     /** Notes whose majorities an invariant speaks of. This comes before any variable is declared. */

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A spec that knows nothing of this prover, and uses the names of proof modules for other things. */
 class PlainSpecsTest {
@@ -82,6 +84,26 @@ class PlainSpecsTest {
                 module.resolveSibling("Clock.cfg"),
                 "CONSTANTS K = 1 N = 2 F <- Zeros INIT Init NEXT Next INVARIANT Inv");
         prove().assertEnds(3, "the ASSUME at");
+    }
+
+    /** Each of these is false for {@code K = 7}, where its type has no fixed meaning. */
+    @ParameterizedTest
+    @ValueSource(strings = {"""
+        ASSUME K > 5 => \\E Q \\in Quorum : \\E a, b, c \\in Q : a # b /\\ b # c /\\ a # c
+        ASSUME \\A Q \\in Quorum : Q \\subseteq IF K > 5 THEN Twice(Nat) ELSE BOOLEAN
+        Init == x = K  Inv == x \\in 0..5""", """
+        Init == IF K > 5 THEN x = [b |-> 0] ELSE x = [a |-> 0]
+        Inv == /\\ K > 5 => "b" \\in DOMAIN x
+               /\\ x \\in {[a |-> 0]} \\cup (IF K > 5 THEN {Twice([b |-> 0])} \\cap [b : {0}] ELSE {})"""})
+    void norCanThatOfQuorumsOrOfAVariable(String text) throws IOException {
+        Files.writeString(module, """
+        ---- MODULE Clock ----
+        EXTENDS Integers  CONSTANTS K, Quorum  VARIABLE x  ASSUME K \\in Nat
+        Twice(e) == CASE TRUE -> e [] TRUE -> e  Next == UNCHANGED x  Small == K <= 5
+        %s
+        ====""".formatted(text));
+        Files.writeString(module.resolveSibling("Clock.cfg"), "CONSTANTS K = 1 Quorum = {{TRUE}} INIT Init NEXT Next");
+        prove("--invariant", "Inv", "--implies", "Small").assertEnds(3);
     }
 
     @Test
