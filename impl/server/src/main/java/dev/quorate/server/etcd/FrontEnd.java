@@ -19,6 +19,7 @@ import dev.quorate.server.service.ServerView;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.Status.Code;
 import io.netty.util.concurrent.EventExecutor;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -130,6 +132,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** The time for answers that are not tiny, since the thread has last read its sockets. */
     private long answeringNanos;
+
+    /** The calls that were put aside only because that time was used up. */
+    private final Queue<Call> deferred = new ArrayDeque<>();
 
     /** How many bytes all compactions have freed. */
     private long compactedBytes;
@@ -461,15 +466,34 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             return;
         } else if (work <= TINY_WORK) {
             call.reply(answer.get());
-        } else if (work > LITTLE_WORK || answeringNanos > BUSY_NANOS) {
+        } else if (work > LITTLE_WORK) {
+            aside(call, answer);
+        } else if (answeringNanos > BUSY_NANOS) {
+            deferred.add(call);
             aside(call, answer);
         } else {
-            if (answeringNanos++ == 0) {
-                later(0, () -> answeringNanos = 0);
+            replyTimed(call, answer);
+        }
+    }
+
+    private void replyTimed(Call call, Supplier<MessageLite> answer) {
+        if (answeringNanos++ == 0) {
+            later(0, this::replyToDeferred);
+        }
+        long start = nanos();
+        call.reply(answer.get());
+        answeringNanos += nanos() - start;
+    }
+
+    /** They go before the calls of the next turn, unless the helper has come to them first. */
+    private void replyToDeferred() {
+        answeringNanos = 0;
+        while (!deferred.isEmpty() && answeringNanos <= BUSY_NANOS) {
+            Call call = deferred.remove();
+            Aside waited = asides.remove(call);
+            if (waited != null && !call.hasEnded()) {
+                call.attempt(() -> replyTimed(call, waited.answer()));
             }
-            long start = nanos();
-            call.reply(answer.get());
-            answeringNanos += nanos() - start;
         }
     }
 

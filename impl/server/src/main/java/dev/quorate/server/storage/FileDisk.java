@@ -4,7 +4,6 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,15 +36,16 @@ public final class FileDisk implements Disk {
      */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
-    private static final Executor ASKER = Executors.newCachedThreadPool(new ThreadFactoryBuilder()
-            .setDaemon(true)
-            .setNameFormat("quorate-space")
-            .build());
+    private static final Executor ASKER = Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "quorate-space");
+        thread.setDaemon(true);
+        return thread;
+    });
 
     private static final long PATIENCE_MILLIS = 50;
 
     private final boolean writes;
-    private CompletableFuture<Void> question = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Void> question = CompletableFuture.completedFuture(null);
     private volatile long freeBytes;
 
     public FileDisk() {
@@ -116,7 +116,7 @@ public final class FileDisk implements Disk {
 
     /** On a network's file system, even this question can hang, and the replica's thread asks it. It then gets the last answer. */
     @Override
-    public synchronized long freeBytes(Path folder) {
+    public long freeBytes(Path folder) {
         if (question.isDone()) {
             question = CompletableFuture.runAsync(
                     () -> freeBytes = folder.toAbsolutePath().toFile().getUsableSpace(), ASKER);

@@ -39,8 +39,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** While so few short packets wait, further ones are still read, because they may be pings. */
     private static final int FEW_PACKETS = 256;
 
-    /** A long packet may keep others waiting for so many half ticks. */
+    /** A long packet may keep others waiting for so many half ticks, unless {@link #PROGRESS_BYTES} of it arrive. */
     private static final int MAX_HELD_UP = 5;
+
+    private static final int PROGRESS_BYTES = 32 << 10;
+
+    /** The pings of a slow reader may be behind thousands of requests. So much memory is spent to get at them. */
+    private static final int READ_AHEAD_BYTES = 1 << 20;
 
     /** The data of a znode needs memory only once it is encoded. That is outside the heap, where there is more room. */
     private static final int COPY_TO_RESERVED = 4;
@@ -80,6 +85,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     private int heldUp;
 
+    /** How much of it was here when that count began. */
+    private int progress;
+
+    /** The memory of the packets that wait. */
+    private long packetBytes;
+
     private record Unread(List<? extends Record> records, long bytes) {}
 
     ClientConnection(ClientPort port) {
@@ -117,6 +128,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         packets.add((ByteBuf) message);
         awaitedBytes = 0;
         heldUp = 0;
+        progress = 0;
+        packetBytes += weight(packets.getLast());
         handlePackets();
         if (!packets.isEmpty()) {
             showLife();
@@ -150,6 +163,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     void handlePackets() {
         while (!paused && !ending && busyNanos < TURN_NANOS && !packets.isEmpty() && isKeepingUp() && hasRoom()) {
             ByteBuf packet = packets.remove();
+            packetBytes -= weight(packet);
             if (packet.readableBytes() > FEW_BYTES) {
                 port.inputMemory.release(this);
             }
@@ -170,6 +184,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             }
         }
         limitInput();
+    }
+
+    private static int weight(ByteBuf packet) {
+        return packet.readableBytes() + 64;
     }
 
     private void takeNextTurn() {
@@ -220,8 +238,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A packet of this length has begun to arrive. */
-    void expect(int length) {
+    /** A packet of this length has begun to arrive, and so many of its bytes are here. */
+    void expect(int length, int arrived) {
+        if (arrived >= progress + PROGRESS_BYTES) {
+            progress = arrived;
+            heldUp = 0;
+        }
         if (length > FEW_BYTES && awaitedBytes == 0) {
             awaitedBytes = length;
             limitInput();
@@ -232,6 +254,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         boolean reads = packets.isEmpty()
                 || (packets.size() < FEW_PACKETS
                         && packets.stream().mapToLong(ByteBuf::readableBytes).sum() < FEW_BYTES);
+        if (reads || !isOpen()) {
+            port.readAhead.release(this);
+        } else {
+            reads = !unread.isEmpty()
+                    && awaitedBytes == 0
+                    && packetBytes < READ_AHEAD_BYTES
+                    && port.readAhead.admits(this, READ_AHEAD_BYTES);
+        }
         reads = reads && (awaitedBytes == 0 || (isOpen() && port.inputMemory.admits(this, awaitedBytes)));
         channel.config().setAutoRead(reads);
         if ((!reads || awaitedBytes > 0) && !vouching && isOpen()) {
@@ -343,6 +373,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         ending = true;
         packets.forEach(ByteBuf::release);
         packets.clear();
+        port.readAhead.release(this);
         port.inputMemory.release(this);
         forgetUnread();
         // Its writes are still on their way to the log.

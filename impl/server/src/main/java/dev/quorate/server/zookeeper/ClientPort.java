@@ -97,6 +97,8 @@ public final class ClientPort implements AutoCloseable {
     private int unread;
     final SharedMemory watchMemory = new SharedMemory(Runtime.getRuntime().maxMemory() / 4);
     long replyBytes;
+    final InputMemory<ClientConnection> readAhead =
+            new InputMemory<>(Runtime.getRuntime().maxMemory() / 16, ClientConnection::limitInput);
     final InputMemory<ClientConnection> inputMemory =
             new InputMemory<>(Runtime.getRuntime().maxMemory() / 4, ClientConnection::limitInput);
     private long requestBytes;

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The memory for long packets that are arriving, or wait to be handled. A packet is read only when there is room for all of it.
+ * The memory for packets that are arriving, or wait to be handled. A long one is read only when there is room for all of it.
  * Otherwise, a herd would fill the memory with halves of packets. Only for the port's thread.
  *
- * @param <C> a connection, which has room for one packet at a time
+ * @param <C> a connection, which has one reservation at a time
  */
 final class InputMemory<C> {
     private final Consumer<C> admitted;

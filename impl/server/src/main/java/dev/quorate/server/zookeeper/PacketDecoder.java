@@ -6,7 +6,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.IntConsumer;
+import java.util.function.BiConsumer;
 
 /**
  * Splits the input of a client into packets. A packet begins with its length. The first four bytes of a connection may be
@@ -18,11 +18,11 @@ final class PacketDecoder extends ByteToMessageDecoder {
 
     private static final int LENGTH_BYTES = 4;
 
-    private final IntConsumer incomplete;
+    private final BiConsumer<Integer, Integer> incomplete;
     private boolean first = true;
 
-    /** @param incomplete hears the length of a packet of which only a part is here */
-    PacketDecoder(IntConsumer incomplete) {
+    /** @param incomplete hears the length of a packet of which only a part is here, and that of the part */
+    PacketDecoder(BiConsumer<Integer, Integer> incomplete) {
         this.incomplete = incomplete;
     }
 
@@ -52,7 +52,7 @@ final class PacketDecoder extends ByteToMessageDecoder {
             in.skipBytes(LENGTH_BYTES);
             out.add(in.readRetainedSlice(length));
         } else {
-            incomplete.accept(length);
+            incomplete.accept(length, in.readableBytes());
         }
     }
 

@@ -232,7 +232,7 @@ class ClientPortTest {
     void pingsCountWhileRepliesWait() throws IOException {
         try (RawClient client = client()) {
             client.send(0, OpCode.CREATE, new CreateRequest("/a", new byte[1_000_000], OPEN, 0));
-            for (int i = 1; i <= 50; i++) {
+            for (int i = 1; i <= 2_000; i++) {
                 client.send(i, OpCode.GET_DATA, new GetDataRequest("/a", false));
             }
             client.skip();
