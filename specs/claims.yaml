@@ -626,7 +626,7 @@
 - id: multi-paxos/forgetting-is-safe
   claim: >-
     The rules of Multi-Paxos stay safe with each node's own log, with snapshots, and with new disks that ask all other
-    nodes at one instant, after which no message of the lost disk arrives.
+    nodes at one instant, after which no message of the lost disk arrives. One disk is lost at a time.
   source: Chandra, Griesemer and Redstone, Paxos Made Live (2007), sections 5.1 and 5.5; the rule for disks is ours
   command: prove multi-paxos-log-rules
   finds: proved AppliedIsCommitted, Agreement, Consistency
@@ -1287,7 +1287,7 @@
 - id: zab/forgetting-is-safe
   claim: >-
     The rules of Zab stay safe with each node's own log, with snapshots, and with new disks that ask all other nodes at
-    one instant, after which no message of the lost disk arrives.
+    one instant, after which no message of the lost disk arrives. One disk is lost at a time.
   source: Junqueira, Reed and Serafini (2011), section IV; the rule for disks is ours
   command: prove zab-log-rules
   finds: proved DeliveredIsCommitted, Agreement, PrimaryIntegrity, SnapshotsKept

@@ -208,7 +208,7 @@ Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
 \* A node applies the one command that was ever committed in a slot. This holds even if most disks
-\* are lost; then the cluster may stop for good.
+\* are lost, each replaced before the next; then the cluster may stop for good.
 AppliedIsCommitted == \A n \in Node : \A i \in DOMAIN applied[n] : [slot |-> i, command |-> applied[n][i]] \in commits
 Agreement == Rules!Agreement
 

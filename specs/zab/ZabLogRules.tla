@@ -196,7 +196,8 @@ Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
 \* What a server has delivered is a prefix of a commit. So all that ZabRules.tla says about commits is
-\* true of deliveries. This holds even if most disks are lost; then the cluster may stop for good.
+\* true of deliveries. This holds even if most disks are lost, each replaced before the next;
+\* then the cluster may stop for good.
 DeliveredIsCommitted ==
     \A n \in Server : \A i \in 1..delivered[n] :
         i <= Len(history[n]) /\ \E c \in commits : i <= Len(c.history) /\ history[n][i] = c.history[i]

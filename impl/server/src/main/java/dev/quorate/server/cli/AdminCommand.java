@@ -54,7 +54,10 @@ final class AdminCommand {
         });
     }
 
-    /** Servers with empty disks cannot vote before a majority has brought them up to date. So a change would never end. */
+    /**
+     * Servers with empty disks cannot vote before a majority has brought them up to date. So a change would never end.
+     * And the remaining servers need not know the last ballot or epoch.
+     */
     private static void checkMajority(Response.Members all) {
         List<MemberStatus> voters = all.members().stream()
                 .filter(member -> member.role() == Role.VOTER)
