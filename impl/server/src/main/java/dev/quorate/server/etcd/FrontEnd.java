@@ -481,8 +481,11 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             later(0, this::replyToDeferred);
         }
         long start = nanos();
-        call.reply(answer.get());
-        answeringNanos += nanos() - start;
+        try {
+            call.reply(answer.get());
+        } finally {
+            answeringNanos += nanos() - start;
+        }
     }
 
     /** They go before the calls of the next turn, unless the helper has come to them first. */

@@ -43,10 +43,14 @@ public final class FileDisk implements Disk {
     });
 
     private static final long PATIENCE_MILLIS = 50;
+    private static final long FRESH_NANOS = 100_000_000;
 
     private final boolean writes;
     private volatile CompletableFuture<Void> question = CompletableFuture.completedFuture(null);
-    private volatile long freeBytes;
+    private volatile long askedAt = System.nanoTime() - FRESH_NANOS;
+
+    /** Until the first answer, nobody should drop a log for lack of space. */
+    private volatile long freeBytes = Long.MAX_VALUE;
 
     public FileDisk() {
         this(true);
@@ -117,7 +121,8 @@ public final class FileDisk implements Disk {
     /** On a network's file system, even this question can hang, and the replica's thread asks it. It then gets the last answer. */
     @Override
     public long freeBytes(Path folder) {
-        if (question.isDone()) {
+        if (question.isDone() && System.nanoTime() - askedAt >= FRESH_NANOS) {
+            askedAt = System.nanoTime();
             question = CompletableFuture.runAsync(
                     () -> freeBytes = folder.toAbsolutePath().toFile().getUsableSpace(), ASKER);
             question.copy()

@@ -25,7 +25,7 @@ import org.apache.jute.Record;
 
 /**
  * The connection of a client. It limits how much memory a client can take: while many requests wait for their replies, or
- * the client does not read its replies, further requests wait, and only a few are read. Used by the port's thread only.
+ * the client does not read its replies, further requests wait, and only some are read. Used by the port's thread only.
  */
 final class ClientConnection extends ChannelInboundHandlerAdapter {
     private static final int MAX_REQUESTS = 1_000;
@@ -126,8 +126,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         port.frontEnd.packetArrived();
         packets.add((ByteBuf) message);
+        heldUp = awaitedBytes > 0 ? 0 : heldUp;
         awaitedBytes = 0;
-        heldUp = 0;
         progress = 0;
         packetBytes += weight(packets.getLast());
         handlePackets();
@@ -254,17 +254,18 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         boolean reads = packets.isEmpty()
                 || (packets.size() < FEW_PACKETS
                         && packets.stream().mapToLong(ByteBuf::readableBytes).sum() < FEW_BYTES);
-        if (reads || !isOpen()) {
+        if (reads) {
             port.readAhead.release(this);
         } else {
-            reads = !unread.isEmpty()
+            reads = isOpen()
+                    && !unread.isEmpty()
                     && awaitedBytes == 0
                     && packetBytes < READ_AHEAD_BYTES
                     && port.readAhead.admits(this, READ_AHEAD_BYTES);
         }
         reads = reads && (awaitedBytes == 0 || (isOpen() && port.inputMemory.admits(this, awaitedBytes)));
         channel.config().setAutoRead(reads);
-        if ((!reads || awaitedBytes > 0) && !vouching && isOpen()) {
+        if ((!packets.isEmpty() || awaitedBytes > 0) && !vouching && isOpen()) {
             vouching = true;
             var unused = channel.eventLoop().schedule(this::vouch, port.config.tickMillis() / 2, TimeUnit.MILLISECONDS);
         }
@@ -279,7 +280,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (!channel.config().isAutoRead()) {
             showLife();
         }
-        boolean isSlow = channel.config().isAutoRead() || !unread.isEmpty();
+        boolean isSlow = (awaitedBytes > 0 && channel.config().isAutoRead()) || !unread.isEmpty();
         if (isSlow && port.inputMemory.isHeldUpBy(this) && ++heldUp > MAX_HELD_UP) {
             fail(new IOException("the client is too slow, and its long request keeps others waiting"));
         }

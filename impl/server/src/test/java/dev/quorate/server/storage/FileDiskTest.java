@@ -36,8 +36,9 @@ class FileDiskTest {
 
     @Test
     void freeSpaceIsKnownOnlyForAFolderThatExists() {
-        Await.until("some space", () -> disk.freeBytes(folder) > 0);
+
         Await.until("no space", () -> disk.freeBytes(folder.resolve("missing")) == 0);
+        Await.until("some space", () -> disk.freeBytes(folder) > 0);
     }
 
     /** Only a power failure would show a missing fsync. So we ask the JVM which ones it has called. */
