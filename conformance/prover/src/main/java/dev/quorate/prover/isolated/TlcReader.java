@@ -323,7 +323,10 @@ final class TlcReader implements Spec.Reader, Spec {
         });
     }
 
-    /** The parser takes {@code 2 * x} for a constant, because the module Naturals says {@code a * b == TRUE}. Also counts what the model puts in the place of a name, and a prime on a parameter. */
+    /**
+     * The parser takes {@code 2 * x} for a constant, because the module Naturals says {@code a * b == TRUE}.
+     * This also counts what the model puts in the place of a name, and a prime on a parameter.
+     */
     private boolean usesVariable(SemanticNode node) {
         return usesVariable(node, new HashSet<>());
     }

@@ -99,7 +99,7 @@ final class ElectionService implements FrontEnd.Listener {
                     && last.filter(kv -> keys.apply(kv.key()).modRevision() == kv.modRevision())
                             .isEmpty()) {
                 isLooking = true;
-                call.attemptInTurn(this::tell);
+                frontEnd.whenFree(() -> call.attemptInTurn(this::tell));
             }
         }
 

@@ -58,6 +58,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** Once other answers have taken {@link #BUSY_NANOS}, only those with so little work are still given at once. */
     private static final int TINY_WORK = 16;
 
+    private static final int TINY_BYTES = 8 << 10;
     private static final long BUSY_NANOS = 100_000_000;
 
     /** For so long, listeners may hear only of {@linkplain Listener#passed skipped} states. */
@@ -133,8 +134,8 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** The time for answers that are not tiny, since the thread has last read its sockets. */
     private long answeringNanos;
 
-    /** The calls that were put aside only because that time was used up. */
-    private final Queue<Call> deferred = new ArrayDeque<>();
+    /** What waits because that time was used up. */
+    private final Queue<Runnable> deferred = new ArrayDeque<>();
 
     /** How many bytes all compactions have freed. */
     private long compactedBytes;
@@ -464,39 +465,46 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     void answer(Call call, long work, Supplier<MessageLite> answer) {
         if (call.hasEnded()) {
             return;
-        } else if (work <= TINY_WORK) {
-            call.reply(answer.get());
         } else if (work > LITTLE_WORK) {
             aside(call, answer);
-        } else if (answeringNanos > BUSY_NANOS) {
-            deferred.add(call);
-            aside(call, answer);
+            return;
+        }
+        // The work is only an estimate, so the answer itself must be short, too.
+        Optional<MessageLite> known = work <= TINY_WORK ? Optional.of(answer.get()) : Optional.empty();
+        if (known.isPresent() && known.get().getSerializedSize() <= TINY_BYTES) {
+            call.reply(known.get());
+        } else if (answeringNanos <= BUSY_NANOS) {
+            whenFree(() -> call.reply(known.orElseGet(answer)));
         } else {
-            replyTimed(call, answer);
+            // Whichever of the two threads comes to it first gives the answer.
+            aside(call, answer);
+            whenFree(() -> Optional.ofNullable(asides.remove(call))
+                    .filter(waited -> !call.hasEnded())
+                    .ifPresent(waited ->
+                            call.attempt(() -> call.reply(waited.answer().get()))));
         }
     }
 
-    private void replyTimed(Call call, Supplier<MessageLite> answer) {
-        if (answeringNanos++ == 0) {
-            later(0, this::replyToDeferred);
+    /** Sends something that may be long: at once, unless such tasks have kept the thread from its sockets for a while. */
+    void whenFree(Runnable sending) {
+        if (answeringNanos > BUSY_NANOS) {
+            deferred.add(sending);
+            return;
+        } else if (answeringNanos++ == 0) {
+            later(0, this::sendDeferred);
         }
         long start = nanos();
         try {
-            call.reply(answer.get());
+            sending.run();
         } finally {
             answeringNanos += nanos() - start;
         }
     }
 
-    /** They go before the calls of the next turn, unless the helper has come to them first. */
-    private void replyToDeferred() {
+    private void sendDeferred() {
         answeringNanos = 0;
         while (!deferred.isEmpty() && answeringNanos <= BUSY_NANOS) {
-            Call call = deferred.remove();
-            Aside waited = asides.remove(call);
-            if (waited != null && !call.hasEnded()) {
-                call.attempt(() -> replyTimed(call, waited.answer()));
-            }
+            whenFree(deferred.remove());
         }
     }
 

@@ -66,6 +66,11 @@ final class WatchHub implements FrontEnd.Listener {
     /** What is left of {@link #MAX_TOGETHER}. */
     private long budget = MAX_TOGETHER;
 
+    /** The nanoseconds that sending has taken since the last turn, for however many states; and for one watch at most. */
+    private long spent;
+
+    private long longest;
+
     /** The clients that wait for a notification of their progress. */
     private final Set<WatchStream> owed = new LinkedHashSet<>();
 
@@ -113,8 +118,7 @@ final class WatchHub implements FrontEnd.Listener {
         Watches.Advanced<ClientWatch> advanced = current.advance(reached);
         current = advanced.watches();
         boolean isMuch = budget < MAX_TOGETHER - MAX_TOGETHER / 100;
-        long spent = 0;
-        long longest = 0;
+
         for (Map.Entry<ClientWatch, List<Event>> each : advanced.events().entrySet()) {
             long start = frontEnd.nanos();
             // With few events, one long delay is more likely a pause of the process.
@@ -124,7 +128,7 @@ final class WatchHub implements FrontEnd.Listener {
             longest = Math.max(longest, took);
         }
         messages.clear();
-        if (!owed.isEmpty() || isMuch) {
+        if (!owed.isEmpty() || isMuch || spent > TURN_NANOS) {
             schedule();
         }
     }
@@ -216,6 +220,8 @@ final class WatchHub implements FrontEnd.Listener {
             return;
         }
         isScheduled = false;
+        spent = 0;
+        longest = 0;
         budget = MAX_TOGETHER;
         long start = frontEnd.nanos();
         for (int taken = 1; !next.isEmpty() && !isDropped; taken++) {

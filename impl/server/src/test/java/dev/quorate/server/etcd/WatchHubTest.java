@@ -235,6 +235,18 @@ class WatchHubTest {
     }
 
     @Test
+    void neitherDoManyStatesInOneTurn() {
+        millisToSend = 12;
+        for (int i = 0; i < 100; i++) {
+            apply(Put.of("a", "large"));
+            hub.passed(state);
+        }
+        assertTrue(call.sent.size() < 30, call.sent.size() + " at once");
+        reach();
+        assertEquals(100, revisions().size());
+    }
+
+    @Test
     void neitherDoesAHerdOfReads() {
         millisToSend = 12;
         for (int i = 0; i < 4_000; i++) {
