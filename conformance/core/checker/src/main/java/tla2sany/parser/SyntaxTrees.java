@@ -66,7 +66,7 @@ public final class SyntaxTrees {
             parser.ParseTree = copy(known.tree);
             return true;
         }
-        parser.ReInit(new ByteArrayInputStream(text));
+        parser.ReInit(new ByteArrayInputStream(text), "UTF-8");
         forgetOpenComments();
         Set<String> names = new LinkedHashSet<>();
         asked = names;

@@ -5,20 +5,27 @@ import static tlc2.additions.CollectionOperators.expected;
 import static tlc2.additions.CollectionOperators.items;
 import static tlc2.additions.CollectionOperators.tuple;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import dev.quorate.checker.model.Mappers;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.tlc.SourceLine;
 import dev.quorate.checker.tlc.TlcOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Enumerable;
@@ -35,6 +42,12 @@ import util.UniqueString;
 public final class FileOperators {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
+    /** The string that stands for a value which TLA+ lacks. */
+    private static final Pattern FOREIGN = Pattern.compile("<JSON (null|[-+.E\\d]+)>");
+
+    /** The value of each log, by its text. A spec may read it again in each state. */
+    private static final Map<String, Value> LOGS = new HashMap<>();
+
     /** The folder of the spec that this copy of TLC has read last. */
     private static Path home;
 
@@ -42,6 +55,8 @@ public final class FileOperators {
 
     static void setHome(Path folder) {
         home = folder;
+        LOGS.clear();
+        LogLines.forget();
     }
 
     /** The environment variables, as a record. */
@@ -110,27 +125,45 @@ public final class FileOperators {
 
     /** The value in a file. */
     @Replaces(operator = "Json!JsonDeserialize")
-    public static Value read(StringValue file) throws IOException {
-        return value(Mappers.JSON.readTree(readText(file)));
+    public static Value read(StringValue file) {
+        return parse(ModelFile.readText(find(file)), find(file));
     }
 
     /** The sequence of the values in a file, which has one in each line. */
     @Replaces(operator = "Json!ndJsonDeserialize")
-    public static Value readLines(StringValue file) throws IOException {
-        List<Value> values = new ArrayList<>();
-        for (String line : readText(file).lines().toList()) {
-            if (!line.isBlank()) {
-                values.add(value(Mappers.JSON.readTree(line)));
+    public static synchronized Value readLines(StringValue file) {
+        Path path = find(file);
+        return LOGS.computeIfAbsent(ModelFile.readText(path), text -> {
+            List<String> lines = text.lines().toList();
+            List<Value> values = new ArrayList<>();
+            for (int i = 0; i < lines.size(); i++) {
+                if (!lines.get(i).isBlank()) {
+                    values.add(parse(lines.get(i), path + ":" + (i + 1)));
+                    LogLines.add(values.get(values.size() - 1), new SourceLine(path, i + 1, 1, lines.get(i)));
+                }
             }
+            return tuple(values);
+        });
+    }
+
+    private static Value parse(String text, Object place) {
+        try {
+            return value(Mappers.JSON
+                    .reader()
+                    .withFeatures(
+                            DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS,
+                            DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(text));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(place + ": not JSON: " + e.getOriginalMessage(), e);
         }
-        return tuple(values);
     }
 
     /** A relative path starts in the spec's folder. If no file is there, it starts where the user ran the command. */
-    private static String readText(StringValue file) {
+    private static Path find(StringValue file) {
         Path beside = home.resolve(file.val.toString());
         Path here = Path.of(System.getProperty(TlcOptions.STARTED_IN, "")).resolve(file.val.toString());
-        return ModelFile.readText(Files.exists(beside) || !Files.exists(here) ? beside : here);
+        return Files.exists(beside) || !Files.exists(here) ? beside : here;
     }
 
     private static JsonNode json(Value value) {
@@ -139,7 +172,8 @@ public final class FileOperators {
         } else if (value instanceof BoolValue bool) {
             return JSON.booleanNode(bool.val);
         } else if (value instanceof StringValue || value instanceof ModelValue) {
-            return JSON.textNode(text(value));
+            Matcher foreign = FOREIGN.matcher(text(value));
+            return foreign.matches() ? JSON.rawValueNode(new RawValue(foreign.group(1))) : JSON.textNode(text(value));
         } else if (value instanceof Enumerable) {
             return array(elements(value));
         }
@@ -171,7 +205,10 @@ public final class FileOperators {
         return value instanceof StringValue string ? string.val.toString() : value.toString();
     }
 
-    /** Refuses fractions and large numbers, which the official code silently turns into other numbers. */
+    /**
+     * The official code silently turns fractions and large numbers into other numbers. Here they become strings, so that a
+     * time stamp does no harm, and calculating with it is an error.
+     */
     private static Value value(JsonNode json) {
         if (json.canConvertToExactIntegral() && json.canConvertToInt()) {
             return IntValue.gen(json.intValue());
@@ -185,8 +222,10 @@ public final class FileOperators {
             Map<String, Value> fields = new LinkedHashMap<>();
             json.forEachEntry((name, field) -> fields.put(name, value(field)));
             return record(fields);
+        } else if (json.isMissingNode()) {
+            throw expected("a value", "an empty file");
         }
-        throw expected("an integer of 32 bits, a boolean, a string, an array or an object", json);
+        return new StringValue("<JSON " + json + ">");
     }
 
     static Value record(Map<String, Value> fields) {

@@ -1,6 +1,6 @@
 package tlc2.additions;
 
-import dev.quorate.checker.model.Library;
+import dev.quorate.checker.isolated.SpecResolver;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -89,7 +89,7 @@ public final class Overrides {
     public static Class<?> loadClass(
             TLAClass loader, String name, ExternalModuleTable modules, Defns names, int id, FilenameToStream files) {
         if (name.equals("tlc2.overrides.TLCOverrides")) {
-            FileOperators.setHome(Library.split(files.getFullPath()).get(0));
+            FileOperators.setHome(((SpecResolver) files).home());
             new Overrides(modules, id).install(names);
         }
         Class<?> found = loader.loadClass(name);

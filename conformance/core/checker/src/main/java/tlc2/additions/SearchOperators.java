@@ -57,7 +57,9 @@ public final class SearchOperators {
         if (EvalControl.isInit(control)) {
             return 0;
         } else if (explored == null) {
-            requireSearch();
+            if (TLCGlobals.simulator == null) {
+                requireSearch();
+            }
             return now.getLevel();
         }
         // A successor gets its level only when TLC stores it. Until then, it looks like an initial state.
@@ -70,7 +72,11 @@ public final class SearchOperators {
         }
         String name = string.val.toString();
         return switch (name) {
-            case "level", "diameter", "distinct", "duration", "queue" -> TLC.TLCGet(key);
+            case "level", "duration" -> TLC.TLCGet(key);
+            case "diameter", "distinct", "queue" -> {
+                requireSearch();
+                yield TLC.TLCGet(key);
+            }
             case "generated" -> IntValue.gen(Math.toIntExact(search().getStatesGenerated()));
             case "stats" -> statistics();
             case "config" -> configuration();
@@ -102,6 +108,10 @@ public final class SearchOperators {
     }
 
     private static Value configuration() {
+        if (TLCGlobals.simulator != null) {
+            return FileOperators.record(
+                    new TreeMap<>(Map.of("mode", new StringValue("simulate"), "worker", IntValue.ValOne)));
+        }
         boolean checksDeadlock = search().tool.getModelConfig().getCheckDeadlock();
         return FileOperators.record(new TreeMap<>(Map.of(
                 "mode",
@@ -172,7 +182,9 @@ public final class SearchOperators {
 
     /** Outside a search, nobody knows how a state was reached. */
     private static void requireSearch() {
-        if (TLCGlobals.mainChecker == null) {
+        if (TLCGlobals.simulator != null) {
+            throw Overrides.unsupported("this in a simulation");
+        } else if (TLCGlobals.mainChecker == null) {
             throw new IllegalStateException("this has a value only while TLC searches a model");
         }
     }

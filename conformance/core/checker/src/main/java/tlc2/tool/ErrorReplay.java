@@ -1,5 +1,7 @@
 package tlc2.tool;
 
+import static dev.quorate.checker.tlc.TlcMessages.print;
+
 import dev.quorate.checker.tlc.TlcMessages;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -217,9 +219,5 @@ public final class ErrorReplay {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("unsupported version of TLC: cannot read its call stack", e);
         }
-    }
-
-    private static void print(int code, Object text) {
-        System.out.printf("@!@!@STARTMSG %s:0 @!@!@%n%s%n@!@!@ENDMSG %s @!@!@%n", code, text, code);
     }
 }

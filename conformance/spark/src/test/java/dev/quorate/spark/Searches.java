@@ -21,7 +21,15 @@ final class Searches implements AutoCloseable {
     }
 
     static Task task(Model model, List<Path> library, long mostStates) {
-        return new Task(model, library, Optional.empty(), Optional.empty(), mostStates, OptionalInt.of(1), line -> {});
+        return new Task(
+                model,
+                library,
+                Optional.empty(),
+                Optional.empty(),
+                mostStates,
+                OptionalInt.of(1),
+                StepEngine.Way.MEMOS,
+                line -> {});
     }
 
     Searched search(Task task, Path checkpoints, boolean isFresh) {

@@ -46,11 +46,29 @@ public final class ActionComposition {
             TLCState next,
             INextStateFunctor found,
             CostModel costs) {
-        if (BuiltInOPs.getOpCode(formula.getOperator().getName()) != ToolGlobals.OPCODE_cdot
-                || !rest.isEmpty()
-                || next.getUnassigned().size() < next.getVars().length) {
-            return tool.getNextStatesApplImpl(action, formula, rest, context, now, next, found, costs);
+        boolean composes = BuiltInOPs.getOpCode(formula.getOperator().getName()) == ToolGlobals.OPCODE_cdot
+                && rest.isEmpty()
+                && next.getUnassigned().size() == next.getVars().length;
+        TLCState after = composes
+                ? (compose(tool, action, formula, context, now, found, costs) ? next.copy() : next)
+                : tool.getNextStatesApplImpl(action, formula, rest, context, now, next, found, costs);
+        // TLC goes on with a copy if, and only if, it has found a step.
+        if (after != next) {
+            Coverage.fired(action, formula);
         }
+        return after;
+    }
+
+    /** Returns whether there is a step. */
+    private static boolean compose(
+            Tool tool,
+            Action action,
+            OpApplNode formula,
+            Context context,
+            TLCState now,
+            INextStateFunctor found,
+            CostModel costs) {
+        boolean hasStep = false;
         StateVec middles = steps(tool, action, formula.getArgs()[0], context, now, costs);
         if (found instanceof Worker) {
             BETWEEN.add(middles.size());
@@ -63,9 +81,10 @@ public final class ActionComposition {
             StateVec ends = steps(tool, action, formula.getArgs()[1], context, middle, costs);
             for (int j = 0; j < ends.size(); j++) {
                 found.addElement(now, action, ends.elementAt(j));
+                hasStep = true;
             }
         }
-        return next;
+        return hasStep;
     }
 
     private static StateVec steps(

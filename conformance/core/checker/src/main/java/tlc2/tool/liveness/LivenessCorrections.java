@@ -1,6 +1,17 @@
 package tlc2.tool.liveness;
 
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
 import tlc2.output.EC;
+import tlc2.tool.Action;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.ITool;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.IValue;
 import util.Assert;
 
 /**
@@ -33,6 +44,46 @@ public final class LivenessCorrections {
                         ("of this model: its fairness conditions and properties split into more than %,d cases. Each SF"
                                         + " doubles the number; use WF where it is enough, or a smaller model.")
                                 .formatted(MOST_CASES));
+            }
+        }
+    }
+
+    /**
+     * Makes a formula without temporal operators a part of a temporal one. The parser takes {@code TLCGet("queue")},
+     * {@code ToJson(x)} and overridden definitions for constants, and TLC would evaluate them once, before the search.
+     */
+    public static LiveExprNode atom(ITool tool, ExprNode formula, Context context, int parsed) {
+        int level = parsed > LevelConstants.ConstantLevel
+                ? parsed
+                : ((Tool) tool).getLevelBound(formula, context, tool.getId());
+        // A quantifier over the empty set is constant, even if its body is temporal.
+        if (level == LevelConstants.VariableLevel || level == LevelConstants.ActionLevel) {
+            return level == LevelConstants.VariableLevel
+                    ? new LNStateAST(formula, context)
+                    : new LNAction(formula, context);
+        }
+        return tool.isValid(new Action(formula, context)) ? LNBool.TRUE : LNBool.FALSE;
+    }
+
+    /** Replaces the evaluation of an operator's argument before the search. After an exception, TLC keeps the formula whole. */
+    public static IValue argument(ITool tool, SemanticNode argument, Context context, TLCState none) {
+        refuseSeemingConstants(tool, context, argument);
+        return tool.eval(argument, context, none);
+    }
+
+    /** The same for the bounds of a quantifier. */
+    public static IContextEnumerator bounds(
+            ITool tool, OpApplNode quantifier, Context context, TLCState now, TLCState next, int control) {
+        refuseSeemingConstants(tool, context, quantifier.getBdedQuantBounds());
+        return tool.contexts(quantifier, context, now, next, control);
+    }
+
+    private static void refuseSeemingConstants(ITool tool, Context context, SemanticNode... expressions) {
+        for (SemanticNode each : expressions) {
+            if (each instanceof ExprNode expression
+                    && expression.getLevel() == LevelConstants.ConstantLevel
+                    && ((Tool) tool).getLevelBound(each, context, tool.getId()) > LevelConstants.ConstantLevel) {
+                throw new IllegalArgumentException("this depends on the state");
             }
         }
     }

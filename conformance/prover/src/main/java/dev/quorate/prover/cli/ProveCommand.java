@@ -11,7 +11,6 @@ import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.prover.Prover;
-import dev.quorate.prover.spec.Theorem;
 import dev.quorate.suite.cli.ClaimDecider;
 import dev.quorate.suite.cli.Console;
 import dev.quorate.suite.cli.Home;
@@ -155,9 +154,7 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
         for (Model model : models) {
             List<Path> library = Project.libraryInThisJvm(model.module(), home.library());
             lines.addAll(new ModuleTexts(model.module(), library).warnings());
-            if (!Theorem.isGenerated(model)) {
-                ModelFile.unknownConstant(model.file(), model.module(), library).ifPresent(lines::add);
-            }
+            ModelFile.unknownConstant(model, library).ifPresent(lines::add);
         }
         Console console = new Console();
         lines.stream().distinct().forEach(line -> console.line("%s", line));

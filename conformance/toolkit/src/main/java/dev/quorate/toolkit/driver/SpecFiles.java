@@ -3,7 +3,7 @@ package dev.quorate.toolkit.driver;
 import dev.quorate.checker.folder.FolderChecks;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
-import dev.quorate.checker.model.ModuleWords;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.model.Tags;
 import dev.quorate.checker.source.ModuleTexts;
@@ -64,7 +64,7 @@ record SpecFiles(Path module, Path configuration) {
             return new SpecFiles(own, configuration);
         } else if (modules.missing().isPresent()) {
             throw new BadInputException(own + ": " + modules.missing().get());
-        } else if (new ModuleWords(library).has(name, own)) {
+        } else if (new ModuleFiles(own, library).mentions(name)) {
             // Without it, the results that it defines would not be compared.
             throw new BadInputException(
                     ("%s is a model of %s, which does not extend %s as it is now. Extend it, update its copy, or name"
@@ -86,14 +86,15 @@ record SpecFiles(Path module, Path configuration) {
         if (Tags.ofPlain(configuration).get("module").equals(Optional.of(nameOf(module)))) {
             return;
         }
-        ModuleWords words = new ModuleWords(Project.libraryInThisJvm(spec, library));
+        List<Path> all = Project.libraryInThisJvm(spec, library);
         Path folder = spec.toAbsolutePath().getParent();
         Optional<Path> other = Stream.of(folder, folder.resolve("models"), configuration.getParent())
                 .filter(Files::isDirectory)
                 .flatMap(each -> Catalog.list(each).stream())
                 .filter(file -> file.toString().endsWith(".tla") && Files.isRegularFile(file))
-                .filter(file -> !Catalog.isSame(file, module) && words.has(definition, file))
-                .filter(file -> nameOf(file).startsWith("MC" + nameOf(spec)) || words.has(nameOf(spec), file))
+                .filter(file -> !Catalog.isSame(file, module) && new ModuleFiles(file, all).mentions(definition))
+                .filter(file -> nameOf(file).startsWith("MC" + nameOf(spec))
+                        || new ModuleFiles(file, all).mentions(nameOf(spec)))
                 .findFirst();
         if (other.isPresent()) {
             throw new BadInputException(

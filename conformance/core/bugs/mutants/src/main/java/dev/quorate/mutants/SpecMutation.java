@@ -148,6 +148,7 @@ final class SpecMutation {
                 Optional.empty(),
                 states(model) + ENOUGH,
                 OptionalInt.empty(),
+                StepEngine.Way.MEMOS,
                 line -> {}));
     }
 

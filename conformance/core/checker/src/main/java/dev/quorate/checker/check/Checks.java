@@ -7,6 +7,8 @@ import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.tlc.TlcOptions;
+import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.trace.Counterexample;
 import dev.quorate.checker.trace.Itf;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.trace.Traces;
@@ -16,7 +18,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * How models are checked. {@link #check} leads from a model to its verdict.
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  * @param output the folder for the traces of failed checks
  * @param engine the model checker that searches
  * @param threads the number of the engine's threads; if empty, the running searches share the cores
- * @param isAlone whether TLC may use all cores, although its options say one, if it turns out to take long
+ * @param isAlone whether TLC may use all cores, although its options say one
  * @param searcher runs the engine, on this machine or on several
  */
 public record Checks(
@@ -79,13 +80,6 @@ public record Checks(
                 both.library(), tlc.withProperties(both.properties()), output, engine, threads, isAlone, searcher);
     }
 
-    /** The same checks, in which no library hides the modules of this folder. */
-    public Checks lookingFirstIn(Path folder) {
-        List<Path> all =
-                Stream.concat(Stream.of(folder), library.stream()).distinct().toList();
-        return new Checks(all, tlc, output, engine, threads, isAlone, searcher);
-    }
-
     /** The same checks with another way to run the engine. */
     public Checks by(Function<StepEngine.Task, Answer> other) {
         return new Checks(library, tlc, output, engine, threads, isAlone, other);
@@ -121,6 +115,14 @@ public record Checks(
         Path file = fileOf(model, Traces.SUFFIX);
         Itf.write(trace, file);
         return file;
+    }
+
+    /** The counterexample of a result, in TLA+. Of one with over 1,000 lines, only the ends are returned, and a file gets all. */
+    public List<String> counterexample(Model model, TlcResult result) {
+        try (Printout printout = new Printout(fileOf(model, ".counterexample.txt"), 500)) {
+            Counterexample.lines(result).forEach(printout::add);
+            return printout.lines();
+        }
     }
 
     Path fileOf(Model model, String suffix) {

@@ -1,11 +1,10 @@
 package dev.quorate.checker.check;
 
 import dev.quorate.checker.model.Library;
-import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.ModuleFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,20 +12,16 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,41 +30,24 @@ import java.util.stream.Stream;
  * Hashes everything that a check result depends on: files, modules with their dependencies, and classes with theirs.
  */
 final class ContentHash {
-    private static final Pattern WORD = Pattern.compile("\\w+");
-
     /**
      * Modules and operators whose values depend on more than the spec: on other files, or on the time. Random values do
      * not, because TLC always gets the same seed.
      */
     private static final Set<String> IMPURE = Set.of("IOUtils", "Json", "CSV", "JavaTime", "TLCGet");
 
-    private static final List<String> STANDARD =
-            List.of("Naturals", "Integers", "Sequences", "FiniteSets", "Bags", "TLC", "Strings");
-
     private static final Pattern CLASS =
             Pattern.compile("(dev/quorate|org/pcollections|tlc2|tla2sany)/[\\w/$]+|dev\\.quorate\\.[\\w.$]+");
-    private static final String TLC = placeOf("tlc2.TLC");
+    private static final Path TLC = placeOf("tlc2.TLC");
 
     private final List<Path> library;
-    private final boolean hasOverrides;
+
     private final Map<String, String> known = new ConcurrentHashMap<>();
 
-    /** The names of the files in each folder with each suffix. */
-    private final Map<String, Set<String>> folders = new ConcurrentHashMap<>();
-
-    private final Map<Path, Module> modules = new ConcurrentHashMap<>();
     private final Map<String, Code> classes = new ConcurrentHashMap<>();
 
     /** When each file was last changed before it was hashed, and its length. */
     private final Map<Path, List<Long>> stamps = new ConcurrentHashMap<>();
-
-    /**
-     * A module.
-     *
-     * @param hash different each time if the module's values depend on more than the spec, so that no key equals another
-     * @param words all its words, among them the names of the modules that it refers to
-     */
-    private record Module(String hash, Set<String> words) {}
 
     /**
      * A class.
@@ -80,8 +58,7 @@ final class ContentHash {
     private record Code(String hash, Set<String> uses) {}
 
     ContentHash(List<Path> library) {
-        hasOverrides = !Library.withOwnOverrides(library).isEmpty();
-        this.library = library.stream().map(Library::folderOf).toList();
+        this.library = library;
         // After a build, the jars have other classes than those that run.
         Library.split(System.getProperty("java.class.path")).forEach(jar -> stamps.put(jar, stampOf(jar)));
     }
@@ -119,11 +96,11 @@ final class ContentHash {
 
         /** Adds the jar of a class. If the class is in no jar, this is the same as {@link #addClasses}. */
         Growing addJarOf(Class<?> type) {
-            Path place = Path.of(URI.create(placeOf(type.getName())));
-            return Files.isRegularFile(place) ? add(place).add(Path.of(URI.create(TLC))) : addClasses(type);
+            Path place = placeOf(type.getName());
+            return Files.isRegularFile(place) ? add(place).add(TLC) : addClasses(type);
         }
 
-        /** A user's class path may bring any code and any module, so with it no value equals another. */
+        /** A user's class path may bring any code, so with it no value equals another. */
         String value() {
             return System.getenv().getOrDefault("QUORATE_CLASSPATH", "").isEmpty()
                     ? hash(parts.toString().getBytes(StandardCharsets.UTF_8))
@@ -150,16 +127,16 @@ final class ContentHash {
     Growing addTraceModules(String text) {
         Growing growing = add(text);
         for (Path folder : library) {
-            try (Stream<Path> files = Files.list(folder)) {
+            try (Stream<Path> files = Files.list(Library.folderOf(folder))) {
                 files.filter(file -> file.getFileName().toString().matches("Trace.*\\.(tla|cfg)"))
                         .sorted()
                         .forEach(file -> {
-                            growing.addModules(file);
+                            growing.add(file);
                             // A generated trace spec is in no file. For TraceAbd.cfg, it extends Abd.tla.
                             String spec = file.getFileName().toString().replaceAll("^Trace|\\.(tla|cfg)$", "");
-                            library.stream()
-                                    .map(place -> place.resolve(spec + ".tla"))
-                                    .filter(Files::exists)
+                            ModuleFiles around = new ModuleFiles(file, library);
+                            Stream.of("Trace" + spec, spec)
+                                    .flatMap(name -> around.find(name).stream())
                                     .forEach(growing::addModules);
                         });
             } catch (IOException e) {
@@ -190,74 +167,19 @@ final class ContentHash {
         });
     }
 
+    /** Different each time if the values of a spec depend on more than its text, so that no key equals another. */
     private String modules(Path root) {
-        Map<String, Path> visible = visibleFrom(root);
-        Map<String, String> found = new TreeMap<>();
-        Deque<Path> todo = new ArrayDeque<>(List.of(root));
-        while (!todo.isEmpty()) {
-            Path next = todo.pop();
-            if (Files.isReadable(next)) {
-                Module module = modules.computeIfAbsent(next, this::moduleOf);
-                if (found.put(next.getFileName().toString(), module.hash()) == null) {
-                    visible.keySet().stream()
-                            .filter(module.words()::contains)
-                            .map(visible::get)
-                            .forEach(todo::push);
-                }
-            }
+        ModuleFiles files = new ModuleFiles(root, library);
+        if (IMPURE.stream().anyMatch(files::mentions) || !files.overrides().isEmpty()) {
+            return UUID.randomUUID().toString();
         }
-        return root.getFileName() + " " + found + "\n";
-    }
-
-    /** The file for each name of a module. As in TLC, that depends on the root, and not on the module that uses the name. */
-    private Map<String, Path> visibleFrom(Path root) {
-        Map<String, Path> visible = new HashMap<>();
-        Stream.concat(Stream.of(root.getParent()), library.stream())
-                .forEach(folder -> namesIn(folder, ".tla")
-                        .forEach(name -> visible.computeIfAbsent(name, first -> folder.resolve(name + ".tla"))));
-        return visible;
-    }
-
-    private Module moduleOf(Path file) {
-        Set<String> words = WORD.matcher(ModelFile.readModule(file))
-                .results()
-                .map(MatchResult::group)
-                .collect(Collectors.toSet());
-        boolean isPure = Collections.disjoint(words, IMPURE) && !hasJavaCode(file);
-        return new Module(isPure ? hashOf(file) : UUID.randomUUID().toString(), words);
-    }
-
-    /**
-     * Whether Java code may replace operators of a module, or of one that it uses. Such code can depend on anything. TLC
-     * looks for a class with the name of a module beside the modules, and on the class path.
-     */
-    private boolean hasJavaCode(Path module) {
-        boolean isBeside = Stream.concat(Stream.of(module.getParent()), library.stream())
-                .anyMatch(folder -> !namesIn(folder, ".class").isEmpty());
-        String name = module.getFileName().toString().replaceFirst("\\.tla$", "");
-        ClassLoader classPath = ContentHash.class.getClassLoader();
-        return isBeside
-                || hasOverrides
-                || classPath.getResource("tlc2/module/" + name + ".class") != null
-                || Stream.concat(Stream.of(name), STANDARD.stream())
-                        .anyMatch(each -> classPath.getResource(each + ".class") != null);
+        return files.all().stream()
+                .map(file -> file.getFileName() + " " + hashOf(file) + "\n")
+                .collect(Collectors.joining());
     }
 
     private static List<Long> stampOf(Path file) {
         return List.of(file.toFile().lastModified(), file.toFile().length());
-    }
-
-    private Set<String> namesIn(Path folder, String suffix) {
-        return folders.computeIfAbsent(folder + " " + suffix, each -> {
-            try (Stream<Path> files = Files.list(folder)) {
-                return files.map(file -> file.getFileName().toString())
-                        .filter(name -> name.endsWith(suffix))
-                        .map(name -> name.substring(0, name.length() - suffix.length()))
-                        .collect(Collectors.toCollection(TreeSet::new));
-            } catch (IOException e) {
-                throw new UncheckedIOException(folder + ": cannot list the folder", e);
-            }
-        });
     }
 
     /**
@@ -265,7 +187,7 @@ final class ContentHash {
      * packages get one.
      */
     private String tlc() {
-        return hashOf(Path.of(URI.create(TLC)));
+        return hashOf(TLC);
     }
 
     /**
@@ -289,19 +211,14 @@ final class ContentHash {
         return hash(found.toString().getBytes(StandardCharsets.UTF_8)) + "\n";
     }
 
-    /** The URL of the jar or the folder that contains a class. */
-    private static String placeOf(String name) {
-        String file = "/" + name.replace('.', '/') + ".class";
-        return ContentHash.class
-                .getResource(file)
-                .toString()
-                .replaceFirst("^jar:", "")
-                .replaceFirst("!?" + Pattern.quote(file) + "$", "");
+    /** The jar or the folder that contains a class. */
+    private static Path placeOf(String name) {
+        return ModuleFiles.onClassPath(name.replace('.', '/') + ".class").orElseThrow();
     }
 
     private static Code codeOf(String name) {
         URL file = ContentHash.class.getResource("/" + name + ".class");
-        if (file == null || file.toString().contains(TLC)) {
+        if (file == null || (!name.startsWith("dev/") && placeOf(name).equals(TLC))) {
             return new Code("", Set.of());
         }
         try (InputStream in = file.openStream()) {

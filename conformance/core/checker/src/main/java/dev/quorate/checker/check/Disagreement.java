@@ -30,6 +30,9 @@ final class Disagreement {
             compare("distinct states", tlc.distinct(), engine.distinct(), differences);
             compare("generated states", tlc.generated(), engine.generated(), differences);
         }
+        if (engine.details().neverFired().isPresent()) {
+            compare("never fired", tlc.details().neverFired(), engine.details().neverFired(), differences);
+        }
         if (tlc.depth() != 0) {
             // For a violated temporal property, TLC does not report the depth.
             compare("depth", tlc.depth(), engine.depth(), differences);

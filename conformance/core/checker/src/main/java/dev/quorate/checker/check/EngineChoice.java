@@ -5,12 +5,11 @@ import dev.quorate.checker.engine.StepEngine;
 import dev.quorate.checker.engine.StepEngine.Answer;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
-import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.process.TlcRun;
 import dev.quorate.checker.process.TlcSearch;
-import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
@@ -19,20 +18,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lets the engine search a model. TLC searches if the engine refuses, or if the user wants it. */
 final class EngineChoice {
-    /** Most mistakes show within this time, and one worker finds the shortest trace to them. */
-    private static final Duration SHORT = Duration.ofSeconds(5);
+    /** If several workers find a counterexample so soon, one repeats the search, and finds the shortest. */
+    private static final Duration SHORT = Duration.ofSeconds(10);
 
-    private static final Pattern REGISTERS = Pattern.compile("\\b(TLCGet|TLCSet|POSTCONDITION)");
+    /** Each worker of TLC has its own registers and random numbers. A spec with these words may rely on there being one. */
+    private static final List<String> FOR_ONE_WORKER =
+            List.of("TLCGet", "TLCSet", "TLCGetOrDefault", "TLCGetAndSet", "ndJsonDeserialize");
+
+    private static final List<String> RANDOM =
+            List.of("RandomElement", "RandomSubset", "RandomSetOfSubsets", "RandomSubsetSet");
 
     private final Checks checks;
     private final Model model;
     private final Optional<SpecSteps.Kind> kind;
     private final Consumer<String> progress;
+    private final ModuleFiles files;
     private final Answer answer;
 
     /** Asks the engine. */
@@ -41,18 +45,19 @@ final class EngineChoice {
         this.model = model;
         this.kind = kind;
         this.progress = progress;
+        files = new ModuleFiles(model.module(), checks.library());
         answer = ask();
     }
 
     private Answer ask() {
-        if (checks.engine() == Engine.TLC) {
+        if (checks.engine() == Engine.TLC || checks.tlc().simulation().isPresent()) {
             return Answer.refused("");
         } else if (!checks.usesBundledTlc()) {
             return Answer.refused("--tla2tools selects another TLC");
         } else if (!checks.tlc().properties().isEmpty()) {
             return Answer.refused("properties need a JVM of their own");
-        } else if (!Library.withOwnOverrides(checks.library()).isEmpty()) {
-            return Answer.refused("the library has Java overrides");
+        } else if (!files.overrides().isEmpty()) {
+            return Answer.refused("it has Java overrides");
         }
         return checks.searcher()
                 .apply(new StepEngine.Task(
@@ -62,6 +67,7 @@ final class EngineChoice {
                         checks.tlc().timeout(),
                         Long.MAX_VALUE,
                         checks.threads(),
+                        StepEngine.Way.FASTER,
                         progress));
     }
 
@@ -72,19 +78,31 @@ final class EngineChoice {
     /** The search of the engine if its answer is final, and otherwise one of TLC. */
     Search search() {
         TlcOptions tlc = checks.tlc();
-        boolean hasTime =
-                tlc.timeout().filter(limit -> limit.compareTo(SHORT) <= 0).isEmpty();
-        if (!checks.isAlone() || isFinal() || !hasTime || usesRegisters()) {
+        if (isFinal() || checks.threads().isPresent()) {
+            return search(tlc);
+        } else if (Stream.concat(FOR_ONE_WORKER.stream(), RANDOM.stream()).anyMatch(files::mentions)) {
+            return search(tlc.withWorkers(1));
+        } else if (!checks.isAlone()
+                || answer.hasFailed()
+                || ModelFile.sections(model).containsKey("VIEW")) {
+            // With a VIEW, the order decides which state stands for the others.
             return search(tlc);
         }
-        Search first = search(tlc.withTimeout(SHORT));
-        boolean isCutOff = first.result().verdict() == Verdict.UNDECIDED
-                && first.result().time().compareTo(SHORT) >= 0;
-        return isCutOff ? search(tlc.withWorkers(ParallelTasks.CORES)) : first;
+        Search first = search(tlc.withWorkers(ParallelTasks.CORES));
+        Duration time = first.result().time();
+        boolean isSoon = time.compareTo(SHORT) < 0
+                && tlc.timeout()
+                        .filter(limit -> limit.compareTo(time.multipliedBy(4L * ParallelTasks.CORES)) < 0)
+                        .isEmpty();
+        return isSoon && first.result().trace().size() > 1
+                ? Optional.of(search(tlc))
+                        .filter(again -> !again.result().trace().isEmpty())
+                        .orElse(first)
+                : first;
     }
 
     private Search search(TlcOptions options) {
-        try (Printout printout = new Printout(checks.fileOf(model, ".printed.txt"))) {
+        try (Printout printout = new Printout(checks.fileOf(model, ".printed.txt"), 50)) {
             Search found = isFinal()
                     ? new Search(
                             answer.result().orElseThrow(), answer.steps(), StepEngine.paths(model, checks.library()))
@@ -96,17 +114,12 @@ final class EngineChoice {
             found.result().details().printed().forEach(printout::add);
             // If the parser has failed, what looked like its warnings were its errors.
             List<String> lines = found.result().verdict() == Verdict.INVALID ? List.of() : printout.lines();
-            return new Search(found.result().withPrinted(lines), found.steps(), found.paths());
+            // An official TLC and Spark do not tell what they have evaluated.
+            boolean wasWatched = found.result().details().neverFired().isPresent();
+            boolean mayBeRandom = !wasWatched && RANDOM.stream().anyMatch(files::mentions);
+            TlcResult result = mayBeRandom ? found.result().onlyTested(TlcResult.RANDOM) : found.result();
+            return new Search(result.withPrinted(lines), found.steps(), found.paths());
         }
-    }
-
-    /** Each worker has its own registers, so a spec that uses them may rely on there being only one. */
-    private boolean usesRegisters() {
-        return Stream.concat(
-                        Stream.of(ModelFile.readText(model.file())),
-                        new ModuleTexts(model.module(), checks.library())
-                                .files().stream().map(ModelFile::readModule))
-                .anyMatch(REGISTERS.asPredicate());
     }
 
     /** Why TLC has searched; empty if the engine's answer is final. */
@@ -129,7 +142,9 @@ final class EngineChoice {
      */
     Search agreed(Search search, Criteria criteria) {
         Verdict verdict = search.result().verdict();
-        if (isFinal() || answer.result().isEmpty() || (verdict != Verdict.VERIFIED && verdict != Verdict.VIOLATED)) {
+        if (isFinal()
+                || answer.result().isEmpty()
+                || !List.of(Verdict.VERIFIED, Verdict.TESTED, Verdict.VIOLATED).contains(verdict)) {
             return search;
         }
         TlcResult byEngine = answer.result().get();

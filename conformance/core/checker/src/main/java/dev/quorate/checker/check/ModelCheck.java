@@ -52,7 +52,10 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         Found found = withNamedProperty(search(model));
         TlcResult result = found.search.result();
         ModelOutcome outcome = criteria.judge(ModelOutcome.of(model, result).byTlc(found.whyTlc), found.search);
-        return outcome.status() == Status.FAILED && result.verdict() != Verdict.VERIFIED ? explained(outcome) : outcome;
+        return outcome.status() == Status.FAILED
+                        && List.of(Verdict.VIOLATED, Verdict.ERROR).contains(result.verdict())
+                ? explained(outcome)
+                : outcome;
     }
 
     private Found search(Model searched) {
@@ -116,7 +119,9 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
             // With an ALIAS, the states need not have the same variables.
             story.trace("not saved: " + e.getMessage());
         }
-        ModelOutcome told = outcome.with(story.toString());
+        ModelOutcome told = outcome.withResult(result.withTrace(
+                        outcome.result().trace(), result.details().actions()))
+                .with(story.toString());
         return hasOwnFile()
                 ? Alias.show(model, checks.library(), result, checks.tlc())
                         .map(told::with)

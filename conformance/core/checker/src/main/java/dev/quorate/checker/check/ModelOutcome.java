@@ -5,6 +5,7 @@ import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Mappers;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.TlcResult;
+import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.verdict.Status;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ public record ModelOutcome(
             case INVALID -> of(model, result, List.of(result.message()), Status.BAD_INPUT);
             case UNDECIDED -> of(model, result, List.of(result.message()), Status.UNDECIDED);
             case ERROR -> of(model, result, List.of(), Status.FAILED);
-            case VERIFIED, VIOLATED -> of(model, result, List.of(), Status.OK);
+            case VERIFIED, TESTED, VIOLATED -> of(model, result, List.of(), Status.OK);
         };
     }
 
@@ -76,6 +77,11 @@ public record ModelOutcome(
     /** The report as its own type. One from the cache is JSON. */
     public <T> Optional<T> report(Class<T> type) {
         return report.map(found -> type.isInstance(found) ? type.cast(found) : Mappers.JSON.convertValue(found, type));
+    }
+
+    /** This outcome with more details in its result. */
+    ModelOutcome withResult(TlcResult other) {
+        return new ModelOutcome(model, other, report, problems, status, byTlc);
     }
 
     /** This outcome as a failure, for a violation that needs no more words than its story. */
@@ -123,6 +129,11 @@ public record ModelOutcome(
         List<String> found = new ArrayList<>();
         if (!result.property().equals(expected.violates())) {
             found.add("expected " + words(expected.violates()) + ", found " + words(result.property()));
+        } else if (result.verdict() == Verdict.TESTED) {
+            // The numbers of a sample depend on the version of TLC.
+            if (!expected.isTested()) {
+                found.add("expected verified, but it is only tested");
+            }
         } else {
             if (sameOrder || expected.violates().isEmpty()) {
                 boolean hasLength =

@@ -14,7 +14,7 @@ import java.util.List;
 /** The lines that a spec prints, and TLC's warnings. If there are many, it keeps both ends, and a file gets them all. */
 final class Printout implements AutoCloseable {
     /** The number of lines at each end. */
-    private static final int KEPT = 50;
+    private final int kept;
 
     private final Path file;
     private final List<String> first = new ArrayList<>();
@@ -25,7 +25,8 @@ final class Printout implements AutoCloseable {
     /** Null as long as no line is left out. */
     private Writer all;
 
-    Printout(Path file) {
+    Printout(Path file, int kept) {
+        this.kept = kept;
         this.file = file;
     }
 
@@ -33,14 +34,14 @@ final class Printout implements AutoCloseable {
     void add(String line) {
         if (isClosed) {
             return;
-        } else if (first.size() < KEPT) {
+        } else if (first.size() < kept) {
             first.add(line);
             return;
         }
-        if (last.size() == KEPT) {
+        if (last.size() == kept) {
             write(line);
             String oldest = last.remove();
-            if (oldest.startsWith(TlcMessages.WARNING) && first.size() < 2 * KEPT) {
+            if (oldest.startsWith(TlcMessages.WARNING) && first.size() < 2 * kept) {
                 first.add(oldest);
             } else {
                 leftOut++;

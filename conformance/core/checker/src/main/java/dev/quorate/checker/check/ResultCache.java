@@ -59,7 +59,9 @@ public final class ResultCache {
                 .toList();
         search = checks.engine() + " " + checks.tlc().workers().orElse(1) + " "
                 + Mappers.JSON.valueToTree(checks.tlc().properties());
-        hash = new ContentHash(checks.library());
+        hash = new ContentHash(Stream.concat(
+                        checks.library().stream(), checks.tlc().jars().stream().skip(1))
+                .toList());
     }
 
     /**
@@ -89,7 +91,7 @@ public final class ResultCache {
         return read(file, key).map(found -> outcome(model, found)).orElseGet(() -> {
             ModelOutcome outcome = check.get();
             // If somebody has edited a file during the check, the result may not belong to the key.
-            if (outcome.status() == Status.OK && content.isCurrent()) {
+            if (outcome.status() == Status.OK && outcome.result().verdict() != Verdict.TESTED && content.isCurrent()) {
                 write(file, key, node(outcome));
             }
             return outcome;
@@ -191,6 +193,7 @@ public final class ResultCache {
         node.put("millis", outcome.result().time().toMillis());
         outcome.report().ifPresent(report -> node.set("conformance", Mappers.JSON.valueToTree(report)));
         outcome.result().details().printed().forEach(node.putArray("printed")::add);
+        outcome.result().details().neverFired().ifPresent(names -> names.forEach(node.putArray("neverFired")::add));
         outcome.byTlc().ifPresent(why -> node.put("byTlc", why));
         return node;
     }
@@ -208,6 +211,10 @@ public final class ResultCache {
                 Duration.ofMillis(found.path("millis").asLong()),
                 List.of(),
                 OptionalInt.empty());
+        if (found.has("neverFired")) {
+            result = result.withNeverFired(
+                    found.get("neverFired").valueStream().map(JsonNode::asText).toList());
+        }
         Optional<Object> report = Optional.ofNullable(found.get("conformance"));
         Optional<String> byTlc = Optional.ofNullable(found.get("byTlc")).map(JsonNode::asText);
         List<String> printed = new ArrayList<>();

@@ -1,13 +1,11 @@
 package dev.quorate.checker.engine;
 
-import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
-import dev.quorate.checker.source.ModuleTexts;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.tlc.TlcLoader;
 import dev.quorate.checker.value.Value;
 import java.io.Serializable;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
@@ -16,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The engine for a search on several machines. It expands a block of states into <em>candidates</em>, which may be new
@@ -45,15 +42,12 @@ public interface BlockEngine extends AutoCloseable {
          * @throws Refusal if Java code may replace an operator. Without it, TLC would evaluate the placeholder.
          */
         public static Source of(Model model, List<Path> library) {
-            Stream.concat(Stream.of(model.module().toAbsolutePath().getParent()), library.stream())
-                    .filter(Files::exists)
-                    .flatMap(entry -> Library.classesIn(entry).stream())
-                    .findFirst()
-                    .ifPresent(file -> {
-                        throw new Refusal(file.getFileName() + " may override a module, and only TLA+ text is sent");
-                    });
+            ModuleFiles files = new ModuleFiles(model.module(), library);
+            if (!files.overrides().isEmpty()) {
+                throw new Refusal("it has Java overrides, and only TLA+ text is sent");
+            }
             TreeMap<String, String> modules = new TreeMap<>();
-            for (Path file : new ModuleTexts(model.module(), library).files()) {
+            for (Path file : files.all()) {
                 modules.put(file.getFileName().toString(), ModelFile.readModule(file));
             }
             return new Source(model.module().getFileName().toString(), modules, model.text());

@@ -34,6 +34,16 @@ public final class StepEngine {
 
     private StepEngine() {}
 
+    /** How states are expanded. */
+    public enum Way {
+        /** Always with memos. */
+        MEMOS,
+        /** With memos or plainly, whichever is faster at the time. */
+        FASTER,
+        /** For tests: it changes its way, and drops its memos, after every few states. */
+        ALTERNATING
+    }
+
     /**
      * A model to check.
      *
@@ -42,6 +52,7 @@ public final class StepEngine {
      * @param limit the time limit
      * @param most how many distinct states to look at
      * @param workers the number of threads; if empty, the running searches share the cores. The result is the same.
+     * @param way whether to search with memos or without
      * @param progress receives progress messages, one line at a time
      */
     public record Task(
@@ -51,15 +62,16 @@ public final class StepEngine {
             Optional<Duration> limit,
             long most,
             OptionalInt workers,
+            Way way,
             Consumer<String> progress) {
-        /** All states of a model. */
+        /** All states of a model, with memos. */
         public Task(
                 Model model,
                 List<Path> library,
                 Optional<SpecSteps.Kind> records,
                 Optional<Duration> limit,
                 Consumer<String> progress) {
-            this(model, library, records, limit, Long.MAX_VALUE, OptionalInt.empty(), progress);
+            this(model, library, records, limit, Long.MAX_VALUE, OptionalInt.empty(), Way.MEMOS, progress);
         }
 
         /** The most threads that the search may ever use. Steps are recorded by one, in order. */

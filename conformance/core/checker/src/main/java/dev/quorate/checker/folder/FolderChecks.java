@@ -1,5 +1,7 @@
 package dev.quorate.checker.folder;
 
+import static dev.quorate.checker.model.Folders.relative;
+
 import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.check.ResultCache;
@@ -9,6 +11,7 @@ import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.FaultsFile;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.model.Tags;
 import dev.quorate.checker.source.ModuleTexts;
@@ -80,19 +83,18 @@ public final class FolderChecks {
             Project project = Project.around(found.file().getParent());
             Tags tags = Tags.ofPlain(relative(found.file()));
             // A recorded counterexample is the shortest one, which only a single worker of TLC is sure to find.
-            boolean isAlone =
-                    all.size() == 1 && !recording && tags.get("length").isEmpty();
+            boolean isAlone = all.size() == 1
+                    && !recording
+                    && tags.get("depth").isEmpty()
+                    && !tags.get("expect").orElse("").startsWith("violates");
             Checks own = (isAlone ? checks.alone() : checks).in(project);
-            if (found.file().getParent().endsWith("models")) {
-                // A module in there usually extends the spec above.
-                own = own.lookingFirstIn(found.file().getParent().getParent());
-            }
-            if (tags.get("skip").isPresent()) {
+            Optional<String> skip = whyNot(found.file(), tags, own);
+            if (skip.isPresent()) {
                 skipped.put(
                         given.size() == 1
                                 ? found.name()
                                 : relative(found.file()).toString(),
-                        tags.get("skip").get());
+                        skip.get());
             } else {
                 add(found, tags, known.computeIfAbsent(own, each -> new Setting(each, caches.apply(each))));
             }
@@ -112,10 +114,26 @@ public final class FolderChecks {
                 .filter(Files::exists)
                 .forEach(file -> skipped.put(relative(file).toString(), "its models need --home"));
         if (models.isEmpty()) {
-            throw new BadInputException(given.get(0) + ": every model has the tag @skip, so nothing would be checked");
+            throw new BadInputException(given.get(0) + ": every model "
+                    + (checks.tlc().simulation().isEmpty()
+                            ? "has the tag @skip"
+                            : "expects a violation or has no behaviours")
+                    + ", so nothing would be checked");
         } else if (recording) {
             recordEachFileOnce();
         }
+    }
+
+    /** A simulation is just right for a model that is skipped as too large. But it may well miss an expected violation. */
+    private static Optional<String> whyNot(Path file, Tags tags, Checks checks) {
+        if (checks.tlc().simulation().isEmpty()) {
+            return tags.get("skip");
+        } else if (!ModelFile.code(ModelFile.readText(file)).matches("(?s).*(SPECIFICATION|INIT).*")) {
+            return Optional.of("it has no behaviours");
+        }
+        return tags.get("expect")
+                .filter(result -> result.startsWith("violates"))
+                .map(result -> "it is known that it " + result);
     }
 
     private void recordEachFileOnce() {
@@ -147,7 +165,9 @@ public final class FolderChecks {
             // With equal names, one model's counterexample would replace the other's.
             spec = folder.toString().replace('\\', '/').replaceFirst("^/", "");
         }
-        boolean isRecorded = !recording && tags.hasResult();
+        boolean isRecorded = !recording
+                && tags.hasResult()
+                && setting.checks().tlc().simulation().isEmpty();
         Path module = found.module().orElse(file);
         Model model = ModelFile.readPlain(file, spec, module, isRecorded ? tags.expectation() : Expectation.VERIFIED);
         models.add(model);
@@ -155,12 +175,17 @@ public final class FolderChecks {
         if (isRecorded) {
             recorded.add(model);
         }
-        if (!Files.isReadable(module) || module.equals(file)) {
+        if (!name.endsWith(".cfg")) {
+            invalid.put(model, file + ": TLC reads only files that end in .cfg; rename it");
+        } else if (!Files.isReadable(module) || module.equals(file)) {
             invalid.put(
                     model,
                     file
                             + ": there is no module for this configuration, or more than one. Its name should begin with"
                             + " the module's; or add the line  \\* @module NAME");
+        } else if (!folder.startsWith(module.getParent())
+                && !Project.fileAround(folder).equals(Project.fileAround(module.getParent()))) {
+            invalid.put(model, file + " and its module are not under the same quorate.yaml; move that above both");
         } else if (setting.checks().tlc().jars().isEmpty()) {
             problemForBundledTlc(file).ifPresent(problem -> invalid.put(model, problem));
         }
@@ -169,13 +194,6 @@ public final class FolderChecks {
     /** The module that a configuration is checked with, if it is clear. It may not exist. */
     public static Optional<Path> moduleOf(Path configuration) {
         return new SpecFolder.Configuration("", configuration.toAbsolutePath()).module();
-    }
-
-    /** A path as a user would write it: relative to the current folder, if it is in there. */
-    static Path relative(Path path) {
-        Path here = Path.of("").toAbsolutePath();
-        Path absolute = path.toAbsolutePath().normalize();
-        return absolute.startsWith(here) ? here.relativize(absolute) : absolute;
     }
 
     private static Optional<String> problemForBundledTlc(Path file) {
@@ -234,9 +252,28 @@ public final class FolderChecks {
         if (outcome.result().verdict() == Verdict.VERIFIED && outcome.result().distinct() == 0) {
             return outcome.withNote("no initial state is within the model, so only its assumptions were checked");
         }
-        return ModelFile.unknownConstant(model.file(), model.module(), checks.library())
+        return ModelFile.unknownConstant(model, checks.library())
                 .map(outcome::withNote)
                 .orElse(outcome);
+    }
+
+    /** What the reports say about an outcome besides its verdict: the files that were used, and a counterexample. */
+    public Map<String, Object> facts(ModelOutcome outcome) {
+        Model model = outcome.model();
+        Map<String, Object> facts = new HashMap<>();
+        if (!invalid.containsKey(model)) {
+            List<String> used = new ArrayList<>(List.of("module " + relative(model.module())));
+            Project.fileAround(model.file().toAbsolutePath().getParent())
+                    .ifPresent(file -> used.add("settings " + relative(file)));
+            new ModuleFiles(model.module(), checksOf(model).library())
+                    .overrides()
+                    .forEach(entry -> used.add("Java overrides from " + relative(entry)));
+            facts.put("used", String.join(", ", used));
+        }
+        if (outcome.status() == Status.FAILED && !outcome.result().trace().isEmpty()) {
+            facts.put("counterexample", String.join("\n", checksOf(model).counterexample(model, outcome.result())));
+        }
+        return facts;
     }
 
     private Checks checksOf(Model model) {

@@ -5,8 +5,10 @@ import dev.quorate.checker.check.Criteria;
 import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.model.Expectation;
+import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.Tags;
+import dev.quorate.checker.tlc.IgnoredConjunct;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.trace.Trace;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +30,13 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
     @Override
     public ModelOutcome judge(ModelOutcome found, Search search) {
         TlcResult result = found.result();
-        if (isRecording && result.verdict() == Verdict.ERROR) {
+        Optional<String> ignored = new IgnoredConjunct(found.model(), checks.library(), result).find();
+        if (ignored.isPresent()) {
+            String why = ignored.get()
+                    + ": TLC ignores this conjunct of the spec, and has found a counterexample that it rules out."
+                    + " In place of []P, add P to the initial predicate and P' to the next-state relation";
+            return ModelOutcome.of(found.model(), TlcResult.undecided(why, result.distinct(), result.time()));
+        } else if (isRecording && result.verdict() == Verdict.ERROR) {
             return found.with("not recorded: an error is never the expected result");
         } else if (found.status() != Status.OK) {
             return found;
@@ -42,7 +51,7 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
         } else if (result.property().equals(Optional.of("deadlock"))) {
             return found.with("If the spec may end here, add this line to the configuration:  CHECK_DEADLOCK FALSE");
         }
-        return result.verdict() == Verdict.VERIFIED ? found : found.failed();
+        return result.verdict() == Verdict.VIOLATED ? found.failed() : found;
     }
 
     /**
@@ -56,6 +65,7 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
         boolean hasLength = !result.trace().isEmpty() && result.loop().isEmpty() && isShortest(outcome);
         return new Expectation(
                 result.property(),
+                result.verdict() == Verdict.TESTED,
                 isComplete ? OptionalLong.of(result.distinct()) : OptionalLong.empty(),
                 isComplete ? OptionalLong.of(result.generated()) : OptionalLong.empty(),
                 hasLength ? OptionalLong.of(result.trace().size()) : OptionalLong.empty(),
@@ -76,7 +86,11 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
 
     @Override
     public String repeatCommand(Model model) {
-        return "quorate check " + FolderChecks.relative(model.file());
+        return "quorate check " + Folders.relative(model.file())
+                + checks.library().stream()
+                        .map(entry -> " --library " + Folders.relative(entry))
+                        .collect(Collectors.joining())
+                + checks.tlc().simulation().map(walks -> " " + walks).orElse("");
     }
 
     @Override

@@ -4,7 +4,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.ModelFile;
-import dev.quorate.checker.model.ModuleWords;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Tags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +53,7 @@ public final class SpecFolder {
         }
 
         private boolean mentions(String word) {
-            return module().filter(own -> new ModuleWords(List.of()).has(word, own))
+            return module().filter(own -> new ModuleFiles(own, List.of()).mentions(word))
                     .isPresent();
         }
 
@@ -155,7 +155,7 @@ public final class SpecFolder {
             for (Path file : files) {
                 if (recursive && Files.isDirectory(file) && !name(file).startsWith(".")) {
                     todo.add(file);
-                } else if (name(file).endsWith(".cfg")
+                } else if (name(file).matches("(?is).*\\.cfg")
                         && (hasModules || moduleOf(file).isPresent() || isForTlc(file))) {
                     found.add(new Configuration(root.relativize(file).toString().replace('\\', '/'), file));
                 }

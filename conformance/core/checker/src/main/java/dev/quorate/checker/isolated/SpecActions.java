@@ -181,7 +181,7 @@ public final class SpecActions {
     private List<Branch> enter(Branch branch, SemanticNode part, TLCState state) {
         Context context = branch.context;
         if (!(branch.formula instanceof OpApplNode application)) {
-            return List.of(branch.of(part, inside(branch.formula, context)));
+            return List.of(branch.of(part, inside(tool, branch.formula, context)));
         } else if (is(application, EXISTS)) {
             return contexts(tool, application, context, state).stream()
                     .map(each -> branch.of(part, each))
@@ -287,7 +287,7 @@ public final class SpecActions {
     }
 
     /** The context inside an instance of a module, whose variables and constants stand for expressions. */
-    private Context inside(SemanticNode formula, Context context) {
+    public static Context inside(Tool tool, SemanticNode formula, Context context) {
         Context inside = context;
         if (formula instanceof SubstInNode instance) {
             for (Subst each : instance.getSubsts()) {
@@ -301,9 +301,14 @@ public final class SpecActions {
      * The contexts that a quantifier creates, one for each choice of bound values. The values in them are never lazy.
      */
     public static List<Context> contexts(Tool tool, OpApplNode quantifier, Context context, TLCState state) {
+        return contexts(tool, quantifier, context, state, Integer.MAX_VALUE);
+    }
+
+    /** The first of them, up to a number. */
+    public static List<Context> contexts(Tool tool, OpApplNode quantifier, Context context, TLCState state, int most) {
         List<Context> found = new ArrayList<>();
         IContextEnumerator each = tool.contexts(quantifier, context, state, TLCState.Empty, EvalControl.Clear);
-        for (Context bound = each.nextElement(); bound != null; bound = each.nextElement()) {
+        for (Context bound = each.nextElement(); bound != null && found.size() < most; bound = each.nextElement()) {
             Context kept = context;
             for (FormalParamNode[] names : quantifier.getBdedQuantSymbolLists()) {
                 for (FormalParamNode name : names) {

@@ -40,7 +40,7 @@ final class SpecAlias implements Function<Alias, String> {
         }
     }
 
-    private static List<TLCState> states(List<Map<String, Value>> trace) {
+    static List<TLCState> states(List<Map<String, Value>> trace) {
         List<TLCState> states = new ArrayList<>();
         for (Map<String, Value> values : trace) {
             TLCState state = TLCState.Empty.createEmpty();

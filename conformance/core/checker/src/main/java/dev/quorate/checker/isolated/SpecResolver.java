@@ -1,8 +1,6 @@
 package dev.quorate.checker.isolated;
 
-import dev.quorate.checker.model.Library;
-import dev.quorate.checker.tlc.ModuleFiles;
-import dev.quorate.checker.tlc.TlcLoader;
+import dev.quorate.checker.model.ModuleFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,68 +8,55 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import util.FilenameToStream;
 
-/**
- * Finds the files of a spec for every version of TLC, in this JVM and in TLC's own.
- *
- * <p>The order is TLC's: the folder of the root module, the library, TLC's standard modules. But a library cannot hide a
- * standard module that TLC implements in Java, just as on TLC's class path. TLAPS has a {@code Bags.tla} of its own,
- * which brings in names that specs often define themselves.
- */
+/** Gives the {@link ModuleFiles} of a spec to any version of TLC, in this JVM and in TLC's own. */
 public final class SpecResolver implements FilenameToStream {
-    /** TLC's standard modules, those on the class path, and our own, extracted from their jars. */
+    /** The bundled modules, extracted from their jars. */
     private static final Map<String, File> STANDARD = new ConcurrentHashMap<>();
 
-    private static final String OVERRIDES = "tlc2.overrides.TLCOverrides.class";
-
     private final Path copies;
-    private final Path home;
-    private final List<Path> library;
+    private final ModuleFiles files;
 
     /**
      * A resolver for one spec.
      *
      * @param copies the folder of the modules that {@code ModuleTexts} has prepared
-     * @param home the folder of the root module
      */
-    public SpecResolver(Path copies, Path home, List<Path> library) {
+    public SpecResolver(Path copies, ModuleFiles files) {
         this.copies = copies;
-        this.home = home;
-        this.library = library;
+        this.files = files;
+    }
+
+    /** The folder of the root module. */
+    public Path home() {
+        return files.home();
     }
 
     @Override
     public File resolve(String name, boolean isModule) {
         String file = isModule && !name.endsWith(".tla") ? name + ".tla" : name;
-        if (file.equals(OVERRIDES)) {
-            // Given any file, TLC asks the JVM's own class loader for this class, and not that of this copy.
+        if (file.endsWith(".class")) {
+            // TLC then asks its own class loader, which has the overrides.
             return null;
-        } else if (new File(file).isAbsolute()) {
-            return new File(file);
-        } else if (Files.exists(copies.resolve(file))) {
-            return new TLAFile(copies.resolve(file).toString(), this);
+        } else if (new File(file).isAbsolute() || !file.endsWith(".tla")) {
+            return home().resolve(file).toFile();
         }
-        Optional<Path> entry = ModuleFiles.entryWith(file, home, library);
-        if (entry.isEmpty()) {
-            File standard = STANDARD.computeIfAbsent(file, this::extract);
-            return standard == null ? home.resolve(file).toFile() : standard;
-        } else if (file.endsWith(".class") && getClass().getClassLoader() instanceof TlcLoader copy) {
-            // The same holds for the class that overrides a module.
-            copy.addOverrides(entry.get());
-            return null;
-        }
-        return new TLAFile(Library.folderOf(entry.get()).resolve(file).toString(), this);
+        String module = file.substring(0, file.length() - ".tla".length());
+        return Optional.of(copies.resolve(file))
+                .filter(Files::exists)
+                .or(() -> files.find(module))
+                .<File>map(path -> new TLAFile(path.toString(), this))
+                .or(() -> Optional.ofNullable(STANDARD.computeIfAbsent(module, this::extract)))
+                .orElse(home().resolve(file).toFile());
     }
 
     @Override
     public String getFullPath() {
-        return Library.join(Stream.concat(Stream.of(home), library.stream()));
+        return files.entries().toString();
     }
 
     @Override
@@ -81,13 +66,13 @@ public final class SpecResolver implements FilenameToStream {
 
     /** Null if no jar has the file. */
     private File extract(String name) {
-        Optional<URL> source = ModuleFiles.inJars(name);
+        Optional<URL> source = ModuleFiles.bundled(name);
         if (source.isEmpty()) {
             return null;
         }
         try (InputStream module = source.get().openStream()) {
             Path folder = Files.createTempDirectory("quorate-modules-");
-            Path file = folder.resolve(name);
+            Path file = folder.resolve(name + ".tla");
             folder.toFile().deleteOnExit();
             file.toFile().deleteOnExit();
             Files.copy(module, file);

@@ -2,11 +2,12 @@ package dev.quorate.checker.isolated;
 
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Folders;
-import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.ConfigurationSyntax;
+import dev.quorate.checker.tlc.TlcLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -56,21 +57,20 @@ public final class Specs {
         ToolIO.setMode(ToolIO.TOOL);
         ToolIO.reset();
         TlcNames.reset();
-        List<Path> overriding = Library.withOwnOverrides(library);
-        if (!overriding.isEmpty()) {
+        ModuleFiles files = new ModuleFiles(root, library);
+        if (!files.indexes().isEmpty()) {
             // This copy of TLC may have loaded our class of that name. Without theirs, placeholders would be evaluated.
-            throw new BadInputException(overriding.get(0) + ": its class TLCOverrides works only with `quorate check`");
+            throw new BadInputException(
+                    files.indexes().get(0) + ": its class TLCOverrides works only with `quorate check`");
+        } else if (Specs.class.getClassLoader() instanceof TlcLoader copy) {
+            files.classPath().forEach(copy::addOverrides);
         }
-        String module = root.getFileName().toString().replaceFirst("\\.tla$", "");
         try {
             Path copies = Files.createTempDirectory("quorate-modules-");
             try {
                 Path model = new ModuleTexts(root, library).write(copies, file);
                 String configuration = model.toAbsolutePath().toString().replaceFirst("\\.cfg$", "");
-                return new FastTool(
-                        module,
-                        configuration,
-                        new SpecResolver(copies, root.toAbsolutePath().getParent(), library));
+                return new FastTool(files.rootName(), configuration, new SpecResolver(copies, files));
             } finally {
                 Folders.delete(copies);
             }

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,7 +53,9 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
         }
         List<Model> models = new ArrayList<>();
         List<Path> added = Project.around(root).under(library, Map.of()).library();
-        ModuleWords modules = new ModuleWords(added);
+        Map<Path, ModuleFiles> known = new HashMap<>();
+        Function<Path, ModuleFiles> modules =
+                module -> known.computeIfAbsent(module, any -> new ModuleFiles(module, added));
         for (Path folder : folders(root)) {
             Path files = folder.resolve(MODELS);
             if (Files.isDirectory(files)) {
@@ -184,11 +187,12 @@ public record Catalog(Path root, List<Model> models, List<Path> added) {
     /** Whether a spec may use a module of this name that is not in its own folder. */
     private boolean isBorrowed(Path module) {
         String name = module.getFileName().toString().replace(".tla", "");
-        ModuleWords words = new ModuleWords(library());
+        List<Path> library = library();
         return ownFolders()
                 .flatMap(folder -> list(folder).stream())
                 .filter(file -> file.toString().endsWith(".tla"))
-                .anyMatch(user -> !modulesAround(user).containsKey(name) && words.has(name, user));
+                .anyMatch(user ->
+                        !modulesAround(user).containsKey(name) && new ModuleFiles(user, library).mentions(name));
     }
 
     /** The folders and jars in which TLC looks for modules. */

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
  * The expected result of a model. Any other result fails the check, including a smaller number of states.
  *
  * @param violates the property that must be violated; empty if no property may be
+ * @param isTested whether the search is known to be only a sample
  * @param distinct the exact number of distinct states
  * @param generated the exact number of generated states, including duplicates
  * @param length the exact number of states of the shortest counterexample
@@ -17,6 +18,7 @@ import java.util.OptionalLong;
  */
 public record Expectation(
         Optional<String> violates,
+        boolean isTested,
         OptionalLong distinct,
         OptionalLong generated,
         OptionalLong length,
@@ -25,6 +27,7 @@ public record Expectation(
     /** No violation, with any number of states. */
     public static final Expectation VERIFIED = new Expectation(
             Optional.empty(),
+            false,
             OptionalLong.empty(),
             OptionalLong.empty(),
             OptionalLong.empty(),
@@ -44,6 +47,6 @@ public record Expectation(
 
     @Override
     public String toString() {
-        return violates.map(property -> "violates " + property).orElse("verified");
+        return violates.map(property -> "violates " + property).orElse(isTested ? "tested" : "verified");
     }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -51,7 +52,7 @@ public final class FaultsFile {
      * @param plain the models that have a configuration file of their own in this folder
      * @throws BadInputException if an entry is invalid
      */
-    static List<Model> read(Path file, List<Model> plain, ModuleWords modules) {
+    static List<Model> read(Path file, List<Model> plain, Function<Path, ModuleFiles> modules) {
         JsonNode root = Mappers.yaml(file);
         if (!root.isObject()) {
             throw new BadInputException(file + ": expected entries that begin with SPEC/MODEL:");
@@ -63,7 +64,7 @@ public final class FaultsFile {
         return models;
     }
 
-    private Model model(List<Model> plain, ModuleWords modules) {
+    private Model model(List<Model> plain, Function<Path, ModuleFiles> modules) {
         if (!id.matches("[\\w-]+/[\\w-]+")) {
             throw wrong("expected a name such as raft/forget-vote");
         }

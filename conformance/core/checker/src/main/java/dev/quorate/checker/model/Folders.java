@@ -7,9 +7,16 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Measures and deletes folders. */
+/** Names, measures and deletes folders. */
 public final class Folders {
     private Folders() {}
+
+    /** A path as a user would write it: relative to the current folder, if it is in there. */
+    public static Path relative(Path path) {
+        Path here = Path.of("").toAbsolutePath();
+        Path absolute = path.toAbsolutePath().normalize();
+        return absolute.startsWith(here) && !absolute.equals(here) ? here.relativize(absolute) : absolute;
+    }
 
     /** The size of all files in a folder, in bytes. Files that are deleted meanwhile do not count. */
     public static long size(Path folder) {

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,8 +17,8 @@ import java.util.zip.ZipFile;
 
 /** Reads library paths. A library path is a list of folders and jars that contain TLA+ modules. */
 public final class Library {
-    /** The files at the top of a jar. A name with a separator could lead out of the folder. */
-    private static final Pattern UNPACKED = Pattern.compile("[\\w$]+\\.(tla|class)");
+    /** The modules at the top of a jar. A name with a separator could lead out of the folder. */
+    private static final Pattern UNPACKED = Pattern.compile("[\\w$]+\\.tla");
 
     /** The folder for each version of a jar. */
     private static final Map<String, Path> FOLDERS = new ConcurrentHashMap<>();
@@ -79,39 +78,10 @@ public final class Library {
         }
     }
 
-    /** The first file of this name in a library. */
-    public static Optional<Path> find(List<Path> library, String name) {
-        return library.stream()
-                .map(entry -> folderOf(entry).resolve(name))
-                .filter(Files::exists)
-                .findFirst();
-    }
-
-    /**
-     * The entries that register Java overrides with TLC by a class {@code TLCOverrides}. The CommunityModules do not
-     * count: their classes need a newer TLC, and the bundled one has its own code for them.
-     */
-    public static List<Path> withOwnOverrides(List<Path> library) {
-        return library.stream()
-                .filter(entry -> has(entry, "tlc2/overrides/TLCOverrides.class"))
-                .filter(entry -> !has(entry, "tlc2/overrides/IOUtils.class"))
-                .toList();
-    }
-
-    /** The classes beside the modules of an entry. TLC takes one with the name of a module for its Java overrides. */
-    public static List<Path> classesIn(Path entry) {
-        try (Stream<Path> files = Files.list(folderOf(entry))) {
-            return files.filter(file -> file.toString().endsWith(".class"))
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new BadInputException(entry + ": cannot list the folder: " + e.getMessage(), e);
-        }
-    }
-
-    private static boolean has(Path entry, String file) {
+    /** Whether a folder or jar has a file. */
+    static boolean has(Path entry, String file) {
         if (!Files.isRegularFile(entry)) {
-            return Files.exists(entry.resolve(file));
+            return entry.resolve(file).toFile().exists();
         }
         try (ZipFile jar = new ZipFile(entry.toFile())) {
             return jar.getEntry(file) != null;

@@ -3,18 +3,19 @@ package dev.quorate.checker.model;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.ValueParser;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,15 +71,15 @@ public final class ModelFile {
      * @throws BadInputException if the file cannot be read, lacks the expected result, or has an invalid tag or value
      */
     public static Model read(Path file) {
-        return read(file, new ModuleWords(List.of()));
+        return read(file, module -> new ModuleFiles(module, List.of()));
     }
 
-    static Model read(Path file, ModuleWords modules) {
+    static Model read(Path file, Function<Path, ModuleFiles> modules) {
         return new ModelFile(file, false).model(readText(file), modules);
     }
 
     /** Reads the configuration that an entry of a {@link FaultsFile} stands for. */
-    static Model read(Path file, String id, String text, ModuleWords modules) {
+    static Model read(Path file, String id, String text, Function<Path, ModuleFiles> modules) {
         ModelFile reader = new ModelFile(file, false);
         reader.entry = Optional.of(new Entry(id, text));
         return reader.model(text, modules);
@@ -148,10 +149,11 @@ public final class ModelFile {
     }
 
     /** Says which constant gets a value although no module declares it. TLC ignores such a constant. */
-    public static Optional<String> unknownConstant(Path file, Path module, List<Path> library) {
-        ModelFile reader = new ModelFile(file, true);
-        reader.readSections(readText(file));
-        return reader.unknownConstant(module, new ModuleWords(library)).map(problem -> file + ": " + problem);
+    public static Optional<String> unknownConstant(Model model, List<Path> library) {
+        ModelFile reader = new ModelFile(model.file(), true);
+        reader.readSections(model.text());
+        return reader.unknownConstant(new ModuleFiles(model.module(), library))
+                .map(problem -> model.file() + ": " + problem);
     }
 
     /**
@@ -171,6 +173,10 @@ public final class ModelFile {
     public static String readText(Path file) {
         try {
             return Files.readString(file);
+        } catch (CharacterCodingException e) {
+            throw new BadInputException(file + ": this file is not in UTF-8; convert it", e);
+        } catch (NoSuchFileException e) {
+            throw new BadInputException(file + ": there is no such file", e);
         } catch (IOException e) {
             throw new BadInputException(file + ": cannot read the file: " + e, e);
         }
@@ -297,7 +303,7 @@ public final class ModelFile {
         sections.merge(key, body, (one, other) -> one + " " + other);
     }
 
-    private Model model(String text, ModuleWords modules) {
+    private Model model(String text, Function<Path, ModuleFiles> modules) {
         Tags tags = new Tags(place(), text, false);
         readSections(text);
         if (tags.get("module").isEmpty() && tags.get("expect").isEmpty()) {
@@ -327,7 +333,7 @@ public final class ModelFile {
             throw wrong("@workers " + workers
                     + ": only 1 worker gives an exact depth, and an exact state count for a violation");
         }
-        unknownConstant(modulePath, modules).ifPresent(problem -> {
+        unknownConstant(modules.apply(modulePath)).ifPresent(problem -> {
             throw wrong(problem);
         });
         Map<String, Value> constants = constants();
@@ -422,13 +428,15 @@ public final class ModelFile {
     }
 
     /** TLC 1.7.3 ignores constants that no module declares, so it would not notice a misspelled name. */
-    private Optional<String> unknownConstant(Path module, ModuleWords modules) {
-        Set<String> names = assignments(sections.getOrDefault("CONSTANT", "")).entrySet().stream()
+    private Optional<String> unknownConstant(ModuleFiles modules) {
+        return assignments(sections.getOrDefault("CONSTANT", "")).entrySet().stream()
                 // Many authors announce a model value as n1 = n1, which needs no declaration.
                 .filter(assignment -> !assignment.getValue().matches("(\\w+)\\s*=\\s*\\1"))
                 .map(Map.Entry::getKey)
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-        return modules.firstMissing(names, module);
+                .filter(name -> !modules.mentions(name))
+                .findFirst()
+                .map(name -> "unknown constant %s: not declared in %s.tla or a module that it extends%s"
+                        .formatted(name, modules.rootName(), Similar.to(name, modules.words())));
     }
 
     private List<String> names(String section) {

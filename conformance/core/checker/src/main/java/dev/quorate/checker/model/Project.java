@@ -1,12 +1,16 @@
 package dev.quorate.checker.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -48,17 +52,48 @@ public record Project(List<Path> library, Map<String, String> properties) {
      * because a file further up may be somebody else's.
      *
      * @return an empty project if there is no such file
-     * @throws BadInputException if the file is invalid
+     * @throws BadInputException if the file is invalid, or belongs neither to this user nor to the owner of the folder
      */
     public static Project around(Path folder) {
-        for (Path at = folder.toAbsolutePath().normalize(); at != null; at = at.getParent()) {
-            if (Files.exists(at.resolve(FILE))) {
-                return read(at.resolve(FILE));
+        return fileAround(folder).map(file -> read(trusted(file, folder))).orElse(new Project(List.of(), Map.of()));
+    }
+
+    /** The file that {@link #around} reads. */
+    public static Optional<Path> fileAround(Path folder) {
+        for (Path at = real(folder); at != null; at = at.getParent()) {
+            if (Files.exists(at.resolve(FILE), LinkOption.NOFOLLOW_LINKS)) {
+                return Optional.of(at.resolve(FILE));
             } else if (Files.exists(at.resolve(".git"))) {
                 break;
             }
         }
-        return new Project(List.of(), Map.of());
+        return Optional.empty();
+    }
+
+    /** A folder must have the same settings, however somebody gets there. */
+    private static Path real(Path folder) {
+        try {
+            return folder.toRealPath();
+        } catch (IOException e) {
+            return folder.toAbsolutePath().normalize();
+        }
+    }
+
+    /** A library can run code. Whoever owns the specs can do that anyway, but not whoever may write to a folder above them. */
+    private static Path trusted(Path file, Path folder) {
+        try {
+            List<String> trusted = List.of(
+                    System.getProperty("user.name"), Files.getOwner(folder).getName());
+            for (UserPrincipal owner : List.of(Files.getOwner(file, LinkOption.NOFOLLOW_LINKS), Files.getOwner(file))) {
+                expect(
+                        trusted.contains(owner.getName()),
+                        "%s belongs to another user, %s, and could run code. Put your own %s beside the specs; it may be empty"
+                                .formatted(file, owner.getName(), FILE));
+            }
+            return file;
+        } catch (IOException e) {
+            throw new BadInputException(file + ": cannot read this file", e);
+        }
     }
 
     private static Project read(Path file) {

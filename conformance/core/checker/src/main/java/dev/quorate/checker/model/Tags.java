@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * \* @module MCRaft              the root module, in `models` or in the folder above it
  * \* @spec raft                  the spec; the default is the name of that folder
  * \* @size small                 small (the default), modest, medium or large
- * \* @expect verified            or: violates PROPERTY
+ * \* @expect verified            or: violates PROPERTY; or: tested, if the spec draws random values
  * \* @distinct 34582             the exact number of distinct states
  * \* @generated 201977           the exact number of generated states, including duplicates
  * \* @length 7                   the exact number of states of the shortest counterexample
@@ -171,11 +171,12 @@ public final class Tags {
      */
     public Expectation expectation() {
         String text = required("expect", "@expect verified");
-        if (!text.matches("verified|violates .+")) {
-            throw wrong("@expect " + text + ": expected `verified` or `violates PROPERTY`");
+        if (!text.matches("verified|tested|violates .+")) {
+            throw wrong("@expect " + text + ": expected `verified`, `tested` or `violates PROPERTY`");
         }
         return new Expectation(
-                text.equals("verified") ? Optional.empty() : Optional.of(text.substring("violates ".length())),
+                text.startsWith("violates ") ? Optional.of(text.substring("violates ".length())) : Optional.empty(),
+                text.equals("tested"),
                 number("distinct"),
                 number("generated"),
                 number("length"),

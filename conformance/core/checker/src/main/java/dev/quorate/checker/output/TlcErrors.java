@@ -5,6 +5,7 @@ import dev.quorate.checker.source.ModuleText;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.SourceLine;
 import dev.quorate.checker.tlc.TlcMessages;
+import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +41,11 @@ final class TlcErrors {
 
     /** Initial states without an action, and temporal formulas that TLC does not support. */
     private static final Set<Integer> UNSUPPORTED = Set.of(2115, 2213, 2214, 2249, 2253);
+
+    /** Those of which a newer TLC supports some. */
+    private static final Set<Integer> TEMPORAL = Set.of(2213, 2214);
+
+    private static final Pattern UNASSIGNED = Pattern.compile("the identifier (\\w+) is either undefined");
 
     /** Operators that the bundled TLC lacks. These errors have no code of their own. */
     private static final Pattern MISSING =
@@ -120,6 +126,22 @@ final class TlcErrors {
                 || first.code == FAILED_ASSUMPTION
                 || EVALUATION.matcher(first.text).find();
         return isEvaluation ? Verdict.ERROR : Verdict.INVALID;
+    }
+
+    /** Whether a result is due to a formula that a newer TLC may know: a temporal one, or an assignment by {@code \subseteq}. */
+    boolean needsNewerTlc(TlcResult result) {
+        if (isEmpty() || result.message().contains("--tla2tools")) {
+            return false;
+        }
+        boolean isAssignment = UNASSIGNED
+                .matcher(first().text)
+                .results()
+                .anyMatch(name -> result.details().places().stream()
+                        .anyMatch(place -> place.text().matches(".*\\b" + name.group(1) + "'?\\s*\\\\subseteq.*")));
+        return isAssignment
+                || TEMPORAL.contains(first().code)
+                || (result.verdict() == Verdict.INVALID
+                        && MISSING.matcher(first().text).find());
     }
 
     /**

@@ -1,19 +1,24 @@
 package dev.quorate.checker.output;
 
+import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.source.ParserMessages;
 import dev.quorate.checker.tlc.SourceLine;
 import dev.quorate.checker.tlc.TlcMessages;
+import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Details;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.ValueParser;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +40,20 @@ public final class TlcOutput {
     /** Starts the line that explains why the visitor failed. */
     public static final String VISITOR_MARK = "@!@!@VISITOR ";
 
+    /** The codes of our messages after a search. */
+    public static final int NEVER_FIRED = 9004;
+
+    public static final int RANDOM = 9005;
+    public static final int LOG_LINE = 9006;
+    public static final int NOT_MERGED = 9007;
+
     /** Inside a message, the marker of a nested one may follow some text. */
     private static final Pattern START = Pattern.compile("(.*)@!@!@STARTMSG (-?\\d+):(\\d+) @!@!@");
 
     private static final Pattern END = Pattern.compile("@!@!@ENDMSG -?\\d+ @!@!@(.*)");
     private static final Pattern STATISTICS =
             Pattern.compile("([\\d,]+) states generated(?: \\([^)]*\\))?, ([\\d,]+) distinct states found");
+    private static final Pattern SIMULATED = Pattern.compile("([\\d,]+) states (generated|checked)");
     private static final Pattern DEPTH = Pattern.compile("depth of the complete state graph search is ([\\d,]+)");
     private static final Pattern ACTION = Pattern.compile("<(.+?) line (\\d+), col .* of module (\\w+)>");
     private static final Pattern INITIAL_STATE =
@@ -57,6 +70,10 @@ public final class TlcOutput {
     private static final int STATE = 2217;
     private static final int PARSED = 2185;
     private static final int COMPUTING_STATES = 2189;
+
+    private static final int FINISHED = 2186;
+    private static final int SIMULATION = 2188;
+    private static final int SIMULATION_PROGRESS = 2209;
     private static final int GARBAGE_COLLECTOR = 2401;
     private static final int STUTTERING = 2218;
     private static final int BACK_TO_STATE = 2122;
@@ -87,6 +104,10 @@ public final class TlcOutput {
 
     private final List<Map<String, Value>> trace = new ArrayList<>();
     private OptionalInt loop = OptionalInt.empty();
+
+    /** The last text of each of the messages that are only looked up. */
+    private final Map<Integer, String> told = new HashMap<>();
+
     private boolean isParsed;
     private boolean hasStarted;
     private boolean checksLiveness;
@@ -164,6 +185,13 @@ public final class TlcOutput {
             }
             case COMPUTING_STATES -> hasStarted = true;
             case ErrorReplay.ERROR, ErrorReplay.CALLS, ErrorReplay.STATE -> errors.add(code, text);
+            case NEVER_FIRED, RANDOM, LOG_LINE, NOT_MERGED, SIMULATION -> told.put(code, text);
+            case FINISHED -> isCompleted |= told.containsKey(SIMULATION);
+            case SIMULATION_PROGRESS ->
+                SIMULATED.matcher(text).results().forEach(found -> {
+                    generated = number(found.group(1));
+                    progress.accept(String.format("%,d states generated", generated));
+                });
             case SUCCESS -> isCompleted = true;
             case CHECKS_LIVENESS -> checksLiveness = true;
             case STUTTERING -> loop = OptionalInt.of(trace.size() - 1);
@@ -239,23 +267,47 @@ public final class TlcOutput {
     }
 
     /** The result of a run that has ended. */
-    public TlcResult result(Model model, ModuleTexts modules, int exitStatus, Duration time) {
-        Verdict verdict = verdict(exitStatus);
-        if (verdict == Verdict.VERIFIED && isCutShort) {
+    public TlcResult result(Model model, ModuleTexts modules, TlcOptions options, int exitStatus, Duration time) {
+        TlcResult result = ofTlc(model, modules, exitStatus, time);
+        boolean isMerged = model.configuration().mergesStates() && !told.containsKey(NOT_MERGED);
+        if (result.verdict() != Verdict.VERIFIED) {
+            return options.jars().isEmpty() && errors.needsNewerTlc(result)
+                    ? TlcResult.invalid(result.message()
+                            + "\nA newer TLC may be able to check this; choose an official one with --tla2tools")
+                    : result;
+        } else if (isCutShort) {
             return stopped("the spec has ended the search early, with TLCSet(\"exit\", TRUE)", time);
-        } else if (verdict == Verdict.VERIFIED
-                && checksLiveness
-                && model.configuration().mergesStates()) {
-            return stopped(
-                    "TLC has found no violation, but with a VIEW or a SYMMETRY it can miss those of liveness"
-                            + " properties. Check them in a model without VIEW and SYMMETRY",
-                    time);
+        } else if (options.simulation().isPresent()) {
+            return result.onlyTested(
+                    "random behaviours, with " + options.simulation().get());
+        } else if (checksLiveness && isMerged) {
+            String why =
+                    "a VIEW or a SYMMETRY may have merged or split states, and then TLC can miss a violation of liveness";
+            return options.acceptsView()
+                    ? result.onlyTested(why)
+                    : stopped(
+                            "TLC has found no violation, but " + why
+                                    + ".\nCheck it in a model without VIEW and SYMMETRY."
+                                    + " For a folder, --accept-view takes TLC's answer",
+                            time);
         }
+        return told.containsKey(RANDOM) ? result.onlyTested(TlcResult.RANDOM) : result;
+    }
+
+    private Optional<SourceLine> logLine() {
+        return Optional.ofNullable(told.get(LOG_LINE))
+                .map(text -> text.split("\n", 3))
+                .map(parts -> new SourceLine(
+                        Folders.relative(Path.of(URI.create(parts[0]))), Integer.parseInt(parts[1]), 1, parts[2]));
+    }
+
+    private TlcResult ofTlc(Model model, ModuleTexts modules, int exitStatus, Duration time) {
+        Verdict verdict = verdict(exitStatus);
         boolean isFound = verdict == Verdict.VIOLATED || verdict == Verdict.ERROR;
-        List<SourceLine> places = isFound
-                ? errors.lines(modules, headings.isEmpty() ? "" : headings.get(headings.size() - 1))
-                : List.of();
+        List<SourceLine> places = new ArrayList<>();
         if (isFound) {
+            places.addAll(errors.lines(modules, headings.isEmpty() ? "" : headings.get(headings.size() - 1)));
+            logLine().ifPresent(places::add);
             errors.state().ifPresent(this::addLastState);
         }
         return new TlcResult(
@@ -271,7 +323,13 @@ public final class TlcOutput {
                 time,
                 isFound ? List.copyOf(trace) : List.of(),
                 loop,
-                new Details(places, headings.stream().map(TlcOutput::action).toList(), List.of()));
+                new Details(
+                        places,
+                        headings.stream().map(TlcOutput::action).toList(),
+                        List.of(),
+                        Optional.ofNullable(told.get(NEVER_FIRED))
+                                .filter(any -> verdict == Verdict.VERIFIED)
+                                .map(names -> names.lines().toList())));
     }
 
     private void addState(String text) {

@@ -4,8 +4,11 @@ import dev.quorate.checker.isolated.GraphState;
 import dev.quorate.checker.isolated.GraphVisitor;
 import dev.quorate.checker.isolated.SpecEvaluator;
 import dev.quorate.checker.isolated.SpecResolver;
-import dev.quorate.checker.model.Library;
+import dev.quorate.checker.isolated.engine.Definitions;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.output.TlcOutput;
+import dev.quorate.checker.tlc.TimeLimit;
+import dev.quorate.checker.tlc.TlcMessages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,16 +16,20 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import tlc2.TLC;
 import tlc2.TLCGlobals;
+import tlc2.additions.LogLines;
 import tlc2.output.EC;
 import tlc2.tool.Action;
 import tlc2.tool.ErrorReplay;
+import tlc2.tool.impl.Coverage;
 import tlc2.tool.impl.Tool;
 import tlc2.util.IStateWriter;
 
@@ -44,8 +51,11 @@ public final class TlcProcess {
     /** The folder of the prepared modules, in the temporary folder. */
     static final String COPIES = "modules";
 
-    /** The property with the folder of the root module, followed by the library. */
-    static final String PATH = "TLA-Library";
+    /** The folder of the patched classes. An official TLC has none. */
+    static final String PATCHED = "patched";
+
+    /** The file with the root module, followed by the library: one URI in each line. */
+    static final String PATH = "path.txt";
 
     /** The exit status if the visitor is done before the search. */
     private static final int VISITOR_DONE = 98;
@@ -57,8 +67,7 @@ public final class TlcProcess {
      * all edges.
      */
     private static void fail(Throwable e) {
-        e.printStackTrace();
-        System.out.println(TlcOutput.VISITOR_MARK + e);
+        System.out.println(TlcOutput.VISITOR_MARK + (e instanceof StackOverflowError ? TlcMessages.OVERFLOW : e));
         System.out.flush();
         Runtime.getRuntime().halt(VISITOR_FAILED);
     }
@@ -69,6 +78,14 @@ public final class TlcProcess {
 
     public static void main(String[] arguments) throws Exception {
         endWithParent();
+        // A simulation would wait for ever for a worker that has died. At its end, it interrupts them itself.
+        Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
+            if (TLCGlobals.simulator == null) {
+                error.printStackTrace();
+            } else if (!thread.isInterrupted() && !(error instanceof TimeLimit.Over)) {
+                fail(error);
+            }
+        });
         Watch watch = arguments[0].equals("-")
                 ? null
                 : new Watch((GraphVisitor.Job<?>) Reports.read(temporary(JOB), Class.forName(arguments[0])));
@@ -80,12 +97,19 @@ public final class TlcProcess {
         if (!tlc.handleParameters(options.toArray(String[]::new))) {
             Runtime.getRuntime().halt(EC.ExitStatus.ERROR);
         }
-        List<Path> path = Library.split(System.getProperty(PATH));
-        tlc.setResolver(new SpecResolver(temporary(COPIES), path.get(0), path.subList(1, path.size())));
+        List<Path> path = Files.readAllLines(temporary(PATH)).stream()
+                .map(URI::create)
+                .map(Path::of)
+                .toList();
+        tlc.setResolver(
+                new SpecResolver(temporary(COPIES), new ModuleFiles(path.get(0), path.subList(1, path.size()))));
         if (watch != null) {
             watch.attach(tlc);
         }
         int code = tlc.process();
+        if (Files.exists(temporary(PATCHED))) {
+            printObservations();
+        }
         ErrorReplay.after(code);
         int status = EC.ExitStatus.errorConstantToExitStatus(code);
         if (watch != null && watch.visitor != null && status == EC.ExitStatus.SUCCESS) {
@@ -97,6 +121,16 @@ public final class TlcProcess {
         }
         System.out.flush();
         Runtime.getRuntime().halt(status);
+    }
+
+    private static void printObservations() {
+        TlcMessages.print(TlcOutput.NEVER_FIRED, String.join("\n", Coverage.neverFired()));
+        if (Definitions.wasRandom()) {
+            TlcMessages.print(TlcOutput.RANDOM, "");
+        }
+        LogLines.last()
+                .ifPresent(line -> TlcMessages.print(
+                        TlcOutput.LOG_LINE, line.file().toUri() + "\n" + line.line() + "\n" + line.text()));
     }
 
     /**

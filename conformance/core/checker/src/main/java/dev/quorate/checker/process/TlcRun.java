@@ -6,6 +6,7 @@ import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.output.TlcOutput;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.ConfigurationSyntax;
@@ -16,6 +17,7 @@ import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.ValueParser;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -39,12 +41,22 @@ import java.util.zip.ZipFile;
  * never outlives the current one.
  */
 public final class TlcRun {
+    private static final String BEHAVIOURS = "behaviours";
     private static final String TLC_CLASS = "tlc2/TLC.class";
 
     /**
      * Saves half of the processor time for ten thousand states. For fifty thousand states, it would take a fifth more.
      */
     private static final List<String> QUICK = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+
+    /** In another locale, TLC would read other strings, and write its numbers in another way. */
+    private static final List<String> NEUTRAL = List.of(
+            "-Dfile.encoding=UTF-8",
+            "-Dstdout.encoding=UTF-8",
+            "-Duser.language=en",
+            "-Duser.country=US",
+            "-Duser.language.format=en",
+            "-Duser.country.format=US");
 
     private static final long WATCH_NANOS = 50_000_000;
 
@@ -57,8 +69,8 @@ public final class TlcRun {
     /** Our first two tiers of tests set this property. Most of their models have a few states, and do not say so. */
     private boolean isShort = Boolean.getBoolean("quorate.shortRuns");
 
-    /** TLC's options for random choices. */
-    private List<String> random = List.of("-seed", "0");
+    /** Whether a simulation writes each behaviour to a file. */
+    private boolean savesBehaviours;
 
     /**
      * Prepares a run.
@@ -120,6 +132,11 @@ public final class TlcRun {
      * @throws BadInputException if the jar in the options is not TLC
      */
     public TlcResult run() {
+        if (model.configuration().mergesStates()
+                && !model.configuration().properties().isEmpty()
+                && options.simulation().isEmpty()) {
+            return visit(new MergeVisitor.Job(), Boolean.class).result();
+        }
         try (Workspace workspace = new Workspace()) {
             return run(workspace, "-");
         } catch (IOException e) {
@@ -128,21 +145,14 @@ public final class TlcRun {
     }
 
     /**
-     * Runs TLC in its simulation mode, which samples behaviours. So a result without a violation verifies nothing.
+     * Runs the simulation of the options.
      *
-     * @param depth the number of states in each behaviour
      * @param each receives the states of each behaviour that TLC has completed
      */
-    public TlcResult simulate(long seed, int behaviours, int depth, Consumer<List<Map<String, Value>>> each) {
+    public TlcResult simulate(Consumer<List<Map<String, Value>>> each) {
         try (Workspace workspace = new Workspace()) {
-            Path folder = Files.createDirectory(workspace.folder.resolve("behaviours"));
-            random = List.of(
-                    "-simulate",
-                    "file=" + folder.resolve("Behaviour") + ",num=" + behaviours,
-                    "-depth",
-                    Integer.toString(depth),
-                    "-seed",
-                    Long.toString(seed));
+            Path folder = Files.createDirectory(workspace.folder.resolve(BEHAVIOURS));
+            savesBehaviours = true;
             TlcResult result = run(workspace, "-");
             for (Path file : Catalog.list(folder)) {
                 // Each file is a module with a definition for each state.
@@ -174,8 +184,13 @@ public final class TlcRun {
         int status = process.onExit().join().exitValue();
         Duration time = Duration.ofNanos(System.nanoTime() - start);
         return timedOut.get()
-                ? output.stopped(TimeLimit.message(options.timeout()), time)
-                : output.result(model, modules, status, time);
+                ? output.stopped(
+                        TimeLimit.message(options.timeout())
+                                + options.simulation()
+                                        .map(walks -> ", without a violation, in " + walks)
+                                        .orElse(""),
+                        time)
+                : output.result(model, modules, options, status, time);
     }
 
     private List<String> command(Path folder, String job, ModuleTexts modules) throws IOException {
@@ -191,8 +206,13 @@ public final class TlcRun {
         command.add("-D" + TlcOptions.STARTED_IN + "=" + Path.of("").toAbsolutePath());
         command.add("-Djava.io.tmpdir=" + folder);
         command.add("-XX:ErrorFile=" + folder.resolve("crash.log"));
-        command.add("-Dtlc2.TLC.progressInterval=2000");
-        command.add("-D" + TlcProcess.PATH + "=" + Library.join(Stream.concat(Stream.of(home()), library.stream())));
+        command.add("-Dtlc2.TLC.progressInterval=10");
+        command.addAll(NEUTRAL);
+        Files.write(
+                folder.resolve(TlcProcess.PATH),
+                Stream.concat(Stream.of(model.module()), library.stream())
+                        .map(path -> path.toUri().toString())
+                        .toList());
         command.addAll(List.of("-cp", classpath(folder), TlcProcess.class.getName(), job));
         OptionalInt workers = workers();
         command.addAll(List.of("-tool", "-metadir", folder.resolve("states").toString(), "-workers"));
@@ -207,7 +227,13 @@ public final class TlcRun {
         // Without these, TLC chooses a random polynomial and random states, and the counterexample to a liveness
         // property varies.
         command.addAll(List.of("-fp", "0"));
-        command.addAll(random);
+        command.addAll(List.of(
+                "-seed",
+                options.simulation().map(TlcOptions.Simulation::seed).orElse(0L).toString()));
+        String files = savesBehaviours ? "file=" + folder.resolve(BEHAVIOURS).resolve("Behaviour") + "," : "";
+        options.simulation()
+                .ifPresent(walks -> command.addAll(List.of(
+                        "-simulate", files + "num=" + walks.behaviours(), "-depth", Integer.toString(walks.depth()))));
         // Check liveness only once, on the complete graph. With intermediate checks, the result would depend on timing.
         command.addAll(List.of("-lncheck", "final"));
         command.add(model.module().getFileName().toString().replaceFirst("\\.tla$", ""));
@@ -239,17 +265,36 @@ public final class TlcRun {
     private String classpath(Path folder) throws IOException {
         // Surefire runs tests from a jar that refers to the classpath. This property has the real one.
         String own = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        ModuleFiles files = new ModuleFiles(model.module(), library);
         if (options.jars().isEmpty()) {
-            Path patched = folder.resolve("patched");
+            if (files.indexes().size() > 1) {
+                throw new BadInputException("each of " + files.indexes()
+                        + " has a class TLCOverrides, and TLC would ignore all but the first");
+            }
+            Path patched = folder.resolve(TlcProcess.PATCHED);
             TlcPatches.write(patched);
-            return Library.join(
-                    Stream.of(List.of(patched), Library.withOwnOverrides(library), Library.split(own), library)
-                            .flatMap(List::stream));
+            return Library.join(Stream.of(List.of(patched), files.indexes(), Library.split(own), files.classPath())
+                    .flatMap(List::stream)
+                    .map(entry -> withoutSeparator(entry, folder)));
         }
         checkJars(options.jars());
         List<Path> ours =
                 Library.split(own).stream().filter(entry -> !isTlc(entry)).toList();
-        return Library.join(Stream.of(options.jars(), library, ours).flatMap(List::stream));
+        return Library.join(Stream.of(options.jars(), files.classPath(), library, ours)
+                .flatMap(List::stream)
+                .map(entry -> withoutSeparator(entry, folder)));
+    }
+
+    /** An entry whose name has the separator of a classpath gets a second name, in the temporary folder. */
+    private static Path withoutSeparator(Path entry, Path folder) {
+        try {
+            return entry.toAbsolutePath().toString().contains(File.pathSeparator)
+                    ? Files.createSymbolicLink(
+                            Files.createTempDirectory(folder, "link").resolve("entry"), entry.toAbsolutePath())
+                    : entry;
+        } catch (IOException e) {
+            throw new UncheckedIOException(entry + ": cannot make a link to it", e);
+        }
     }
 
     /** Refuses a list of jars whose first one is not TLC. */

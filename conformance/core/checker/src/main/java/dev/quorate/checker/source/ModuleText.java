@@ -1,7 +1,9 @@
 package dev.quorate.checker.source;
 
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.tlc.SourceLine;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,13 +12,11 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The text of one module, as its author wrote it and as TLC gets it. Its lines are those of the author's file. */
 public final class ModuleText {
     private static final Pattern HEADER = Pattern.compile("----\\s*MODULE\\s+(\\w+)");
     private static final Pattern BOUNDARY = Pattern.compile(HEADER.pattern() + "|={4,}");
-    private static final Pattern IMPORT = Pattern.compile("EXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*+)|INSTANCE\\s+(\\w+)");
     private static final Pattern BEHAVIOR = Pattern.compile("\\bVARIABLES?\\b|\\bInit\\s*(==|≜)");
     private static final Pattern PLACE = Pattern.compile("\\s*(?:at )?line (\\d+), col(?:umn)? \\d+");
     private static final Pattern ASSUME = Pattern.compile("\\bASSUM(?:E|PTION)\\b(?:\\s+(\\w+)\\s*==)?");
@@ -48,7 +48,7 @@ public final class ModuleText {
         this.code = code;
         this.text = text;
         written = text;
-        imports = importsIn(code);
+        imports = ModuleFiles.importsIn(code);
     }
 
     boolean isWrittenLike(ModuleText other) {
@@ -57,15 +57,7 @@ public final class ModuleText {
 
     /** The imports whose definitions become its own: all but named instances. */
     List<String> included() {
-        return importsIn(code.replaceAll("(==|\u225C)\\s*INSTANCE\\b", "=="));
-    }
-
-    private static List<String> importsIn(String code) {
-        return IMPORT.matcher(code)
-                .results()
-                .flatMap(found ->
-                        Stream.of(found.group(found.group(1) == null ? 2 : 1).split("\\s*,\\s*", -1)))
-                .toList();
+        return ModuleFiles.importsIn(code.replaceAll("(==|\u225C)\\s*INSTANCE\\b", "=="));
     }
 
     /** The modules in a file, one after the other. */
@@ -248,9 +240,7 @@ public final class ModuleText {
 
     /** The author's line for a place that TLC names. */
     public SourceLine lineAt(int line, int column) {
-        Path here = Path.of("").toAbsolutePath();
-        Path absolute = file.toAbsolutePath().normalize();
-        Path shown = absolute.startsWith(here) ? here.relativize(absolute) : absolute;
+        Path shown = Folders.relative(file);
         String words = text.lines().skip(line - 1L).findFirst().orElse("").strip();
         if (line <= before || line > before + inserted) {
             return new SourceLine(shown, line <= before ? line : line - inserted, isWidened ? 1 : column, words);

@@ -1,9 +1,8 @@
 package dev.quorate.checker.source;
 
 import dev.quorate.checker.model.BadInputException;
-import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.ModelFile;
-import dev.quorate.checker.tlc.ModuleFiles;
+import dev.quorate.checker.model.ModuleFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,9 +44,7 @@ public final class ModuleTexts {
     /** The initial value of a variable for which a PlusCal algorithm gives none. */
     private static final String UNDEFINED = "defaultInitValue";
 
-    private final String rootName;
-    private final Path home;
-    private final List<Path> library;
+    private final ModuleFiles files;
     private final Set<String> seen = new HashSet<>();
     private final Set<String> absent = new HashSet<>();
     private final Map<String, ModuleText> modules = new LinkedHashMap<>();
@@ -68,10 +65,8 @@ public final class ModuleTexts {
      * @throws BadInputException if a file cannot be read, or if a PlusCal algorithm has an error
      */
     public ModuleTexts(Path root, List<Path> library) {
-        home = root.toAbsolutePath().getParent();
-        this.library = library;
-        rootName = root.getFileName().toString().replaceFirst("\\.tla$", "");
-        add(rootName);
+        files = new ModuleFiles(root, library);
+        add(files.rootName());
         for (ModuleText module : modules.values()) {
             module.translate().ifPresent(difference -> report(module, difference));
             module.error().ifPresent(error -> warnings.add("warning: " + error));
@@ -100,13 +95,12 @@ public final class ModuleTexts {
         if (!seen.add(name)) {
             return;
         }
-        Optional<Path> file = ModuleFiles.entryWith(name + ".tla", home, library)
-                .map(entry -> Library.folderOf(entry).resolve(name + ".tla"));
+        Optional<Path> file = files.find(name);
         if (file.isPresent()) {
             List<ModuleText> inFile = ModuleText.in(file.get());
             inFile.stream().skip(1).forEach(module -> following.putIfAbsent(module.name, module));
             inFile.stream().limit(1).forEach(module -> add(name, module));
-        } else if (ModuleFiles.inJars(name + ".tla").isEmpty()) {
+        } else if (ModuleFiles.bundled(name).isEmpty()) {
             addWithoutFile(name);
         }
     }
@@ -160,16 +154,11 @@ public final class ModuleTexts {
         return !following.isEmpty();
     }
 
-    /** The files of the modules, apart from the standard ones. */
-    public List<Path> files() {
-        return modules.values().stream().map(module -> module.file).distinct().toList();
-    }
-
     /** Whether the definitions of another root are this one's, too, and all its modules have the same text here. */
     public boolean includes(ModuleTexts other) {
         Set<String> included = new HashSet<>();
-        include(rootName, included);
-        return included.contains(other.rootName)
+        include(files.rootName(), included);
+        return included.contains(other.files.rootName())
                 && other.modules.entrySet().stream()
                         .allMatch(theirs -> modules.containsKey(theirs.getKey())
                                 && modules.get(theirs.getKey()).isWrittenLike(theirs.getValue()));
@@ -184,11 +173,11 @@ public final class ModuleTexts {
     /** A module that is in one of the user's files, and not in a jar. */
     public Optional<ModuleText> own(String name) {
         return Optional.ofNullable(modules.get(name))
-                .filter(module -> isBesideRoot(module) || library.stream().anyMatch(folder -> isIn(module, folder)));
+                .filter(module -> files.entries().stream().anyMatch(folder -> isIn(module, folder)));
     }
 
     public boolean isBesideRoot(ModuleText module) {
-        return isIn(module, home);
+        return isIn(module, files.home());
     }
 
     private static boolean isIn(ModuleText module, Path folder) {

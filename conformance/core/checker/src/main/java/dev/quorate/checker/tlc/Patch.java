@@ -37,12 +37,15 @@ record Patch(String method, Place place, String target, String helper, List<Stri
     enum Place {
         /** Before the method's code. */
         START,
-        /** When the method returns. The helper first receives the result, and returns the right one. */
+        /** When the method returns. The helper first receives the result, if there is one, and returns the right one. */
         RESULT,
         /** Instead of the method's code. */
         BODY,
         /** Instead of each call of the target. The helper first receives the receiver and arguments of that call. */
         CALL,
+        /** Before each call of the target. Its result becomes one more argument, which chooses another overload. */
+        ARGUMENT,
+
         /** Instead of each {@code instanceof} with the target. The helper first receives the tested object. */
         INSTANCEOF
     }
@@ -61,6 +64,10 @@ record Patch(String method, Place place, String target, String helper, List<Stri
 
     static Patch call(String method, String called, String helper, String... arguments) {
         return new Patch(method, Place.CALL, called, helper, List.of(arguments));
+    }
+
+    static Patch argument(String method, String called, String helper) {
+        return new Patch(method, Place.ARGUMENT, called, helper, List.of());
     }
 
     static Patch instanceOf(String method, String tested, String helper, String... arguments) {
@@ -128,21 +135,28 @@ record Patch(String method, Place place, String target, String helper, List<Stri
                 if (isPlace(instruction)) {
                     isFound = true;
                     code.instructions.insertBefore(instruction, callOfHelper(code));
-                    if (place != Place.RESULT) {
+                    if (place == Place.ARGUMENT) {
+                        MethodInsnNode call = (MethodInsnNode) instruction;
+                        call.desc = call.desc.replace(
+                                ")", Type.getReturnType(((MethodInsnNode) call.getPrevious()).desc) + ")");
+                    } else if (place != Place.RESULT) {
                         code.instructions.remove(instruction);
                     }
                 }
             }
         }
-        code.maxStack += 2 * arguments.size();
+        code.maxStack += 2 * arguments.size() + 1;
         return isFound;
     }
 
     private boolean isPlace(AbstractInsnNode instruction) {
         int opcode = instruction.getOpcode();
         return switch (place) {
-            case RESULT -> opcode >= Opcodes.IRETURN && opcode <= Opcodes.ARETURN;
-            case CALL -> instruction instanceof MethodInsnNode call && (call.owner + "." + call.name).equals(target);
+            case RESULT -> opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN;
+            case CALL, ARGUMENT ->
+                instruction instanceof MethodInsnNode call
+                        && (call.owner + "." + call.name + call.desc)
+                                .startsWith(target.contains("(") ? target : target + "(");
             case INSTANCEOF -> opcode == Opcodes.INSTANCEOF && ((TypeInsnNode) instruction).desc.equals(target);
             case START, BODY -> false;
         };

@@ -131,16 +131,11 @@ public final class TlcLoader extends URLClassLoader {
         }
     }
 
-    /** A spec's own classes go before the bundled TLC. */
     @Override
     public URL getResource(String name) {
-        URL own = findResource(name);
-        return own != null
-                ? own
-                : INHERITED
-                        .computeIfAbsent(
-                                name, any -> Optional.ofNullable(getParent().getResource(name)))
-                        .orElse(null);
+        return INHERITED
+                .computeIfAbsent(name, any -> Optional.ofNullable(getParent().getResource(name)))
+                .orElseGet(() -> findResource(name));
     }
 
     private Class<?> define(String name) throws ClassNotFoundException {
@@ -153,7 +148,7 @@ public final class TlcLoader extends URLClassLoader {
 
     private byte[] read(String type) throws ClassNotFoundException {
         // The parent may have changed a class in memory, which its URL would not show.
-        ClassLoader source = findResource(type + ".class") == null ? getParent() : this;
+        ClassLoader source = hasOverrides && getParent().getResource(type + ".class") == null ? this : getParent();
         try (InputStream file = source.getResourceAsStream(type + ".class")) {
             if (file == null) {
                 throw new ClassNotFoundException(type);

@@ -70,6 +70,11 @@ public final class TlcMessages {
                 .collect(Collectors.joining("\n"));
     }
 
+    /** Prints a message of ours in TLC's process, as TLC's option {@code -tool} does. */
+    public static void print(int code, Object text) {
+        System.out.printf("@!@!@STARTMSG %s:0 @!@!@%n%s%n@!@!@ENDMSG %s @!@!@%n", code, text, code);
+    }
+
     /** A warning on one line. */
     public static String warning(String message) {
         return WARNING + whole(message).replaceAll("\\s+", " ");

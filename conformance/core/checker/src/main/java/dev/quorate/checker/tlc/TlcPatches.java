@@ -1,5 +1,6 @@
 package dev.quorate.checker.tlc;
 
+import static dev.quorate.checker.tlc.Patch.argument;
 import static dev.quorate.checker.tlc.Patch.before;
 import static dev.quorate.checker.tlc.Patch.body;
 import static dev.quorate.checker.tlc.Patch.call;
@@ -22,15 +23,18 @@ import java.util.stream.Collectors;
 public final class TlcPatches {
     // Class names have slashes, because that is how the result cache finds the helpers in this class's constant pool.
     private static final String ARGUMENTS = "tlc2/corrections/LazyArguments.";
+    private static final String CHARACTERS = "tlc2/corrections/Characters.";
     private static final String CLOSURES = "tlc2/corrections/Closures.";
     private static final String FUNCTIONS = "tlc2/corrections/Functions.";
     private static final String INTERVALS = "tlc2/corrections/Intervals.";
+    private static final String SIMULATIONS = "tlc2/corrections/Simulations.";
     private static final String SETS = "tlc2/corrections/EmptySets.";
     private static final String LIVENESS = "tlc2/tool/liveness/LivenessCorrections.";
     private static final String TREES = "tla2sany/parser/SyntaxTrees.";
     private static final String SAVINGS = "tlc2/tool/impl/Savings.";
     private static final String KEYWORDS = "tlc2/additions/NewKeywords.";
     private static final String COMPOSITION = "tlc2/tool/impl/ActionComposition.";
+    private static final String COVERAGE = "tlc2/tool/impl/Coverage.";
     private static final String ERRORS = "tlc2/tool/ErrorReplay.";
 
     private static final String VALUE = "tlc2/value/impl/";
@@ -38,6 +42,7 @@ public final class TlcPatches {
     private static final String CONFIGURATION = "tlc2/tool/impl/ModelConfig.";
     private static final String PROCESSOR = "tlc2/tool/impl/SpecProcessor.";
     private static final String SEARCH = "tlc2/tool/ModelChecker.";
+    private static final String SIMULATOR = "tlc2/tool/Simulator.";
     private static final String LIVE = "tlc2/tool/liveness/";
     private static final String LAZY = VALUE + "LazyValue.";
     private static final String LAMBDA = VALUE + "FcnLambdaValue";
@@ -90,6 +95,38 @@ public final class TlcPatches {
             before(LIVE + "LNConj.toDNF(", LIVENESS + "refuseTooManyCases", "this"),
             result(LIVE + "TBPar.isLocallyConsistent(", LIVENESS + "isConsistent", "this"),
             call(LIVE + "TableauDiskGraph.recordNode(", LIVE + "TableauNodePtrTable.put", LIVENESS + "record"),
+            // The parser's level of a formula may be too low.
+            body(
+                    LIVE + "Liveness.astToLive(Ltlc2/tool/ITool;Ltla2sany/semantic/ExprNode;Ltlc2/util/Context;I",
+                    LIVENESS + "atom",
+                    "tool",
+                    "expr",
+                    "con",
+                    "level"),
+            call(LIVE + "Liveness.astToLiveAppl(", EVAL, LIVENESS + "argument"),
+            call(LIVE + "Liveness.astToLiveAppl(", "tlc2/tool/ITool.contexts", LIVENESS + "bounds"),
+            // 1224
+            before(
+                    "pcal/ParseAlgorithm.SubstituteInStmt(",
+                    "tlc2/corrections/Macros.refuseCapture",
+                    "stmt",
+                    "args",
+                    "params"),
+            // Simulations.
+            before(SIMULATOR + "<init>(", "tlc2/value/RandomEnumerableValues.setSeed", "seed"),
+            call(SIMULATOR + "simulate(", "tlc2/tool/ITool.getInitStates", SIMULATIONS + "initialStates"),
+            call(SIMULATOR + "printBehavior(", "tlc2/tool/ITool.getState", SIMULATIONS + "step"),
+            call(SIMULATOR + "printBehavior(", "tlc2/tool/TLCState.fingerPrint", SIMULATIONS + "fingerprint"),
+            body(LIVE + "LiveCheck1.checkTrace(", SIMULATIONS + "skipLiveness"),
+            // Strings beyond ASCII.
+            argument(
+                    "tla2sany/parser/SimpleCharStream.<init>(Ljava/io/InputStream;III",
+                    "java/io/InputStreamReader.<init>",
+                    CHARACTERS + "encoding"),
+            result("tlc2/util/FP64.Extend(JLjava/lang/String;", CHARACTERS + "fingerprint", "s"),
+            call("util/UniqueString.write(", "java/lang/String.length", CHARACTERS + "length"),
+            call("util/UniqueString.write(", "util/IDataOutputStream.writeString", CHARACTERS + "write"),
+            call("util/UniqueString.read(", "util/IDataInputStream.readString", CHARACTERS + "read"),
             // No bugs: what newer versions have.
             call(
                     PROCESSOR + "processSpec(",
@@ -118,6 +155,19 @@ public final class TlcPatches {
             // No wrong results: an error gets its trace and its place.
             call("tlc2/tool/Worker.run(", "tlc2/output/MP.printError", ERRORS + "printWithTrace", "curState"),
             before("tlc2/tool/FingerprintException.getNewHead(", ERRORS + "keepCalls"),
+            // No bugs: what a search has covered.
+            before(CONFIGURATION + "parse(", COVERAGE + "forget"),
+            result(TOOL + "<init>(Ljava/lang/String;Ljava/lang/String;Ljava/lang/String;", COVERAGE + "begin", "this"),
+            before(TOOL + "getActionsAppl(", COVERAGE + "beforeSplit", "next", "this.actionVec"),
+            result(TOOL + "getActionsAppl(", COVERAGE + "afterSplit", "next", "this.actionVec"),
+            call(
+                    TOOL + "getNextStatesAllAssigned(",
+                    TOOL
+                            + "eval(Ltla2sany/semantic/SemanticNode;Ltlc2/util/Context;Ltlc2/tool/TLCState;Ltlc2/tool/TLCState;",
+                    COVERAGE + "evaluate"),
+            before("tlc2/module/Randomization.Random", COVERAGE + "noteRandom"),
+            before("tlc2/module/TLC.RandomElement(", COVERAGE + "noteRandom"),
+            result(EVERY_EVALUATION, "tlc2/additions/LogLines.evaluated", "this", "expr", "c", "s0"),
             // No bugs: what the engine needs, and the time limit. Nearly every long evaluation creates values.
             call(
                     TOOL + "getNextStatesImpl(",
@@ -135,6 +185,12 @@ public final class TlcPatches {
             before("util/InternTable.put(Ljava/lang/String;", TREES + "note", "str"),
             call(VALUE + "MethodValue.<init>(", "java/lang/invoke/MethodHandle.asSpreader", SAVINGS + "spreader", "md"),
             call(VALUE + "MethodValue.apply([", "java/lang/Throwable.getMessage", SAVINGS + "message"),
+            result(
+                    "tlc2/tool/impl/WorkerValue.demux(Ltlc2/tool/impl/OpDefEvaluator;Ltla2sany/semantic/SemanticNode;",
+                    SAVINGS + "keep",
+                    "spec",
+                    "sn",
+                    "opDef"),
             body("util/TLAFlightRecorder.message(", SAVINGS + "unrecorded", "message"),
             body("util/TLAFlightRecorder.progress(", SAVINGS + "unrecordedProgress"),
             // No bug: the check of a log does not list the values of a quantifier.

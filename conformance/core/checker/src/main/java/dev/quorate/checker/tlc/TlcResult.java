@@ -36,6 +36,9 @@ public record TlcResult(
         List<Map<String, Value>> trace,
         OptionalInt loop,
         Details details) {
+    /** Why a spec with {@code RandomSubset} or the like is only tested. */
+    public static final String RANDOM = "the spec draws random values, so these states are only a sample";
+
     /** TLC's exit status for an invalid configuration. */
     private static final int CONFIGURATION_ERROR = 151;
 
@@ -63,11 +66,14 @@ public record TlcResult(
      * What else a search has found.
      *
      * @param places where an error happens, or which assertion or assumption is false: the innermost place in the user's
-     *     files. If that is in a library, the innermost place beside the root module follows.
+     *     files. If that is in a library, the innermost place beside the root module follows. The last one may be the line of a
+     *     log that the search has come to.
      * @param actions the name of the step to each state of the trace, as far as they are known. One more closes a loop.
      * @param printed the lines that the spec has printed, and TLC's warnings, in order
+     * @param neverFired the actions that took part in no step of a whole search; empty if that is not known
      */
-    public record Details(List<SourceLine> places, List<String> actions, List<String> printed) {
+    public record Details(
+            List<SourceLine> places, List<String> actions, List<String> printed, Optional<List<String>> neverFired) {
         /** The name of a step whose action is not known. */
         public static final String UNKNOWN = "?";
 
@@ -101,7 +107,7 @@ public record TlcResult(
                 time,
                 trace,
                 loop,
-                new Details(List.of(), List.of(), List.of()));
+                new Details(List.of(), List.of(), List.of(), Optional.empty()));
     }
 
     /** The result of a search by the engine that has come to its end, in the terms of TLC. */
@@ -149,12 +155,35 @@ public record TlcResult(
 
     /** The same result with more words for its trace: the states may have gained the variable {@code event}. */
     public TlcResult withTrace(List<Map<String, Value>> states, List<String> actions) {
-        return with(states, new Details(details.places, actions, details.printed));
+        return with(states, new Details(details.places, actions, details.printed, details.neverFired));
     }
 
     /** The same result with other printed lines. */
     public TlcResult withPrinted(List<String> lines) {
-        return with(trace, new Details(details.places, details.actions, lines));
+        return with(trace, new Details(details.places, details.actions, lines, details.neverFired));
+    }
+
+    /** The same result with the actions that took part in no step. */
+    public TlcResult withNeverFired(List<String> actions) {
+        return with(trace, new Details(details.places, details.actions, details.printed, Optional.of(actions)));
+    }
+
+    /** The same result, but if nothing is violated, it counts only as tested. */
+    public TlcResult onlyTested(String why) {
+        return verdict == Verdict.VERIFIED
+                ? new TlcResult(
+                        Verdict.TESTED,
+                        exitStatus,
+                        property,
+                        why,
+                        generated,
+                        distinct,
+                        depth,
+                        time,
+                        trace,
+                        loop,
+                        details)
+                : this;
     }
 
     private TlcResult with(List<Map<String, Value>> states, Details more) {
@@ -166,6 +195,9 @@ public record TlcResult(
     public enum Verdict {
         /** Every property holds in every state of the model. */
         VERIFIED,
+        /** Nothing is violated, but the search may have missed behaviours. The message says why. */
+        TESTED,
+
         /** A property is violated. */
         VIOLATED,
         /** An expression of the spec cannot be evaluated, such as {@code Head(<<>>)}. */

@@ -141,6 +141,19 @@ class EngineTest {
                 found.toString().startsWith("ENGINE_ERROR [The engine and TLC differ in the steps."), found::toString);
     }
 
+    @Test
+    void aRunNoticesThatItTakesTwoStatesForOne() {
+        Object found = EngineBugs.plant("Cell", "replace", "sameFingerprint")
+                .call("dev.quorate.", Value.class, EngineTest.class, "problemsOf", COUNTERS + "small.cfg");
+        assertTrue(found.toString().contains("whether these two states count as one"), found::toString);
+    }
+
+    /** Without its memos, the engine would pass some of the bugs by. */
+    private static StepEngine.Answer withMemos(StepEngine.Task task) {
+        return StepEngine.check(
+                new StepEngine.Task(task.model(), task.library(), task.records(), task.limit(), task.progress()));
+    }
+
     /** Checks a model and returns its status and its problems. */
     public static String problemsOf(String cfg) {
         ModelOutcome outcome = Repository.checks(TlcOptions.DEFAULT).check(ModelFile.read(Path.of(cfg)), line -> {});
@@ -152,8 +165,9 @@ class EngineTest {
         Model model = cfg.endsWith(".cfg") ? ModelFile.read(Path.of(cfg)) : Repository.model(cfg);
         List<Path> library = new ArrayList<>(Repository.CATALOG.library());
         library.add(model.module().getParent());
-        ModelOutcome outcome =
-                new Checks(library, TlcOptions.DEFAULT.withWorkers(1), Path.of("target")).check(model, line -> {});
+        ModelOutcome outcome = new Checks(library, TlcOptions.DEFAULT.withWorkers(1), Path.of("target"))
+                .by(EngineTest::withMemos)
+                .check(model, line -> {});
         return outcome.result().verdict() + " " + outcome.result().property() + " "
                 + outcome.result().distinct();
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.BundledTlcTest;
+import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import java.nio.file.Path;
@@ -99,6 +100,7 @@ class TlcOutputTest {
         TlcOutput output = new TlcOutput(progress -> {}, printed::add);
         text.lines().forEach(output::line);
         Model model = BundledTlcTest.model(Path.of("src/test/resources/bundled-tlc"), "Bug1440Tlc");
-        return output.result(model, new ModuleTexts(model.module(), List.of()), status, Duration.ZERO);
+        return output.result(
+                model, new ModuleTexts(model.module(), List.of()), TlcOptions.DEFAULT, status, Duration.ZERO);
     }
 }

@@ -22,7 +22,9 @@ record Conjunctions(Choices choices, Definitions module, Terms states, Function<
     /** A module for instances that substitute a variable and an expression. */
     static final String REGISTER = """
             ---- MODULE Register ----
+            CONSTANT Hook(_)
             VARIABLES content, fallback
+            Hooked == Hook(0) /\\ content' = fallback
             Write(e) == content' = e
             WriteOrReset(e) == Write(e) \\/ content' = fallback
             ====
@@ -108,7 +110,8 @@ record Conjunctions(Choices choices, Definitions module, Terms states, Function<
                     default -> "%s' \\in {%s, %s}".formatted(x, x, value.get());
                 },
                 () -> choices.any("Becomes(%s, %s)", "Is(%s', %s)").formatted(x, value.get()),
-                () -> "%s!%s(%s)".formatted(register(variable), choices.any("Write", "WriteOrReset"), value.get()));
+                () -> choices.any("%s!Write(%s)", "%s!WriteOrReset(%s)", "%s!Hooked")
+                        .formatted(register(variable), value.get()));
     }
 
     /** An assignment that records what the step has done to another variable, if one has its value already. */
@@ -130,7 +133,9 @@ record Conjunctions(Choices choices, Definitions module, Terms states, Function<
     private String register(Name variable) {
         String fallback = states.deep(1).of(variable.type());
         return module.defineNew(
-                "", "INSTANCE Register WITH content <- %s, fallback <- %s".formatted(variable.text(), fallback));
+                "",
+                "INSTANCE Register WITH content <- %s, fallback <- %s, Hook <- Idle"
+                        .formatted(variable.text(), fallback));
     }
 
     /** An action inside a quantifier, a LET, an IF or the like. */

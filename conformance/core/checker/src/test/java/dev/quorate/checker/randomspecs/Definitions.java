@@ -93,7 +93,7 @@ final class Definitions {
                         || needed.contains("Permutations"),
                 "TLC",
                 modules);
-        return "---- MODULE %s ----\nEXTENDS %s\nCONSTANTS Node, Nil, N, Flag\nVARIABLES %s\n%s====\n"
+        return "---- MODULE %s ----\nEXTENDS %s\nCONSTANTS Node, Nil, N, Flag, Shown(_)\nVARIABLES %s\n%s====\n"
                 .formatted(
                         name, String.join(", ", modules), variables, text.replaceAll("\\s+/\\\\ UNCHANGED <<>>", ""));
     }

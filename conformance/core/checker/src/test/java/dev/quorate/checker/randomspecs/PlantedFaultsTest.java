@@ -32,6 +32,8 @@ class PlantedFaultsTest {
         "keyAsSum, StateRules, keyOf, GENERAL",
         "livenessWithView, LoadedModel, mergesStates, GENERAL",
         "ignoredSubstitution, Expressions, isSubstituted, GENERAL",
+        "droppedHook, Expressions, solutions, CONJUNCTIONS",
+        "blindView, LoadedModel, collect, GENERAL",
         "only64Cells, Cell, bit, MANY_CELLS",
         "holdsTwice, Filters, holdsOnce, FILTERS",
         "sameFilter, Filters, extract, FILTERS",

@@ -69,19 +69,32 @@ public final class RandomSpec implements Shrinkable<RandomSpec> {
      */
     record Comparison(String kind, long states, String difference) {}
 
+    /** Whether the spec is valid and small, and the engine accepts it. It may overwrite the folder. */
+    public boolean isDecided(Path folder) {
+        return compare(folder).states > 0;
+    }
+
     /** Lets the engine and TLC check the spec, in a folder that it may overwrite. */
     Comparison compare(Path folder) {
         try {
-            return compare(files, folder);
+            Comparison remembering = compare(files, folder, StepEngine.Way.MEMOS);
+            if (!remembering.difference.isEmpty() || remembering.states < 8) {
+                return remembering;
+            }
+            Comparison mixed = compare(files, folder, StepEngine.Way.ALTERNATING);
+            return mixed.kind.equals(remembering.kind)
+                    ? mixed
+                    : new Comparison(
+                            mixed.kind, 0, "%s with memos, but %s without".formatted(remembering.kind, mixed.kind));
         } catch (EngineError e) {
             return new Comparison("fails its own check", 0, e.getMessage());
         }
     }
 
-    private static Comparison compare(Map<String, String> files, Path folder) {
+    private static Comparison compare(Map<String, String> files, Path folder, StepEngine.Way way) {
         Model model = write(files, folder);
         StepEngine.Answer answer = StepEngine.check(new StepEngine.Task(
-                model, List.of(), Optional.empty(), Optional.empty(), MOST_STATES, OptionalInt.of(3), line -> {}));
+                model, List.of(), Optional.empty(), Optional.empty(), MOST_STATES, OptionalInt.of(3), way, line -> {}));
         if (answer.result().isEmpty()) {
             boolean isInvalid = answer.refusal().startsWith("TLC") || answer.hasFailed();
             // TLC checks the model instead, so there is nothing to compare.
@@ -103,7 +116,7 @@ public final class RandomSpec implements Shrinkable<RandomSpec> {
             // on steps that matter for the verdict. Any other error must be the same without the temporal property.
             Map<String, String> safety = new HashMap<>(files);
             safety.put("Random.cfg", files.get("Random.cfg").replace(temporal, ""));
-            return new Comparison("without its temporal property", 0, compare(safety, folder).difference);
+            return new Comparison("without its temporal property", 0, compare(safety, folder, way).difference);
         }
         String kind = engine.loop().isPresent()
                 ? "violates liveness"
@@ -115,6 +128,9 @@ public final class RandomSpec implements Shrinkable<RandomSpec> {
         String both = "engine: %s\nTLC:    %s";
         if (!summary(engine).equals(summary(tlc))) {
             return both.formatted(summary(engine), summary(tlc) + " " + tlc.message());
+        } else if (engine.verdict() == Verdict.VERIFIED
+                && !engine.details().neverFired().equals(tlc.details().neverFired())) {
+            return both.formatted(engine.details(), tlc.details());
         }
         boolean isKnown = tlc.loop().isEmpty() && !tlc.trace().contains(Map.of());
         return isKnown && !engine.trace().equals(tlc.trace()) ? both.formatted(engine.trace(), tlc.trace()) : "";

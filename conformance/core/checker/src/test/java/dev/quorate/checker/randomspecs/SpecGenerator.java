@@ -106,13 +106,13 @@ final class SpecGenerator {
         helpers();
         behaviour();
         properties(isLive);
-        configuration.add("CONSTANTS Node = %s Nil = Nil N = %s Flag = %s"
+        configuration.add("CONSTANTS Node = %s Nil = Nil N = %s Flag = %s Idle <- Keep Shown <- Itself"
                 .formatted(nodes, choices.any("2", "1"), choices.any("TRUE", "FALSE")));
         if (isSymmetric) {
             use("SYMMETRY", "Permutations(Node)");
         }
         if (choices.chance(isLive ? 6 : 15)) {
-            use("VIEW", someVariables());
+            use("VIEW", choices.any("%s", "%s", "%s", "<<Shown(%s)>>").formatted(someVariables()));
         }
         if (!choices.chance(15)) {
             configuration.add("CHECK_DEADLOCK FALSE");
@@ -128,6 +128,10 @@ final class SpecGenerator {
         module.define("Take(b, x)", "[y \\in DOMAIN b \\ {x} |-> b[y]]");
         states.maps().define(module);
         declarations.define(module);
+        // The configuration gives operators other meanings, even of a higher level.
+        module.define("Idle(i)", "TRUE");
+        module.define("Keep(i)", "UNCHANGED " + variables.get(0).text());
+        module.define("Itself(e)", "e");
         Tables.define(module);
         Conjunctions.define(module);
     }

@@ -76,6 +76,6 @@ class TlcPatchesTest {
         TlcOutput output = new TlcOutput(progress -> {}, line -> {});
         printed.lines().forEach(output::line);
         Model model = BundledTlcTest.model(Path.of("src/test/resources/bundled-tlc"), "Bug1440Tlc");
-        return output.result(model, new ModuleTexts(model.module(), List.of()), 0, Duration.ZERO);
+        return output.result(model, new ModuleTexts(model.module(), List.of()), TlcOptions.DEFAULT, 0, Duration.ZERO);
     }
 }

@@ -5,8 +5,8 @@ import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Project;
-import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.trace.Traces;
 import dev.quorate.checker.verdict.Status;
@@ -14,7 +14,6 @@ import dev.quorate.harness.binding.Binding;
 import dev.quorate.harness.transition.ConformanceReport;
 import dev.quorate.harness.transition.StepChecker;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -43,14 +42,13 @@ public final class ProtocolModel {
      * @throws AssertionError if the protocol does something else than the spec, or the spec violates a property
      */
     public ConformanceReport isFollowedBy(Binding<?, ?, ?> protocol) {
-        // The spec may use those in the folders beside its own. They must not hide its own modules.
+        // The spec may use those in the folders beside its own.
         Path own = Catalog.folderOf(model.module());
-        List<Path> library =
-                new ArrayList<>(List.of(model.module().toAbsolutePath().getParent(), own));
+
         Catalog around = new Catalog(own.getParent(), List.of(), Project.libraryInThisJvm(model.module(), List.of()));
-        library.addAll(around.library());
-        List<Path> borrowed = new ModuleTexts(model.module(), library)
-                .files().stream()
+        List<Path> library = around.library();
+        List<Path> borrowed = new ModuleFiles(model.module(), library)
+                .all().stream()
                         .filter(file -> !Catalog.folderOf(file).equals(own))
                         .map(Path::getFileName)
                         .toList();

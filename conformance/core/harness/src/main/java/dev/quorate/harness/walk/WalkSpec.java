@@ -75,13 +75,15 @@ public record WalkSpec(Model model, List<Path> library) {
     /**
      * Runs TLC's own simulation mode, which checks each property in each state.
      *
-     * @param depth the number of states in each behaviour
+     * @param depth the most steps in each behaviour
      * @param each receives the behaviours that TLC has completed
-     * @return a violation, if TLC stops early because of one. Samples verify nothing, so otherwise it is undecided
+     * @return a violation, if TLC stops early because of one. Samples verify nothing, so otherwise it is only tested
      */
     public TlcResult simulate(long seed, int behaviours, int depth, Consumer<Trace> each) {
-        return new TlcRun(model, library, TlcOptions.DEFAULT.withWorkers(1))
-                .simulate(
-                        seed, behaviours, depth, states -> each.accept(Trace.of(model, "A random behaviour", states)));
+        return new TlcRun(
+                        model,
+                        library,
+                        TlcOptions.DEFAULT.simulating(new TlcOptions.Simulation(seed, behaviours, depth)))
+                .simulate(states -> each.accept(Trace.of(model, "A random behaviour", states)));
     }
 }

@@ -67,6 +67,7 @@ final class CheckCommand implements Callable<Integer>, ClaimDecider {
         inputs.json().check();
         report.check();
         distributor.check(command);
+        folder.checkOptions(command);
         if (!inputs.files().isEmpty()) {
             UnusedOptions.refuse(command, "on a folder of specs", "--size", "--write-traces");
             return distributor.with(inputs.output(), folder.isFresh(), () -> folder.check(inputs, report, distributor));

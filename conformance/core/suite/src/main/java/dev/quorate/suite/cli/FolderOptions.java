@@ -6,12 +6,15 @@ import dev.quorate.checker.check.ParallelTasks;
 import dev.quorate.checker.check.ResultCache;
 import dev.quorate.checker.folder.FolderChecks;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.suite.report.Results;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options of {@code quorate check DIR}, which checks specs that were written for plain TLC. */
@@ -34,36 +37,83 @@ final class FolderOptions {
                     + " 11 deadlock, 12 safety, 13 liveness, 14 Assert, 75 or more other errors.")
     private boolean tlcExit;
 
+    @Option(
+            names = "--accept-view",
+            description =
+                    "Take TLC's answer about liveness although a VIEW or a SYMMETRY merges states. It counts as tested.")
+    private boolean acceptsView;
+
+    @Option(names = "--simulate", description = "Test random behaviours, for models that are too large to finish.")
+    private boolean simulate;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "Seed of a simulation. Default: a new one, which is printed.")
+    private Long seed;
+
+    @Option(names = "--behaviours", paramLabel = "N", description = "Number of random behaviours. Default: 1000.")
+    private Integer behaviours;
+
+    @Option(names = "--depth", paramLabel = "N", description = "Most steps in each of them. Default: 100.")
+    private Integer depth;
+
+    /** Reports options that do not go together. */
+    void checkOptions(CommandSpec command) {
+        if (simulate) {
+            UnusedOptions.refuse(command, "with --simulate", "--record", "--accept-view", "--engine", "--workers");
+        } else {
+            UnusedOptions.refuse(command, "without --simulate", "--seed", "--behaviours", "--depth");
+        }
+    }
+
+    private TlcOptions added(TlcOptions tlc) {
+        if (!simulate) {
+            return acceptsView ? tlc.acceptingView() : tlc;
+        }
+        TlcOptions.Simulation walks = new TlcOptions.Simulation(
+                seed == null ? new SecureRandom().nextInt(1_000_000_000) : seed,
+                behaviours == null ? 1000 : behaviours,
+                depth == null ? 100 : depth);
+        BadInputException.checkRange("--behaviours", walks.behaviours(), 1, Integer.MAX_VALUE);
+        BadInputException.checkRange("--depth", walks.depth(), 1, 1_000_000);
+        return tlc.simulating(walks);
+    }
+
     boolean isFresh() {
         return fresh;
     }
 
     /** Reports these options if there is no folder. Quorate's own models state their results in comments. */
     void checkNotGiven(boolean hasCheckpoints) {
-        if (recursive || record || (fresh && !hasCheckpoints) || tlcExit) {
-            throw new BadInputException("--recursive, --record, --fresh and --tlc-exit need a folder of specs, such as"
-                    + "  quorate check --record specs");
+        if (recursive || record || (fresh && !hasCheckpoints) || tlcExit || simulate || acceptsView) {
+            throw new BadInputException("--recursive, --record, --fresh, --simulate, --accept-view and --tlc-exit"
+                    + " need a folder of specs, such as  quorate check --record specs");
         }
     }
 
     /** Checks a folder, prints the results, and returns the exit status. */
     int check(Inputs inputs, ReportOption report, Distributor distributor) {
-        if (recursive) {
+        if (simulate && distributor.isGiven()) {
+            throw new BadInputException("--simulate runs on one machine; give each machine another --seed");
+        } else if (recursive) {
             report.check(Integer.MAX_VALUE);
             inputs.checkOwnFolder(Integer.MAX_VALUE);
         }
         Console console = new Console();
-        Checks given = distributor.in(inputs.checks(inputs.run().home().library(), inputs.tlc()));
+        Checks given = distributor.in(inputs.checks(inputs.run().home().library(), added(inputs.tlc())));
         // With --engine tlc, one model after the other gets all cores. Otherwise each gets one worker, which finds the
         // shortest counterexample.
         boolean isShared = given.engine() == Engine.TLC;
         Checks checks = isShared ? given : given.withOneWorker();
-        boolean isCacheUsed = !fresh && !tlcExit && !distributor.isGiven() && checks.engine() == Engine.STEPS;
+        boolean isCacheUsed =
+                !fresh && !simulate && !tlcExit && !distributor.isGiven() && checks.engine() == Engine.STEPS;
         Path cached = inputs.output().resolve("checked");
         FolderChecks specs = new FolderChecks(
                 inputs.files(), recursive, record, checks, own -> new ResultCache(cached, isCacheUsed, own));
         Results results = new ModelTasks(
                         inputs.shard().of(specs.models(), console), distributor.noted(specs::check), console)
+                .adding(specs::facts)
                 .run(isShared || distributor.isGiven() ? 1 : ParallelTasks.CORES);
         specs.skipped().forEach((name, why) -> console.line("%s is skipped: %s", name, why));
         specs.skipped().forEach(results::skip);

@@ -4,6 +4,7 @@ import dev.quorate.checker.check.Checks;
 import dev.quorate.checker.check.Engine;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
+import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.model.Size;
@@ -193,6 +194,7 @@ public final class Inputs {
     }
 
     Checks checks(Catalog catalog) {
+        Project.fileAround(catalog.root()).ifPresent(file -> new Console().line("settings %s", Folders.relative(file)));
         return checks(catalog.library(), tlc()).in(Project.around(catalog.root()));
     }
 

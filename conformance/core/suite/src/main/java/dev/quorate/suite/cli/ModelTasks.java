@@ -7,15 +7,18 @@ import dev.quorate.checker.verdict.Result;
 import dev.quorate.suite.report.ResultOf;
 import dev.quorate.suite.report.Results;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Checks models, and shows the progress with an estimate of the time that is left. */
 final class ModelTasks {
     private final List<Model> models;
     private final BiFunction<Model, Consumer<String>, ModelOutcome> check;
     private final Console console;
+    private Function<ModelOutcome, Map<String, Object>> facts = outcome -> Map.of();
     private final long start = System.nanoTime();
 
     /** The amount of work that is done, estimated from the number of states of each model. */
@@ -25,6 +28,12 @@ final class ModelTasks {
         this.models = models;
         this.check = check;
         this.console = console;
+    }
+
+    /** Adds more facts to each result. */
+    ModelTasks adding(Function<ModelOutcome, Map<String, Object>> more) {
+        facts = more;
+        return this;
     }
 
     /** Checks all models, at most this many at a time, and prints a row for each. */
@@ -43,7 +52,11 @@ final class ModelTasks {
         console.progress(left() + model.id());
         ModelOutcome outcome = check.apply(model, line -> console.progress(left() + model.id() + ": " + line));
         done.addAndGet(workOf(model));
-        return ResultOf.model(outcome);
+        Result result = ResultOf.model(outcome);
+        for (Map.Entry<String, Object> fact : facts.apply(outcome).entrySet()) {
+            result = result.with(fact.getKey(), fact.getValue());
+        }
+        return result;
     }
 
     /** About the time that a model takes, in states. */

@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -52,6 +53,8 @@ public final class Quorate {
 
     /** Runs a command and ends the JVM with its exit status. */
     public static void main(String[] arguments) {
+        // The output is in English, and so are its numbers.
+        Locale.setDefault(Locale.ROOT);
         System.exit(run(arguments));
     }
 

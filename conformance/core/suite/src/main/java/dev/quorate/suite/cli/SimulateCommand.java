@@ -195,6 +195,10 @@ public final class SimulateCommand implements Callable<Integer>, ClaimDecider {
 
     /** The binding of a spec. Fails if the spec has no Java code. */
     static Binding<?, ?, ?> binding(String spec) {
+        if (spec.matches(Inputs.SPECS)) {
+            throw new BadInputException(
+                    "this command runs Java code; for a spec, use  quorate check --simulate " + spec);
+        }
         return Binding.of(spec)
                 .orElseThrow(() -> new BadInputException(
                         "no Java code is bound to the spec \"" + spec + "\"; `quorate show` shows all specs"));

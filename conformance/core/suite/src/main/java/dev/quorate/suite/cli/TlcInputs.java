@@ -68,11 +68,11 @@ public final class TlcInputs {
             throw new BadInputException("--memory " + memory + ": expected a size such as 512m or 4g");
         }
         return new TlcOptions(
-                tla2tools == null ? List.of() : Library.split(tla2tools),
-                Optional.ofNullable(timeout).map(text -> duration("--timeout", text)),
-                Optional.ofNullable(memory),
-                workers,
-                Project.checked("-D", properties));
+                        tla2tools == null ? List.of() : Library.split(tla2tools),
+                        Optional.ofNullable(timeout).map(text -> duration("--timeout", text)),
+                        Optional.ofNullable(memory),
+                        workers)
+                .withProperties(Project.checked("-D", properties));
     }
 
     /** Parses the time of an option. */

@@ -95,6 +95,10 @@ public final class ResultOf {
             facts.put("errorColumn", place.column());
             facts.put("errorMessage", found.message());
         });
+        found.details().neverFired().ifPresent(names -> facts.put("neverFired", names));
+        if (found.verdict() == TlcResult.Verdict.TESTED) {
+            facts.put("onlyTested", found.message());
+        }
         found.loop().ifPresent(start -> facts.put("loop", start));
         if (!found.details().printed().isEmpty()) {
             facts.put("printed", String.join("\n", found.details().printed()));
@@ -113,6 +117,7 @@ public final class ResultOf {
     private static String words(TlcResult result) {
         return switch (result.verdict()) {
             case VERIFIED -> "verified";
+            case TESTED -> "tested";
             case VIOLATED -> "violates " + result.property().orElseThrow();
             case ERROR -> "error in the spec";
             case INVALID, UNDECIDED -> "no verdict";

@@ -5,6 +5,7 @@ import dev.quorate.harness.binding.MachineBinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Writes a result for the terminal: a row, and below it the problems. */
 public final class TextReport {
@@ -67,13 +68,16 @@ public final class TextReport {
     }
 
     private static void model(Result result, String name, List<String> lines) {
+        // A simulation does not know which of its states are equal.
+        long states = result.count(
+                result.count("distinct") == 0 && !result.fact("found").equals("verified") ? "generated" : "distinct");
         // If the code has failed, say whether the spec has, too.
         String status = result.count("divergences") == 0
                 ? result.status().word()
                 : (result.fact("specAsExpected").equals("true") ? "spec ok" : "spec FAILED") + ", code FAILED";
         lines.add(format(
                 "%s  %-36s %,11d states %6.1f s  %s%s",
-                name, result.fact("found"), result.count("distinct"), result.seconds(), status, unchanged(result)));
+                name, result.fact("found"), states, result.seconds(), status, unchanged(result)));
         if (result.counts().containsKey("edges")) {
             lines.add(format(
                     "%s  %s; %s",
@@ -83,10 +87,21 @@ public final class TextReport {
                             ? format("%,d edges are steps without Java code", result.count("environmentEdges"))
                             : format("%,d disabled events", result.count("disabledEvents"))));
         }
+        if (!result.fact("used").isEmpty()) {
+            lines.add("    " + result.fact("used"));
+            // The models of a catalog switch actions off on purpose, and `conform` knows which.
+            if (result.facts().get("neverFired") instanceof List<?> names && !names.isEmpty()) {
+                lines.add(names.stream()
+                        .map(Object::toString)
+                        .collect(Collectors.joining(", ", "    never fired: ", "")));
+            }
+        }
+        result.fact("onlyTested").lines().forEach(why -> lines.add("    only tested: " + why));
         if (!result.fact("byTlc").isEmpty()) {
             lines.add("    checked by TLC: " + result.fact("byTlc"));
         }
         result.fact("printed").lines().forEach(line -> lines.add("    | " + line));
+        result.fact("counterexample").lines().forEach(line -> lines.add("    " + line));
     }
 
     /** Says how much of the state graph was compared with the Java code. */

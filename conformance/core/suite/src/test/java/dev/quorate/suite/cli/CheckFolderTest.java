@@ -296,7 +296,7 @@ class CheckFolderTest {
     @Test
     void anInvalidResultIsBadInput() throws IOException {
         write("Clock.cfg", "\\* @expect perfect\n");
-        check().assertEnds(2, "Clock.cfg: @expect perfect: expected `verified` or `violates PROPERTY`");
+        check().assertEnds(2, "Clock.cfg: @expect perfect: expected `verified`, `tested` or `violates PROPERTY`");
         write("Clock.cfg", "\\* @expects verified\n\\* @distinct 12\n");
         check().assertEnds(2, "Clock.cfg: unknown tag @expects");
         write("quorate.yaml", "Clock.cfg:\n  expect: verified\n");

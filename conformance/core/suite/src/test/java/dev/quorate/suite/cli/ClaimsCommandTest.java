@@ -86,7 +86,7 @@ class ClaimsCommandTest {
         assertEnds(2, claims(claim("demo", "verified", "")), "cannot decide a claim");
         assertEnds(2, claims(claim("check raft/tiny", "verified", "")), "raft/tiny");
         assertEnds(2, claims(claim("check consensus/small", "verified", "  trace: none\n")), "none.itf.json");
-        assertEnds(2, run("claims", "--home", folder.resolve("none").toString()), "claims.yaml: cannot read the file");
+        assertEnds(2, run("claims", "--home", folder.resolve("none").toString()), "claims.yaml: there is no such file");
         assertEnds(2, run("show", "--delays", "none"), "there is no trace, scenario or spec none");
         assertEnds(2, run("show", "none"), "there is no trace, scenario or spec none");
         assertEnds(2, run("show", "raft/figur8"), "did you mean \"raft/figure-8\"?");

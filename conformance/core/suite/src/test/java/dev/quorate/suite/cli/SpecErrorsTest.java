@@ -112,7 +112,7 @@ class SpecErrorsTest {
         Files.writeString(
                 folder.resolve("Lift.tla"),
                 "---- MODULE Lift ----\nEXTENDS Naturals, TLC\nCONSTANT Top\nASSUME PrintT(Top * 14)\n====\n");
-        check("").assertEnds(0, "ok\n    | 42\n");
+        check("").assertEnds(0, "Lift.tla\n    | 42\n");
     }
 
     @Test

@@ -52,6 +52,10 @@ class WrongVerdictsTest {
             FilterShape  | 1 | violates Inv
             FilterPart   | 1 | violates Inv
             FilterLet    | 0 | verified
+            HookDeadlock | 1 | violates deadlock
+            BigForall    | 1 | violates Inv
+            BoxInSpec    | 3 | BoxInSpec.tla:4:47: TLC ignores this conjunct
+            Capture      | 2 | a macro has the parameter id
             """)
     void theVerdictIsRight(String name, int status, String message) {
         check(CASES, name).assertEnds(status, message);
@@ -68,6 +72,11 @@ class WrongVerdictsTest {
             OldMac      | 3 | in a model without VIEW and SYMMETRY
             Level       | 1 | checked by TLC: it uses T!TLCGet
             ViewFair    | 3 | in a model without VIEW and SYMMETRY
+            ViewOperator| 1 | violates Inv
+            JavaInLive  | 1 | violates Prop
+            PerSlot     | 2 | --tla2tools
+            ParamAlways | 2 | --tla2tools
+            SubsetNext  | 2 | --tla2tools
             """)
     void tlcGetsWhatTheEngineCannotCheck(String name, int status, String message) {
         check(CASES, name).assertEnds(status, message);

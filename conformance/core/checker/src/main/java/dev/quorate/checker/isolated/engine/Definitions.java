@@ -10,9 +10,11 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tla2sany.semantic.AtNode;
 import tla2sany.semantic.OpApplNode;
@@ -22,13 +24,14 @@ import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tla2sany.semantic.ThmOrAssumpDefNode;
 import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.Coverage;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.EvaluatingValue;
 import tlc2.value.impl.MethodValue;
 
 /** Follows the definitions that expressions use, also through instances and the overrides of the configuration. */
-final class Definitions {
+public final class Definitions {
     /** TLC's Java code that notices hidden values. */
     private static final Set<String> TRANSPARENT = Set.of(
             "tlc2.module.Bags",
@@ -60,7 +63,7 @@ final class Definitions {
                 .forEach(action -> roots.add(action.pred));
         Stream.of(tool.getModelConstraints(), tool.getActionConstraints(), tool.getAssumptions())
                 .forEach(expressions -> Collections.addAll(roots, expressions));
-        roots.add(tool.getNextStateSpec().pred);
+        Optional.ofNullable(tool.getNextStateSpec()).ifPresent(next -> roots.add(next.pred));
         return roots;
     }
 
@@ -68,11 +71,32 @@ final class Definitions {
     static void refuseWhatIsNotPure(Tool tool) {
         refuseOthers(tool, ofSteps(tool), Definitions::isPure);
         // The initial states are evaluated only once, so they may be random.
-        List<SemanticNode> initial = new ArrayList<>();
-        for (int i = 0; i < tool.getInitStateSpec().size(); i++) {
-            initial.add(tool.getInitStateSpec().elementAt(i).pred);
-        }
-        refuseOthers(tool, initial, method -> isPure(method) || isRandom(method));
+        refuseOthers(tool, ofStart(tool), method -> isPure(method) || isRandom(method));
+    }
+
+    private static List<SemanticNode> ofStart(Tool tool) {
+        return IntStream.range(0, tool.getInitStateSpec().size())
+                .<SemanticNode>mapToObj(i -> tool.getInitStateSpec().elementAt(i).pred)
+                .toList();
+    }
+
+    /** Whether the last search has seen only a sample. TLC also draws the values of constant definitions that nobody uses. */
+    public static boolean wasRandom() {
+        return Coverage.withRandomValues()
+                .filter(tool -> {
+                    List<SemanticNode> roots = ofSteps(tool);
+                    roots.addAll(ofStart(tool));
+                    tool.getModelConfig()
+                            .getOverrides()
+                            .values()
+                            .forEach(name -> roots.add(tool.getRootModule().getOpDef(name)));
+                    roots.add(tool.getViewSpec());
+                    roots.removeIf(Objects::isNull);
+                    return usedBy(tool, roots).stream()
+                            .anyMatch(symbol -> tool.lookup(symbol, Context.Empty, false) instanceof MethodValue java
+                                    && isRandom(methodOf(java)));
+                })
+                .isPresent();
     }
 
     private static void refuseOthers(Tool tool, List<SemanticNode> expressions, Predicate<Method> isAllowed) {

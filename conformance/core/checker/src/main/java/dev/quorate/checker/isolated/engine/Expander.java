@@ -44,6 +44,11 @@ final class Expander {
 
     private long fromSecond;
 
+    /** The same for {@link #next}; 0 if it is outside the model's constraints. */
+    private long to;
+
+    private long toSecond;
+
     /** Says whether a state was found before. It may say no if it does not know. */
     interface Known {
         /** The second half of the fingerprint is 0 unless fingerprints are wide. */
@@ -95,6 +100,9 @@ final class Expander {
         int[] state = layout.numbers(whole);
         identify(state);
         boolean isIn = graph.rules.allow(worker, state);
+        if (isIn && selfCheck.isDue()) {
+            selfCheck.ofIdentity(state, from);
+        }
         boolean mayBeNew = !isIn || !known.has(from, fromSecond);
         String violated = mayBeNew ? violatedAtFirst(state, whole) : null;
         findings.accept(new Finding(1, 0, isIn ? from : 0, fromSecond, mayBeNew ? state : null, violated, null));
@@ -128,12 +136,12 @@ final class Expander {
     }
 
     /**
-     * Must come before {@link #expand} for a state that another process has found. A conjunct is skipped if a step changes
+     * Must come before {@link #expand} for a state that was not checked with these rules. A conjunct is skipped if a step changes
      * no cell that it has read, and here it has not yet read this state.
      */
     void adopt(int[] state) {
         if (!constraints.hold(state) || !invariants.hold(state)) {
-            throw new EngineError("Two processes differ in the invariants or constraints of " + layout.values(state));
+            throw new EngineError("Two evaluations differ in the invariants or constraints of " + layout.values(state));
         }
     }
 
@@ -151,11 +159,47 @@ final class Expander {
         boolean isSample = isDeadlock || selfCheck.areStepsDue();
         if (isSample) {
             selfCheck.ofSteps(worker, state, moves);
+            selfCheck.ofIdentity(state, from);
         }
         for (Move move : moves) {
             move.apply(worker, state, next);
             step(state, move, isSample, findings);
         }
+        end(isDeadlock, findings);
+    }
+
+    /** Finds the same as {@link #expand}, but TLC evaluates everything on whole states, and nothing is remembered. */
+    void expandPlainly(int[] state, Consumer<Finding> findings) {
+        identify(state);
+        TLCState before = layout.whole(state);
+        StateVec steps = new StateVec(0);
+        tool.getNextStates(steps, before);
+        for (int i = 0; i < steps.size(); i++) {
+            TLCState after = steps.elementAt(i);
+            if (!after.allAssigned()) {
+                throw new EngineRefusal("an action leaves a variable without a value");
+            }
+            boolean isIn = tool.isInModel(after) && tool.isInActions(before, after);
+            // The tables need the values of a state outside the model only for a counterexample.
+            Runnable numbering = () -> layout.numbers(state, before, after, next);
+            if (isIn) {
+                numbering.run();
+            }
+            boolean mayBeNew = arrive(state, isIn);
+            OptionalInt invariant = mayBeNew
+                    ? SelfCheck.firstFalse(tool.getInvariants(), each -> tool.isValid(each, after))
+                    : OptionalInt.empty();
+            invariant.ifPresent(any -> numbering.run());
+            reportState(mayBeNew, invariant, findings);
+            OptionalInt property =
+                    SelfCheck.firstFalse(tool.getImpliedActions(), each -> tool.isValid(each, before, after));
+            property.ifPresent(any -> numbering.run());
+            reportStep(property, findings);
+        }
+        end(checksDeadlock && steps.size() == 0, findings);
+    }
+
+    private void end(boolean isDeadlock, Consumer<Finding> findings) {
         if (generated > 0 || isDeadlock) {
             findings.accept(new Finding(generated, from, 0, 0, null, null, isDeadlock ? "deadlock" : null));
             generated = 0;
@@ -168,36 +212,52 @@ final class Expander {
      * @param isSample whether TLC evaluates everything again. It always does so for a violation.
      */
     private void step(int[] state, Move move, boolean isSample, Consumer<Finding> findings) {
-        generated++;
         long changes = Layout.changes(state, next);
         boolean isIn = constraints.stillHold(next, changes)
                 && stepConstraints.violatedBy(state, next, changes).isEmpty();
         if (isSample) {
             selfCheck.ofConstraints(state, next, isIn);
         }
-        long to = 0;
-        long second = 0;
-        if (isIn) {
-            layout.fingerprints(state, sums, next, stepSums);
-            int representative = layout.representative(next);
-            to = layout.fingerprint(stepSums, representative, 0);
-            second = secondHalf(stepSums, representative);
-            if (graph.recorder != null) {
-                graph.recorder.count(move);
-            }
+        boolean mayBeNew = arrive(state, isIn);
+        if (isIn && isSample) {
+            selfCheck.ofIdentity(next, to);
         }
-        boolean mayBeNew = !isIn || ((to != from || second != fromSecond) && !known.has(to, second));
-        String invariant = mayBeNew ? violatedInvariant(changes, isSample) : null;
-        if (invariant != null || (isIn && (mayBeNew || graph.needsEveryStep))) {
-            // Before the properties, because TLC does not evaluate them after a violation, and they may fail.
-            findings.accept(
-                    new Finding(generated, from, to, second, mayBeNew ? layout.settled(next) : null, invariant, null));
-            generated = 0;
+        if (isIn && graph.recorder != null) {
+            graph.recorder.count(move);
         }
+        reportState(mayBeNew, mayBeNew ? violatedInvariant(changes, isSample) : OptionalInt.empty(), findings);
         OptionalInt violated = properties.violatedBy(state, next, changes);
         if (isSample || violated.isPresent()) {
             selfCheck.ofProperties(state, next, violated);
         }
+        reportStep(violated, findings);
+    }
+
+    /** Counts a step to {@link #next}, and identifies that state. Returns whether it may be new. */
+    private boolean arrive(int[] state, boolean isIn) {
+        generated++;
+        to = 0;
+        toSecond = 0;
+        if (isIn) {
+            layout.fingerprints(state, sums, next, stepSums);
+            int representative = layout.representative(next);
+            to = layout.fingerprint(stepSums, representative, 0);
+            toSecond = secondHalf(stepSums, representative);
+        }
+        return !isIn || ((to != from || toSecond != fromSecond) && !known.has(to, toSecond));
+    }
+
+    /** Comes before the properties, because TLC does not evaluate them after a violation, and they may fail. */
+    private void reportState(boolean mayBeNew, OptionalInt violated, Consumer<Finding> findings) {
+        if (violated.isPresent() || (to != 0 && (mayBeNew || graph.needsEveryStep))) {
+            String invariant = violated.isPresent() ? tool.getInvNames()[violated.getAsInt()] : null;
+            findings.accept(new Finding(
+                    generated, from, to, toSecond, mayBeNew ? layout.settled(next) : null, invariant, null));
+            generated = 0;
+        }
+    }
+
+    private void reportStep(OptionalInt violated, Consumer<Finding> findings) {
         if (violated.isPresent()) {
             findings.accept(new Finding(
                     generated, from, 0, 0, layout.settled(next), null, tool.getImpliedActNames()[violated.getAsInt()]));
@@ -206,13 +266,13 @@ final class Expander {
     }
 
     /** All invariants held in the state before. */
-    private String violatedInvariant(long changes, boolean isSample) {
+    private OptionalInt violatedInvariant(long changes, boolean isSample) {
         OptionalInt violated =
                 invariants.stillHold(next, changes) ? OptionalInt.empty() : graph.rules.violatedBy(worker, next);
         if (isSample || violated.isPresent()) {
             selfCheck.ofInvariants(next, violated);
         }
-        return violated.isPresent() ? tool.getInvNames()[violated.getAsInt()] : null;
+        return violated;
     }
 
     /**

@@ -9,8 +9,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
@@ -22,6 +25,7 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
+import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
@@ -31,6 +35,9 @@ import tlc2.value.impl.Value;
 final class Expressions {
     /** Increases whenever a conjunct of a {@link Formula} reads a cell for the first time. */
     final AtomicInteger readings = new AtomicInteger();
+
+    /** About how many bytes all memos hold. */
+    final AtomicLong remembered = new AtomicLong();
 
     private final Tool tool;
     private final Layout layout;
@@ -129,9 +136,19 @@ final class Expressions {
     /**
      * How often TLC continues after a constant conjunct of an action: never if it is false, and perhaps several times if
      * it is a disjunction.
+     *
+     * @return empty if it turns out to read or assign a variable. An instance may give a constant operator any meaning.
      */
-    int solutions(SemanticNode constant, Context context) {
-        return tool.getNextStates(new Action(constant, context), TLCState.Empty).size();
+    OptionalInt solutions(Worker worker, SemanticNode constant, Context context) {
+        return worker
+                .blindfold()
+                .evaluate((hidden, next) -> tool.getNextStates(new Action(constant, context), hidden))
+                .stream()
+                .filter(found -> IntStream.range(0, found.size())
+                        .mapToObj(found::elementAt)
+                        .allMatch(state -> state.getUnassigned().size() == state.getVars().length))
+                .mapToInt(StateVec::size)
+                .findFirst();
     }
 
     /** The cell whose elements a quantifier ranges over, or the arguments of whose function; otherwise null. */

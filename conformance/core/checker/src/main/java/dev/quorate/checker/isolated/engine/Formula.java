@@ -1,5 +1,6 @@
 package dev.quorate.checker.isolated.engine;
 
+import dev.quorate.checker.isolated.SpecActions;
 import dev.quorate.checker.isolated.TlcValues;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,6 +32,9 @@ import tlc2.value.impl.Value;
  * state, so it is evaluated only once for all states that agree in that part. Thread-safe.
  */
 final class Formula {
+    /** A larger quantifier stays whole. TLC would stop at the first value for which it fails. */
+    private static final int MOST_CONJUNCTS = 1 << 12;
+
     private final Expressions expressions;
     private final Conjunct[] conjuncts;
 
@@ -348,9 +352,12 @@ final class Formula {
             return;
         }
         Optional<List<Context>> elements = worker.blindfold()
-                .evaluate(hidden -> expressions.contexts(forAll, context, hidden).stream()
-                        .map(each -> Expressions.lasting(forAll, context, each))
-                        .toList());
+                .evaluate(hidden ->
+                        SpecActions.contexts(expressions.tool(), forAll, context, hidden, MOST_CONJUNCTS - found.size())
+                                .stream()
+                                .map(each -> Expressions.lasting(forAll, context, each))
+                                .toList())
+                .filter(all -> found.size() + all.size() < MOST_CONJUNCTS);
         elements.ifPresentOrElse(
                 all -> all.forEach(each -> split(worker, forAll.getArgs()[0], each, found)),
                 () -> found.add(new Leaf(forAll, context)));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -228,13 +229,24 @@ final class Layout {
     /** Converts a state from TLC to numbers. */
     int[] numbers(TLCState state) {
         int[] numbers = new int[cells.length];
-        for (Variable variable : variables) {
-            variable.shape.split((Value) state.lookup(variable.name()), null, (cell, value) -> {
-                numbers[cell.index] = cell.table.number(value);
-                cell.expect(numbers[cell.index]);
-            });
-        }
+        numbers(numbers, TLCState.Empty, state, numbers);
         return numbers;
+    }
+
+    /**
+     * Converts the state after a step.
+     *
+     * @param known the numbers of the state before
+     */
+    void numbers(int[] known, TLCState before, TLCState after, int[] numbers) {
+        System.arraycopy(known, 0, numbers, 0, known.length);
+        BiConsumer<Cell, Value> assign = (cell, value) -> {
+            numbers[cell.index] = cell.table.number(value);
+            cell.expect(numbers[cell.index]);
+        };
+        for (Variable variable : variables) {
+            variable.shape.split((Value) after.lookup(variable.name()), (Value) before.lookup(variable.name()), assign);
+        }
     }
 
     /** Converts a state to the values of the spec's variables. */

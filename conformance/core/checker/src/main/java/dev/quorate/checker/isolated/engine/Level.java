@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -13,7 +14,10 @@ import java.util.function.Consumer;
  * the states, one at a time. So the search goes exactly as with one worker.
  */
 final class Level {
-    private static final int BLOCK = 32;
+    private static final int MOST_STATES = 32;
+
+    /** The number of states in a block. */
+    private final int size;
 
     private final List<int[]> states;
     private final Consumer<Finding> findings;
@@ -67,21 +71,22 @@ final class Level {
      */
     Level(List<int[]> states, Consumer<Finding> findings, Runnable afterBlock) {
         this.states = states;
+        size = Math.max(1, Math.min(MOST_STATES, states.size() / MOST_STATES));
         this.findings = findings;
         this.afterBlock = afterBlock;
     }
 
     int blocks() {
-        return (states.size() + BLOCK - 1) / BLOCK;
+        return (states.size() + size - 1) / size;
     }
 
     /** Expands blocks until none is left. Each worker calls this. */
-    void work(Expander expander) {
+    void work(BiConsumer<int[], Consumer<Finding>> expander) {
         for (int number = taken.getAndIncrement(); number < blocks() && end == null; number = taken.getAndIncrement()) {
             Block block = new Block(number);
             try {
-                for (int i = number * BLOCK; i < Math.min((number + 1) * BLOCK, states.size()) && end == null; i++) {
-                    expander.expand(states.set(i, null), block);
+                for (int i = number * size; i < Math.min((number + 1) * size, states.size()) && end == null; i++) {
+                    expander.accept(states.set(i, null), block);
                 }
             } catch (RuntimeException | Error e) {
                 // An earlier block may end the search in another way, and then this never happened.

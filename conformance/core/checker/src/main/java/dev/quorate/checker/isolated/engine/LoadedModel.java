@@ -3,6 +3,7 @@ package dev.quorate.checker.isolated.engine;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;
+import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
@@ -15,6 +16,7 @@ import tlc2.tool.TLCState;
 import tlc2.tool.impl.EngineMode;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
+import tlc2.util.FP64;
 import tlc2.value.RandomEnumerableValues;
 
 /** A model that TLC has read, and that the engine accepts. */
@@ -28,6 +30,7 @@ record LoadedModel(Tool tool, Symmetry symmetry, StateVec initial) {
     static LoadedModel of(Supplier<Tool> read, boolean isWide, EngineOutput output) {
         // The same random initial states as TLC, which gets this seed.
         RandomEnumerableValues.setSeed(0);
+        FP64.Init(0);
         Tool tool = read.get();
         EngineMode.set(true);
         refuseWhatTlcMustCheck(tool);
@@ -63,7 +66,7 @@ record LoadedModel(Tool tool, Symmetry symmetry, StateVec initial) {
 
     /** Whether one state stands for others. A cycle among such states need not be a behaviour, nor the other way round. */
     private static boolean mergesStates(Tool tool) {
-        return tool.getViewSpec() != null || tool.hasSymmetry();
+        return tool.hasSymmetry() || seen(tool, TLCState.Empty).size() < TLCState.Empty.getVars().length;
     }
 
     /** The variables that the model's VIEW shows; all variables if there is no VIEW. */
@@ -81,7 +84,8 @@ record LoadedModel(Tool tool, Symmetry symmetry, StateVec initial) {
 
     private static void collect(Tool tool, SemanticNode view, Set<String> seen) {
         if (view instanceof OpApplNode application) {
-            if (application.getOperator() instanceof OpDeclNode variable) {
+            if (application.getOperator() instanceof OpDeclNode variable
+                    && variable.getKind() == ASTConstants.VariableDeclKind) {
                 seen.add(variable.getName().toString());
                 return;
             } else if (application.getOperator().getName().toString().equals("$Tuple")) {
@@ -90,7 +94,8 @@ record LoadedModel(Tool tool, Symmetry symmetry, StateVec initial) {
                 }
                 return;
             } else if (application.getArgs().length == 0
-                    && tool.lookup(application.getOperator(), Context.Empty, false) instanceof OpDefNode definition) {
+                    && tool.lookup(application.getOperator(), Context.Empty, false) instanceof OpDefNode definition
+                    && definition.getBody() != null) {
                 collect(tool, definition.getBody(), seen);
                 return;
             }

@@ -22,6 +22,11 @@ abstract class Memo<R> {
     /** Every 16th result is remembered anyway, to notice when results begin to repeat. */
     private static final int SAMPLE = 16;
 
+    /** About the memory of a node or a step, and that of a memo with its formula. */
+    private static final long NODE_BYTES = 60;
+
+    private static final long MEMO_BYTES = 400;
+
     private final boolean byField;
     private final boolean hasStep;
 
@@ -174,6 +179,9 @@ abstract class Memo<R> {
                 node = node == null ? new Node(found, null, null, result) : new Node(found, more.get(i), node, null);
             }
             remember(last, node);
+            worker.expressions.remembered.addAndGet((last == null ? MEMO_BYTES : 0)
+                    + NODE_BYTES * (more.size() + 1L)
+                    + (result instanceof Object[] parts ? NODE_BYTES * parts.length : 0));
         }
         return result;
     }

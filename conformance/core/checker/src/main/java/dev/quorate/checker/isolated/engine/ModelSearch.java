@@ -34,13 +34,15 @@ public final class ModelSearch implements StepEngine.Searcher {
         long start = System.nanoTime();
         try {
             double share = comparesEverything ? SelfCheck.EVERYTHING : SelfCheck.SAMPLES;
-            boolean isPlain = task.records().isPresent();
-            return output.of(
-                    () -> inLayout(task, isPlain, share, start, search -> answer(task, search, search.run(), start)));
+            boolean isForRecorder = task.records().isPresent();
+            return output.of(() ->
+                    inLayout(task, isForRecorder, share, start, search -> answer(task, search, search.run(), start)));
         } catch (TimeLimit.Over e) {
             return undecided(TimeLimit.message(task.limit()), start);
         } catch (OutOfMemoryError e) {
-            return undecided("memory ran out (--memory gives it more)", start);
+            current = null;
+            return Answer.refused(
+                    "its states do not fit into memory (--memory gives it more), and TLC keeps them on disk");
         } catch (StackOverflowError e) {
             return Answer.failed(TlcMessages.of(e));
         } catch (BadInputException | EngineError e) {
@@ -67,13 +69,13 @@ public final class ModelSearch implements StepEngine.Searcher {
     }
 
     /** Restarts the search with a new layout each time a variable turns out to have a different shape. */
-    private <T> T inLayout(Task task, boolean isPlain, double share, long start, Function<StateSearch, T> work) {
+    private <T> T inLayout(Task task, boolean isForRecorder, double share, long start, Function<StateSearch, T> work) {
         LoadedModel model = LoadedModel.of(() -> Specs.read(task.model(), task.library()), false, output);
         Tool tool = model.tool();
         Set<Relayout.Fact> facts = new HashSet<>();
         while (true) {
             try {
-                Layout layout = model.layout(facts, isPlain);
+                Layout layout = model.layout(facts, isForRecorder);
                 current = new StateSearch(
                         tool, model.initial(), layout, () -> new SelfCheck(tool, layout, share, start), task);
                 return work.apply(current);
@@ -92,13 +94,20 @@ public final class ModelSearch implements StepEngine.Searcher {
         }
         TlcResult result =
                 TlcResult.of(task.model(), violation, search.generated(), search.distinct(), search.depth(), time);
-        return new Answer(Optional.of(result), "", false, violation.isPresent() ? Optional.empty() : search.steps());
+        if (violation.isPresent()) {
+            return Answer.of(result);
+        }
+        TlcResult covered = result.withNeverFired(search.neverFired());
+        return new Answer(
+                Optional.of(Definitions.wasRandom() ? covered.onlyTested(TlcResult.RANDOM) : covered),
+                "",
+                false,
+                search.steps());
     }
 
     private Answer undecided(String why, long start) {
         long distinct = current == null ? 0 : current.distinct();
-        // Frees the memory, which may have run out.
-        current = null;
+
         return Answer.of(TlcResult.undecided(
                 why + ", after %,d distinct states".formatted(distinct),
                 distinct,

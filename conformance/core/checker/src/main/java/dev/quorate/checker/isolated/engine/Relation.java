@@ -1,5 +1,6 @@
 package dev.quorate.checker.isolated.engine;
 
+import dev.quorate.checker.isolated.SpecActions;
 import dev.quorate.checker.isolated.TlcValues;
 import dev.quorate.checker.isolated.engine.Layout.Variable;
 import dev.quorate.checker.isolated.engine.SetTable.Change;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.FormalParamNode;
@@ -22,11 +24,12 @@ import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
+import tlc2.tool.impl.Coverage;
 import tlc2.tool.impl.EngineMode;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
@@ -60,7 +63,7 @@ final class Relation {
         layout = expressions.layout();
         List<Branch> found = new ArrayList<>();
         for (Action action : actions) {
-            split(worker, new Conjunction(action.pred, action.con, null), found);
+            split(worker, new Conjunction(action.pred, action.con, null, Coverage.around(action)), found);
         }
         branches = found.toArray(new Branch[0]);
     }
@@ -80,10 +83,15 @@ final class Relation {
      * A formula, and the conjuncts that TLC continues with after it.
      *
      * @param rest null if there are none
+     * @param entered the definitions that were split on the way here
      */
-    record Conjunction(SemanticNode first, Context context, Conjunction rest) {
+    record Conjunction(SemanticNode first, Context context, Conjunction rest, List<SymbolNode> entered) {
         Conjunction with(SemanticNode part, Context inside) {
-            return new Conjunction(part, inside, rest);
+            return new Conjunction(part, inside, rest, entered);
+        }
+
+        Conjunction others() {
+            return new Conjunction(rest.first, rest.context, rest.rest, entered);
         }
     }
 
@@ -119,6 +127,9 @@ final class Relation {
             Move[] moves = new Move[next.size()];
             for (int i = 0; i < moves.length; i++) {
                 moves[i] = move(worker.tracker, from, next.elementAt(i), formula.first);
+            }
+            if (moves.length > 0) {
+                Coverage.fired(formula.entered);
             }
             if (recorder != null && moves.length > 0) {
                 recorder.record(formula.first.getLocation() + " " + formula.context, worker.tracker, moves);
@@ -218,7 +229,7 @@ final class Relation {
 
         Guarded(Worker worker, Conjunction formula) {
             guard = Formula.ofStates(worker, formula.first, formula.context);
-            others = formula.rest;
+            others = formula.others();
         }
 
         @Override
@@ -243,11 +254,12 @@ final class Relation {
         SemanticNode first = formula.first;
         if (formula.rest != null && first instanceof ExprNode conjunct && expressions.isConstant(conjunct)) {
             // TLC evaluates conjuncts in order, and one of them may fail. So only the first one can be left out.
-            int solutions = expressions.solutions(conjunct, formula.context);
+            int solutions =
+                    expressions.solutions(worker, conjunct, formula.context).orElse(Integer.MAX_VALUE);
             if (solutions > 1) {
                 found.add(new Leaf(formula));
             } else if (solutions == 1) {
-                split(worker, formula.rest, found);
+                split(worker, formula.others(), found);
             }
         } else if (recorder != null && (formula.rest != null || !(first instanceof OpApplNode))) {
             // A recorder has to see everything that a step depends on, and one branch for each event.
@@ -255,11 +267,7 @@ final class Relation {
         } else if (first instanceof OpApplNode application) {
             split(worker, formula, application, found);
         } else if (first instanceof SubstInNode instance && isAction(instance.getBody())) {
-            Context inside = formula.context;
-            for (Subst each : instance.getSubsts()) {
-                inside = inside.cons(each.getOp(), tool.getVal(each.getExpr(), formula.context, false));
-            }
-            split(worker, formula.with(instance.getBody(), inside), found);
+            split(worker, formula.with(instance.getBody(), SpecActions.inside(tool, instance, formula.context)), found);
         } else if (first instanceof LetInNode let
                 && Expressions.operatorOf(let.getBody()).equals("$BoundedExists")) {
             // In other cases, it is better to evaluate the definitions once for all branches.
@@ -277,7 +285,7 @@ final class Relation {
         if (Expressions.isConjunction(first)) {
             Conjunction all = formula.rest;
             for (int i = arguments.length - 1; i >= 0; i--) {
-                all = new Conjunction(arguments[i], formula.context, all);
+                all = new Conjunction(arguments[i], formula.context, all, formula.entered);
             }
             split(worker, all, found);
         } else if (hasBranches && (operator.equals("$DisjList") || operator.equals("\\lor"))) {
@@ -328,7 +336,9 @@ final class Relation {
             }
             inside = inside.cons(definition.getParams()[i], Expressions.shared(value));
         }
-        return Optional.of(formula.with(definition.getBody(), inside));
+        List<SymbolNode> entered = Stream.concat(formula.entered.stream(), Stream.of(first.getOperator()))
+                .toList();
+        return Optional.of(new Conjunction(definition.getBody(), inside, formula.rest, entered));
     }
 
     private static boolean isAction(ExprNode formula) {

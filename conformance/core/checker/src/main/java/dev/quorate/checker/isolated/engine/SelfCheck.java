@@ -4,8 +4,10 @@ import dev.quorate.checker.engine.EngineError;
 import dev.quorate.checker.isolated.TlcValues;
 import dev.quorate.checker.tlc.TimeLimit;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -36,6 +38,14 @@ final class SelfCheck {
     /** Reading the clock takes longer than most look-ups, so this many questions get the same answer. */
     private static final int PAUSE = 16;
 
+    /** A plain search takes no samples. If all were made up for, memos would seem slow at their next trial. */
+    private static final long MOST_SAVED_NANOS = 5_000_000;
+
+    private static final int MOST_SAMPLES = 1 << 14;
+
+    /** The last sample with each fingerprint. */
+    private final Map<Long, int[]> samples = new HashMap<>();
+
     private final Tool tool;
     private final Layout layout;
     private final double share;
@@ -60,7 +70,11 @@ final class SelfCheck {
         if (--pause > 0) {
             return false;
         }
-        boolean isDue = spent < share * (System.nanoTime() - start);
+        double earned = share * (System.nanoTime() - start);
+        boolean isDue = spent < earned;
+        if (share < EVERYTHING) {
+            spent = Math.max(spent, (long) earned - MOST_SAVED_NANOS);
+        }
         pause = isDue ? 0 : PAUSE;
         return isDue;
     }
@@ -91,6 +105,29 @@ final class SelfCheck {
                         .flatMap(action -> stream(tool.getNextStates(action, from)))
                         .map(Step::new)
                         .collect(Collectors.toCollection(LinkedHashSet::new)));
+    }
+
+    /** Checks that TLC, too, takes two samples for one state if the engine gives them the same fingerprint. */
+    void ofIdentity(int[] state, long fingerprint) {
+        long begin = System.nanoTime();
+        int[] sample = layout.settled(state);
+        int[] equal = samples.put(fingerprint, sample);
+        if (samples.size() > MOST_SAMPLES) {
+            samples.clear();
+        }
+        spent += System.nanoTime() - begin;
+        if (equal != null && !Arrays.equals(equal, sample)) {
+            compare("whether these two states count as one", true, equal, sample, SelfCheck::mayBeOne);
+        }
+    }
+
+    private static boolean mayBeOne(TLCState one, TLCState other) {
+        try {
+            return one.fingerPrint() == other.fingerPrint();
+        } catch (RuntimeException e) {
+            // For a symmetry, TLC compares values of different types, which the engine need not do.
+            return true;
+        }
     }
 
     /** Checks whether a step stays within the model's constraints. */
@@ -150,10 +187,13 @@ final class SelfCheck {
         spent += System.nanoTime() - begin;
     }
 
-    private static OptionalInt firstFalse(Action[] formulas, Predicate<Action> holds) {
-        return IntStream.range(0, formulas.length)
-                .filter(i -> !holds.test(formulas[i]))
-                .findFirst();
+    static OptionalInt firstFalse(Action[] formulas, Predicate<Action> holds) {
+        for (int i = 0; i < formulas.length; i++) {
+            if (!holds.test(formulas[i])) {
+                return OptionalInt.of(i);
+            }
+        }
+        return OptionalInt.empty();
     }
 
     private static Stream<TLCState> stream(StateVec states) {

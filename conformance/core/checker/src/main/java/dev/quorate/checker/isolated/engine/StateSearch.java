@@ -1,5 +1,6 @@
 package dev.quorate.checker.isolated.engine;
 
+import dev.quorate.checker.engine.StepEngine;
 import dev.quorate.checker.engine.StepEngine.Task;
 import dev.quorate.checker.graph.Place;
 import dev.quorate.checker.graph.SpecSteps;
@@ -11,15 +12,16 @@ import dev.quorate.checker.value.Fingerprint;
 import dev.quorate.checker.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tlc2.tool.StateVec;
+import tlc2.tool.impl.Coverage;
 import tlc2.tool.impl.Tool;
 
 /**
@@ -30,24 +32,30 @@ final class StateSearch {
     /** The name for a violated temporal property, because TLC does not tell which one it was. */
     static final String TEMPORAL = "a temporal property";
 
-    /** The number of threads is chosen anew after this many states. */
-    private static final int PORTION = 1 << 13;
-
+    private final Tool tool;
     private final StateVec initial;
     private final Layout layout;
     private final Task task;
     private final Progress progress;
 
-    private final IntFunction<Worker> workers;
+    private final Supplier<SelfCheck> selfChecks;
+    private final List<SelfCheck> checksOfWorkers = new ArrayList<>();
+    private final Economy economy;
     private final List<Expander> expanders = new ArrayList<>();
-    private final Expander.Graph graph;
+    private Expressions expressions;
+    private Expander.Graph graph;
     private final FoundStates states = new FoundStates();
     private final Expander.Known known = (fingerprint, second) -> states.has(fingerprint);
 
     /** Null if there is no temporal property. */
     private final LiveGraph live;
 
-    private final Liveness liveness;
+    private Liveness liveness;
+
+    /** The positions of the states in the next level that the present memos have not checked. */
+    private BitSet unseenFound = new BitSet();
+
+    private List<String> neverFired = List.of();
 
     /** If only paths are wanted, the places to which they lead. */
     private List<Place> wanted = List.of();
@@ -84,13 +92,30 @@ final class StateSearch {
         this.layout = layout;
         this.task = task;
         progress = new Progress(task.progress());
-        Expressions expressions = new Expressions(tool, layout);
-        workers = index -> new Worker(expressions, selfChecks.get(), index, task.mostThreads());
-        Worker worker = workers.apply(0);
+        this.tool = tool;
+        // A recorder learns the steps from the memos.
+        economy = new Economy(task.records().isPresent() ? StepEngine.Way.MEMOS : task.way());
+        this.selfChecks = selfChecks;
+        live = tool.livenessIsTrue() ? null : new LiveGraph();
+        beginMemos();
+    }
+
+    private Worker worker(int index) {
+        if (index == checksOfWorkers.size()) {
+            checksOfWorkers.add(selfChecks.get());
+        }
+        return new Worker(expressions, checksOfWorkers.get(index), index, task.mostThreads());
+    }
+
+    /** Makes empty memos, in place of any earlier ones. The states that were found stay. */
+    private void beginMemos() {
+        expanders.clear();
+        expressions = new Expressions(tool, layout);
+        Worker worker = worker(0);
         SpecSteps.Kind kind = task.records().orElse(null);
         Recorder recorder = kind == SpecSteps.Kind.PROTOCOL ? new Recorder(layout) : null;
         EventRecorder events = kind == SpecSteps.Kind.MACHINE ? new EventRecorder(layout) : null;
-        live = tool.livenessIsTrue() ? null : new LiveGraph();
+
         Relation relation = new Relation(worker, List.of(tool.getActions()), recorder);
         graph = new Expander.Graph(relation, Rules.of(worker), live != null, recorder, events);
         liveness = live == null ? null : new Liveness(worker, relation, live);
@@ -114,6 +139,11 @@ final class StateSearch {
         return isStopped;
     }
 
+    /** The actions that took part in no step, once the whole graph is searched. */
+    List<String> neverFired() {
+        return neverFired;
+    }
+
     /** The local steps, if they were recorded. */
     Optional<SpecSteps> steps() {
         return graph.recorder() != null
@@ -128,17 +158,14 @@ final class StateSearch {
                 expanders.get(0).begin(initial.elementAt(i), this::add);
             }
             while (!found.isEmpty()) {
-                level++;
-                List<int[]> last = found;
-                found = new ArrayList<>();
-                for (int i = 0; i < last.size(); i += PORTION) {
-                    expand(last.subList(i, Math.min(i + PORTION, last.size())), crew);
-                }
+                expandLevel(crew);
             }
         } catch (Stop e) {
             isStopped = e.violation == null;
             return Optional.ofNullable(e.violation).map(Supplier::get);
         }
+        // Before the search for cycles, which evaluates other actions.
+        neverFired = Coverage.neverFired(generated > initial.size());
         if (live == null) {
             return Optional.empty();
         }
@@ -152,13 +179,50 @@ final class StateSearch {
                         OptionalInt.of(lasso.loop())));
     }
 
-    private void expand(List<int[]> some, Crew crew) {
+    private void expandLevel(Crew crew) {
+        level++;
+        List<int[]> last = found;
+        BitSet unseen = unseenFound;
+        found = new ArrayList<>();
+        unseenFound = new BitSet();
+
+        for (int at = 0; at < last.size(); ) {
+            int end = Math.min(at + Math.max(economy.portion(), crew.size()), last.size());
+            boolean isPlain = economy.isPlain();
+            int foundBefore = found.size();
+            long steps = generated;
+            long start = System.nanoTime();
+            expand(last.subList(at, end), crew, isPlain, !unseen.get(at, end).isEmpty());
+            economy.spent(end - at, generated - steps, System.nanoTime() - start);
+            unseenFound.set(foundBefore, found.size(), isPlain);
+            at = end;
+            if (economy.drops(expressions.remembered.get())) {
+                beginMemos();
+                unseen.set(0, last.size());
+                unseenFound.set(0, found.size());
+            } else if (!found.isEmpty() && economy.isOutOfMemory()) {
+                throw new OutOfMemoryError();
+            }
+        }
+    }
+
+    private void expand(List<int[]> some, Crew crew, boolean isPlain, boolean areUnseen) {
         Level work = new Level(some, this::add, this::checkLimits);
         int size = Math.min(crew.size(), work.blocks());
         while (expanders.size() < size) {
-            expanders.add(new Expander(workers.apply(expanders.size()), graph, known));
+            expanders.add(new Expander(worker(expanders.size()), graph, known));
         }
-        crew.run(expanders.subList(0, size), work::work);
+        crew.run(
+                expanders.subList(0, size),
+                expander -> work.work(
+                        isPlain
+                                ? expander::expandPlainly
+                                : (state, findings) -> {
+                                    if (areUnseen) {
+                                        expander.adopt(state);
+                                    }
+                                    expander.expand(state, findings);
+                                }));
         work.rethrow();
     }
 

@@ -10,6 +10,8 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.SemanticNode;
@@ -53,6 +55,9 @@ public final class EngineBugs {
     static Object firstEntry(Original<Object> on, Memo<?> memo, Worker worker, int[] state) {
         return FIRST.computeIfAbsent(memo, each -> on.call(worker, state));
     }
+
+    /** No step changes the fingerprint. */
+    static void sameFingerprint(Cell cell, int before, int after, long[] sums) {}
 
     /** Only one renaming is used. */
     static Value oneRenaming(Original<Value> rename, Symmetry symmetry, Value value, int renaming) {
@@ -107,10 +112,27 @@ public final class EngineBugs {
         boolean isDropped = formula.first() instanceof OpApplNode conjunction
                 && Expressions.isConjunction(conjunction)
                 && Arrays.stream(conjunction.getArgs())
-                        .anyMatch(each ->
-                                expressions.isConstant(each) && expressions.solutions(each, formula.context()) == 0);
+                        .anyMatch(each -> expressions.isConstant(each)
+                                && expressions
+                                        .solutions(worker, each, formula.context())
+                                        .equals(OptionalInt.of(0)));
         if (!isDropped) {
             split.call(worker, formula, found);
+        }
+    }
+
+    /** A conjunct that looks constant is dropped, although it gives a variable its value. */
+    static OptionalInt droppedHook(
+            Original<OptionalInt> solutions, Expressions all, Worker worker, SemanticNode conjunct, Context context) {
+        return Expressions.operatorOf(conjunct).equals("Hook")
+                ? OptionalInt.of(1)
+                : solutions.call(worker, conjunct, context);
+    }
+
+    /** A constant operator in a VIEW shows nothing of its arguments. */
+    static void blindView(Original<Void> collect, Tool tool, SemanticNode view, Set<String> seen) {
+        if (!Expressions.operatorOf(view).equals("Shown")) {
+            collect.call(tool, view, seen);
         }
     }
 

@@ -36,6 +36,7 @@ import tlc2.tool.TLCStateInfo;
 import tlc2.tool.fp.FPSet;
 import tlc2.tool.fp.FPSetConfiguration;
 import tlc2.tool.fp.MemFPSet;
+import tlc2.tool.impl.Coverage;
 import tlc2.tool.impl.Tool;
 import tlc2.tool.liveness.LiveWorker;
 import tlc2.util.FP64;
@@ -142,7 +143,8 @@ public final class PlainTlc {
             List<Map<String, Value>> trace = !hasLoop && printed.size() == length
                     ? printed.stream().map(each -> values(each.state)).toList()
                     : Collections.nCopies(length, Map.of());
-            return result(verdict, message, checker.getStatesGenerated(), states.size(), trace, hasLoop);
+            return result(verdict, message, checker.getStatesGenerated(), states.size(), trace, hasLoop)
+                    .withNeverFired(Coverage.neverFired());
         }
 
         private static Map<String, Value> values(TLCState state) {

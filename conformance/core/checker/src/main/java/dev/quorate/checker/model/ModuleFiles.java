@@ -1,0 +1,234 @@
+package dev.quorate.checker.model;
+
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which files make up a spec: its modules, and the Java classes that override their operators. The parser, the
+ * engine, TLC's process, Spark and the cache all ask this class, so they cannot disagree.
+ *
+ * <p>A module is looked up in the {@linkplain #entries entries}, then among TLC's standard modules, then on the class path. But
+ * a library cannot hide a standard module that TLC implements in Java. TLAPS has a {@code Bags.tla} of its own, which
+ * brings in names that specs often define themselves.
+ */
+public final class ModuleFiles {
+    private static final String STANDARD = "/tla2sany/StandardModules/";
+
+    /** Modules of ours that give way to all others. */
+    private static final String SPARE = "/dev/quorate/checker/tlc/";
+
+    /** Standard modules use these, so a spec may depend on them without naming them. */
+    private static final List<String> IMPLIED =
+            List.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets", "Bags", "TLC", "Strings");
+
+    private static final String INDEX = "tlc2/overrides/TLCOverrides.class";
+
+    /** The entries of the class path with such a class, but for ours, which only serves our own logs. */
+    private static final List<Path> FOREIGN_INDEXES = ModuleFiles.class
+            .getClassLoader()
+            .resources(INDEX)
+            .map(url -> entryOf(url, INDEX))
+            .filter(entry -> !Library.has(entry, "dev/quorate/"))
+            .toList();
+
+    private static final Pattern IMPORT =
+            Pattern.compile("(?=[EI])\\b(?:EXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*+)|INSTANCE\\s+(\\w+))");
+    private static final Pattern HEADER = Pattern.compile("----\\s*MODULE\\s");
+    private static final Pattern WORD = Pattern.compile("\\w+");
+
+    /** The last text that a file of each name had. Hundreds of models share their modules. */
+    private static final Map<Path, Text> TEXTS = new ConcurrentHashMap<>();
+
+    /** Most files are in none of the many jars, and it takes long to find that out. */
+    private static final Map<String, Optional<URL>> RESOURCES = new ConcurrentHashMap<>();
+
+    private final Path root;
+    private final List<Path> entries;
+
+    /** The file of each module that the spec may use; null until somebody asks. */
+    private Map<String, Optional<Path>> used;
+
+    private final List<Text> texts = new ArrayList<>();
+
+    /** What a file says. Comments count only if a PlusCal algorithm may be among them. */
+    private record Text(String whole, List<String> imports, Set<String> words) {
+        static Text of(String whole) {
+            String code = HEADER.matcher(whole)
+                    .results()
+                    .map(header -> ModelFile.withoutComments(whole.substring(header.start())))
+                    .collect(Collectors.joining("\n"));
+            boolean hasAlgorithm = whole.contains("--algorithm") || whole.contains("--fair");
+            String read = hasAlgorithm || code.isEmpty() ? code + "\n" + whole : code;
+            return new Text(
+                    whole,
+                    importsIn(read),
+                    WORD.matcher(read).results().map(MatchResult::group).collect(Collectors.toSet()));
+        }
+    }
+
+    /**
+     * The files of the spec with this root module.
+     *
+     * @param library folders and jars, such as those of a {@link Project}
+     */
+    public ModuleFiles(Path root, List<Path> library) {
+        this.root = root.toAbsolutePath();
+        entries = Stream.concat(
+                        Stream.of(home(), Catalog.folderOf(root)),
+                        library.stream().map(Path::toAbsolutePath))
+                .distinct()
+                .toList();
+    }
+
+    /** The names after EXTENDS and INSTANCE in a text. */
+    public static List<String> importsIn(String code) {
+        return IMPORT.matcher(code)
+                .results()
+                .flatMap(found ->
+                        Stream.of(found.group(found.group(1) == null ? 2 : 1).split("\\s*,\\s*", -1)))
+                .toList();
+    }
+
+    /** The name of the root module. */
+    public String rootName() {
+        return root.getFileName().toString().replaceFirst("\\.tla$", "");
+    }
+
+    /** The folder of the root module. */
+    public Path home() {
+        return root.getParent();
+    }
+
+    /** The folder of the root module; the one above, if that is called {@code models}; and the library. */
+    public List<Path> entries() {
+        return entries;
+    }
+
+    /** The file of a module; empty if it is {@linkplain #bundled bundled} or missing. */
+    public Optional<Path> find(String module) {
+        String file = module + ".tla";
+        boolean isStandard = resource(STANDARD + file).isPresent();
+        return (isStandard && isInTlc(module) ? Stream.of(home()) : entries.stream())
+                .map(entry -> Library.folderOf(entry).resolve(file))
+                .filter(Files::exists)
+                .findFirst()
+                .or(() -> isStandard
+                        ? Optional.empty()
+                        : onClassPath(file).map(entry -> Library.folderOf(entry).resolve(file)));
+    }
+
+    /** A module that comes with TLC or with Quorate. */
+    public static Optional<URL> bundled(String module) {
+        return resource(STANDARD + module + ".tla").or(() -> resource(SPARE + module + ".tla"));
+    }
+
+    /** The files of all modules that the spec may use, but for the bundled ones. */
+    public List<Path> all() {
+        return used().values().stream().flatMap(Optional::stream).toList();
+    }
+
+    /** Whether a word is in one of these files. */
+    public boolean mentions(String word) {
+        used();
+        return texts.stream().anyMatch(text -> text.words.contains(word));
+    }
+
+    /** All words that these files mention. */
+    Set<String> words() {
+        used();
+        return texts.stream().flatMap(text -> text.words.stream()).collect(Collectors.toSet());
+    }
+
+    /** The folders and jars with a class that overrides operators of this spec. Such code can depend on anything. */
+    public List<Path> overrides() {
+        Stream<Path> byName = used().keySet().stream()
+                .flatMap(module -> isInTlc(module) ? Stream.of(module) : Stream.of(module, "tlc2/module/" + module))
+                .flatMap(type -> entriesWith(type + ".class"));
+        return Stream.concat(indexes().stream(), byName).distinct().toList();
+    }
+
+    /** Those of them that list their overrides in a class {@code TLCOverrides}. TLC takes only the first such class. */
+    public List<Path> indexes() {
+        return Stream.concat(entries.stream().filter(entry -> Library.has(entry, INDEX)), FOREIGN_INDEXES.stream())
+                .filter(ModuleFiles::fitsBundledTlc)
+                .distinct()
+                .toList();
+    }
+
+    /** What follows Quorate on the class path of the bundled TLC. An override may need classes from any entry. */
+    public List<Path> classPath() {
+        List<Path> overrides = overrides();
+        return overrides.isEmpty()
+                ? List.of()
+                : entries.stream()
+                        .filter(entry -> fitsBundledTlc(entry) || overrides.contains(entry))
+                        .toList();
+    }
+
+    private Stream<Path> entriesWith(String file) {
+        return Stream.concat(entries.stream().filter(entry -> Library.has(entry, file)), onClassPath(file).stream());
+    }
+
+    /** The classes of the CommunityModules need a newer TLC. The bundled one has its own code for them. */
+    private static boolean fitsBundledTlc(Path entry) {
+        return !Library.has(entry, "tlc2/overrides/IOUtils.class");
+    }
+
+    private synchronized Map<String, Optional<Path>> used() {
+        if (used == null) {
+            used = new LinkedHashMap<>();
+            add(rootName());
+            IMPLIED.forEach(this::add);
+        }
+        return used;
+    }
+
+    private void add(String module) {
+        if (!used.containsKey(module)) {
+            used.put(module, find(module));
+            used.get(module).filter(Files::isReadable).map(ModuleFiles::textOf).ifPresent(text -> {
+                texts.add(text);
+                text.imports.forEach(this::add);
+            });
+        }
+    }
+
+    private static Text textOf(Path file) {
+        String whole = ModelFile.readModule(file);
+        return TEXTS.compute(
+                file.getFileName(),
+                (name, known) -> known != null && known.whole.equals(whole) ? known : Text.of(whole));
+    }
+
+    private static boolean isInTlc(String module) {
+        Optional<Path> entry = onClassPath("tlc2/module/" + module + ".class");
+        return entry.isPresent() && entry.equals(onClassPath("tlc2/TLC.class"));
+    }
+
+    /** The first folder or jar on this JVM's class path that has a file. */
+    public static Optional<Path> onClassPath(String file) {
+        return resource("/" + file).map(url -> entryOf(url, file));
+    }
+
+    private static Path entryOf(URL resource, String file) {
+        String url = resource.toString();
+        return Path.of(URI.create(url.substring(0, url.length() - file.length()).replaceFirst("^jar:(.*)!/$", "$1")));
+    }
+
+    private static Optional<URL> resource(String name) {
+        return RESOURCES.computeIfAbsent(name, any -> Optional.ofNullable(ModuleFiles.class.getResource(name)));
+    }
+}

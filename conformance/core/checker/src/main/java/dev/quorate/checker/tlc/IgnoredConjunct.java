@@ -1,0 +1,27 @@
+package dev.quorate.checker.tlc;
+
+import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Issue 525 of TLC. For safety, it ignores a conjunct {@code []P} of a spec. So its counterexample may be no behaviour of the spec.
+ *
+ * @param result has the counterexample
+ */
+public record IgnoredConjunct(Model model, List<Path> library, TlcResult result) {
+    /** The place of such a conjunct that rules out the counterexample. */
+    public Optional<String> find() {
+        return result.trace().isEmpty()
+                        || result.loop().isPresent()
+                        || !ModelFile.sections(model).containsKey("SPECIFICATION")
+                ? Optional.empty()
+                : TlcLoader.run(
+                        "dev.quorate.checker.isolated.SpecConjuncts",
+                        this,
+                        TlcOptions.DEFAULT,
+                        why -> Optional.empty());
+    }
+}

@@ -1,0 +1,82 @@
+package tlc2.additions;
+
+import dev.quorate.checker.tlc.SourceLine;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Optional;
+import java.util.Set;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.util.IdThread;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
+
+/**
+ * Finds out how far a trace spec has followed its log. Such specs have no common form, but they all take the current line
+ * with an expression like {@code Log[l]}, whose index depends on the state.
+ */
+public final class LogLines {
+    private static final IdentityHashMap<Value, SourceLine> LINES = new IdentityHashMap<>();
+    private static final Set<SourceLine> REACHED = new HashSet<>();
+
+    /** The last state that has taken a line by a name. Only its first counts, because a spec may look ahead. */
+    private static TLCState state;
+
+    private static SourceLine last;
+
+    /** Whether the spec has used just a name as an index. From then on, {@code Log[l - 1]} and the like do not count. */
+    private static boolean hasPlainIndex;
+
+    private LogLines() {}
+
+    static synchronized void forget() {
+        LINES.clear();
+        REACHED.clear();
+        state = null;
+        last = null;
+        hasPlainIndex = false;
+    }
+
+    static synchronized void add(Value value, SourceLine line) {
+        LINES.put(value, line);
+    }
+
+    /** Called with the value of each expression. */
+    public static Value evaluated(Value value, Tool tool, SemanticNode expression, Context context, TLCState now) {
+        if (!LINES.isEmpty()
+                && (value instanceof RecordValue || value instanceof TupleValue)
+                && now != state
+                && now == IdThread.getCurrentState()) {
+            note(value, tool, expression, context, now);
+        }
+        return value;
+    }
+
+    private static synchronized void note(
+            Value value, Tool tool, SemanticNode expression, Context context, TLCState now) {
+        if (!LINES.containsKey(value)
+                || tool.getLevelBound(expression, context, tool.getId()) == LevelConstants.ConstantLevel) {
+            return;
+        }
+        boolean isPlain = expression instanceof OpApplNode line
+                && line.getOperator().getName().equals("$FcnApply")
+                && line.getArgs()[1] instanceof OpApplNode index
+                && index.getArgs().length == 0;
+        if (isPlain && !hasPlainIndex) {
+            hasPlainIndex = true;
+            REACHED.clear();
+        }
+        state = isPlain ? now : state;
+        last = isPlain == hasPlainIndex && REACHED.add(LINES.get(value)) ? LINES.get(value) : last;
+    }
+
+    /** The last line that the search has come to. */
+    public static synchronized Optional<SourceLine> last() {
+        return Optional.ofNullable(last);
+    }
+}

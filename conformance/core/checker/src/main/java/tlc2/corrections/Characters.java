@@ -1,0 +1,52 @@
+package tlc2.corrections;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import tlc2.util.FP64;
+import util.IDataInputStream;
+import util.IDataOutputStream;
+
+/**
+ * Lets strings have any character. TLC reads files in the encoding of the locale, and keeps only the low byte of each character in
+ * fingerprints and on disk. So it takes different strings for equal, and leaves out states.
+ */
+public final class Characters {
+    private Characters() {}
+
+    /** The encoding of a configuration. */
+    public static Charset encoding() {
+        return StandardCharsets.UTF_8;
+    }
+
+    /** Adds the high bytes to TLC's fingerprint of a string. */
+    public static long fingerprint(long ofLowBytes, String text) {
+        long fingerprint = ofLowBytes;
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) > 0xFF) {
+                fingerprint = FP64.Extend(FP64.Extend(fingerprint, i), (int) text.charAt(i));
+            }
+        }
+        return fingerprint;
+    }
+
+    /** The length of a string on disk. */
+    public static int length(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /** Writes one character for each byte. */
+    public static void write(IDataOutputStream out, String text) throws IOException {
+        out.writeString(new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+    }
+
+    /** Reads what {@link #write} has written. */
+    public static String read(IDataInputStream in, int length) throws IOException {
+        String raw = in.readString(length);
+        byte[] bytes = new byte[length];
+        for (int i = 0; i < length; i++) {
+            bytes[i] = (byte) raw.charAt(i);
+        }
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+}
