@@ -1,0 +1,180 @@
+package dev.quorate.suite.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.checker.model.Mappers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What users of TLC do every day: read coverage and counterexamples, simulate, and validate logs. */
+class TlcHabitsTest {
+    private static final String DOOR = """
+        EXTENDS Naturals  VARIABLE n
+        Set(i) == n' = i  Grows == n' > n  Smash == Set(7)
+        Open == n < 3 /\\ Set(n + 1) /\\ Grows  Reset == Set(0)  Force == n > 5 /\\ Smash
+        Knock(i) == Set(i)  Never == \\E i \\in {} : Knock(i)
+        Init == n = 0  Next == Open \\/ Reset \\/ Force \\/ Never
+        Spec == Init /\\ [][Next]_n  Low == n < 3  One == n = 1""";
+
+    private final SpecSandbox box;
+
+    TlcHabitsTest(@TempDir Path folder) {
+        box = new SpecSandbox(folder);
+    }
+
+    @Test
+    void theActionsThatNeverFiredAreNamed() throws IOException {
+        Path json = box.folder().resolve("report.json");
+        box.model(DOOR, "SPECIFICATION Spec").check().assertEnds(0, "never fired: Force, Never\n");
+        box.check("--json", json.toString()).assertEnds(0, "unchanged since", "never fired: Force, Never\n");
+        assertEquals(
+                "[\"Force\",\"Never\"]",
+                Mappers.JSON.readTree(json.toFile()).findValue("neverFired").toString());
+        box.model("VARIABLE n  Init == n = 0  Next == TRUE /\\ n = 1 /\\ n' = 0", "INIT Init NEXT Next")
+                .check()
+                .assertEnds(0, "never fired: the next-state relation");
+    }
+
+    @Test
+    void aCounterexampleIsPrintedInTla() {
+        box.model("""
+        EXTENDS Naturals  VARIABLES nodes, idle
+        Init == nodes = [i \\in 1..2 |-> [term |-> 0, seen |-> 10..30]] /\\ idle = [k \\in {"a b"} |-> 1]
+        See(i) == nodes' = [nodes EXCEPT ![i].term = 1, ![i].seen = 11..31] /\\ UNCHANGED idle
+        Next == See(2)  Inv == nodes[2].term = 0""", "INIT Init NEXT Next INVARIANT Inv").check().assertEnds(1, """
+        \\* step 1: See(2)
+        /\\ nodes' = [nodes EXCEPT ![2].seen = (@ \\ {10}) \\cup {31}, ![2].term = 1]
+        \\* state after step 1
+        /\\ idle = ("a b" :> 1)""".indent(4));
+    }
+
+    @Test
+    void anUnusedRandomValueAndFairnessForNobodyDoNoHarm() {
+        box.model("""
+        EXTENDS TLC  VARIABLE n  Unused == RandomElement({1, 2})  Next == n' = 1  Ends == <>(n = 1)
+        Spec == n = 0 /\\ [][Next]_n /\\ WF_n(Next) /\\ \\A p \\in {} : SF_n(Next)""", "SPECIFICATION Spec PROPERTY Ends").check().assertEnds(0, "verified");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        1                          | 0 | not liveness
+        n + RandomElement(100..149) | 1 | Low, after 3 steps
+        Deep(n)                    | 3 | a recursion does not end
+        """)
+    void aSimulationEndsWithTheRightAnswer(String value, int status, String message) {
+        box.model("""
+        EXTENDS Naturals, TLC  VARIABLE n  RECURSIVE Deep(_)  Deep(i) == Deep(i + 1)  Next == n' = %s
+        Spec == n = 0 /\\ [][Next]_n /\\ WF_n(Next)  Ends == <>[](n = 1)  Low == n < 300""".formatted(value), "SPECIFICATION Spec PROPERTY Ends INVARIANT Low")
+                .check("--simulate", "--seed", "1")
+                .assertEnds(status, message);
+    }
+
+    @Test
+    void randomValuesOnlyTestASpec() throws IOException {
+        box.model(
+                        "EXTENDS Naturals, Randomization  VARIABLE n  Init == n \\in RandomSubset(3, 1..9)  Next == n' = n",
+                        "\\* @expect verified\nINIT Init NEXT Next")
+                .check()
+                .assertEnds(1, "expected verified, but it is only tested");
+        box.check("--record").assertEnds(0, "S  tested");
+        assertTrue(Files.readString(box.folder().resolve("specs/S.cfg")).startsWith("\\* @expect tested\nINIT"));
+        box.check().assertEnds(0, "S  tested");
+        box.check().assertEnds(0, "S  tested");
+    }
+
+    @Tag("long")
+    @Test
+    void anySpecCanBeSimulated() {
+        box.model(DOOR, "\\* @skip It is too large.\nSPECIFICATION Spec INVARIANT Low");
+        box.check("--simulate", "--seed", "1", "--depth", "2")
+                .assertEnds(0, "S  tested", "never fired: Force, Never\n");
+        box.check("--simulate", "--seed", "1").assertEnds(1, "violates Low", "/\\ n' = 3", "--seed 1");
+        box.model(DOOR, "SPECIFICATION Spec PROPERTY One").check("--simulate").assertEnds(1, "violates One");
+        box.check("--depth", "3").assertEnds(2, "--depth has no effect without --simulate");
+        box.check("--simulate", "--depth", "0").assertEnds(2, "--depth 0");
+    }
+
+    /** The files are those of the page. */
+    @Tag("long")
+    @Test
+    void aLogWithOneWrongLineFailsWithThatLine() throws IOException {
+        Pattern.compile("(?s)`(\\w+\\.\\w+)`:\n\n```\\w*\n(.*?)```")
+                .matcher(Files.readString(Path.of("../checker/TRACE-SPECS.md")))
+                .results()
+                .forEach(file -> box.write("specs/" + file.group(1), file.group(2)));
+        box.check().assertEnds(0, "verified");
+        String log = Files.readString(box.folder().resolve("specs/lock.ndjson"));
+        box.write(
+                "specs/lock.ndjson",
+                log.replaceFirst("\"release\", \"client\": \"ann\"", "\"release\", \"client\": \"bob\""));
+        box.check().assertEnds(1, "violates Accepted", "lock.ndjson:3:1");
+    }
+
+    @Tag("long")
+    @Test
+    void aTraceSpecMayAskForTheQueueAndTheWorkers() {
+        String follow = """
+        EXTENDS Naturals, TLC  VARIABLE at  ASSUME TLCGet("config").worker = 1
+        Spec == at = 1 /\\ [][at <= %s /\\ at' = at + 1]_at
+        Matched == [](at <= 3 => [](TLCGet("queue") = 1 \\/ at > 3))""";
+        box.model(follow.formatted(3), "SPECIFICATION Spec PROPERTY Matched")
+                .check("--engine", "tlc")
+                .assertEnds(0, "verified");
+        box.model(follow.formatted(2), "SPECIFICATION Spec PROPERTY Matched")
+                .check()
+                .assertEnds(1, "violates Matched");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        <<n, m>> | 0..1 | 0..1 | --fresh       | 0 | verified
+        n        | {0}  | {n}  | --fresh       | 0 | verified
+        n        | 0..1 | {n}  | --fresh       | 3 | --accept-view
+        n        | {0}  | 0..1 | --accept-view | 0 | S  tested
+        """)
+    void livenessIsVerifiedUnlessAViewMergesStates(
+            String view, String first, String next, String option, int status, String message) {
+        box.model("""
+        EXTENDS Naturals  VARIABLES n, m  View == %s  Init == n = 0 /\\ m \\in %s
+        Next == n < 3 /\\ n' = n + 1 /\\ m' \\in %s
+        Spec == Init /\\ [][Next]_<<n, m>> /\\ WF_n(Next)  Ends == <>(n = 3)""".formatted(view, first, next), "SPECIFICATION Spec VIEW View PROPERTY Ends")
+                .check(option)
+                .assertEnds(status, message);
+    }
+
+    @Tag("long")
+    @Test
+    void aViewHidesNeitherACycleNorAStep() {
+        String spec = """
+        EXTENDS Naturals, TLC  VARIABLE n  Next == n' = (n + 1) % 3  Spec == n = 0 /\\ [][Next]_n /\\ WF_n(Next)
+        Split == <<n, TLCGet("level")>>  Short == TLCGet("level") < 6  Seven == <>(n = 7)
+                Deep == TLCGet("level")  Few(k) == <>[](k < 2)  Shallow == Few(Deep)
+                Blind == n < 9  Low == n < 2""";
+        box.model(spec, "SPECIFICATION Spec VIEW Split CONSTRAINT Short PROPERTY Seven")
+                .check()
+                .assertEnds(3, "split states");
+        box.model(spec, "SPECIFICATION Spec PROPERTY Shallow").check().assertEnds(2, "cannot handle");
+        box.model(spec, "SPECIFICATION Spec VIEW Blind INVARIANT Low")
+                .check("--simulate")
+                .assertEnds(1, "Low, after 2 steps");
+    }
+
+    @Tag("long")
+    @Test
+    void calculatingWithAFractionIsAnError() {
+        box.write("specs/log.ndjson", "{\"ts\": 1.25}");
+        box.model("EXTENDS Naturals, Json  ASSUME ndJsonDeserialize(\"log.ndjson\")[1].ts = 1", "")
+                .check()
+                .assertEnds(1, "error in the spec", "<JSON 1.25>");
+    }
+}

@@ -1,0 +1,91 @@
+package dev.quorate.suite.cli;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which files a check reads, and how. Each of these cases once gave a wrong verdict. */
+class WhichFilesTest {
+    private static final String COUNTER = "VARIABLE n  Init == n = 0  Next == n < 5 /\\ n' = n + 1  Inv == Holds(n)";
+    private static final String MODEL = "INIT Init NEXT Next INVARIANT Inv";
+
+    private final SpecSandbox box;
+
+    WhichFilesTest(@TempDir Path folder) {
+        box = new SpecSandbox(folder).model("EXTENDS Naturals, Bounds  " + COUNTER, MODEL);
+        box.module("lib/Bounds", "Holds(i) == TRUE");
+    }
+
+    @Test
+    void theOutputNamesTheModuleAndTheSettings() {
+        Path settings = box.write("quorate.yaml", "library: lib");
+        box.check().assertEnds(0, "module " + box.folder() + "/specs/S.tla, settings " + settings);
+        box.write("specs/S_large.CFG", MODEL);
+        box.check().assertEnds(2, "S_large.CFG: TLC reads only files that end in .cfg");
+    }
+
+    @Test
+    void aNameThatEndsLikeAKeywordHidesNoModule() {
+        box.write("quorate.yaml", "library: lib");
+        box.model(
+                        "EXTENDS Naturals  CONSTANT MAX_INSTANCE  INSTANCE Bounds  " + COUNTER,
+                        "CONSTANT MAX_INSTANCE = 1 " + MODEL)
+                .check()
+                .assertEnds(0, "verified");
+        box.module("lib/Bounds", "Holds(i) == i # 3");
+        box.check().assertEnds(1, "violates Inv");
+    }
+
+    @Test
+    void anotherUsersSettingsAreRefused() throws IOException {
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root can give a file away");
+        Path settings = box.write("quorate.yaml", "library: lib");
+        Files.setOwner(
+                settings,
+                settings.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+        box.check().assertEnds(2, "belongs to another user, nobody");
+    }
+
+    @Tag("long")
+    @Test
+    void anOverrideInALibraryCounts() {
+        box.write("quorate.yaml", "library: lib");
+        box.check().assertEnds(0, "verified");
+        box.override("lib", "tlc2.module.Bounds", false);
+        box.check().assertEnds(1, "violates Inv", "Java overrides from " + box.folder() + "/lib");
+    }
+
+    @Tag("long")
+    @Test
+    void anEditedModuleOnTheClassPathCounts() throws IOException {
+        Map<String, String> environment = Map.of("QUORATE_CLASSPATH", box.folder() + "/lib");
+        box.checkIn(box.folder(), environment, List.of("specs")).assertEnds(0, "verified");
+        box.module("lib/Bounds", "Holds(i) == i # 3");
+        box.checkIn(box.folder(), environment, List.of("specs")).assertEnds(1, "violates Inv");
+    }
+
+    /** The two letters in JSON have the same low byte. So many states wait that TLC writes them to its disk. */
+    @Tag("long")
+    @Test
+    void stringsBeyondAsciiStayApartInAnyLocale() throws IOException {
+        Map<String, String> ascii = Map.of("LC_ALL", "C");
+        box.model(
+                "VARIABLE who  CONSTANT Given  Init == who \\in {\"é\", \"è\"} \\cup Given  Next == who' = who",
+                "CONSTANT Given = {\"é\", \"ê\"} INIT Init NEXT Next");
+        box.checkIn(box.folder(), ascii, List.of("specs")).assertEnds(0, " 3 states");
+
+        box.write("specs/more.json", "[\"ā\", \"ȁ\"]");
+        box.model("""
+        EXTENDS Naturals, Json  CONSTANT Given  VARIABLES who, n  Read == JsonDeserialize("more.json")
+        Init == who \\in {"René", "Renè"} \\cup {Read[1], Read[2]} \\cup Given /\\ n \\in 1..4000
+        Next == UNCHANGED <<who, n>>""", "CONSTANT Given = {\"René\", \"Renê\"} INIT Init NEXT Next");
+        box.checkIn(box.folder(), ascii, List.of("specs")).assertEnds(0, " 20,000 states");
+    }
+}
