@@ -92,6 +92,7 @@ record Examples(Proof proof, Solver solver) {
         return seemingly(obligation, proof.signature()::structure)
                 .map(found -> "It seems false that " + obligation
                         + ", but TLC does not confirm it. Is a function applied outside its domain?\n"
+                        + "Does an Assert or a CASE fail?\n"
                         + "Is a majority no subset? Or does TLC fail on a quantifier over an infinite set?\n"
                         + report(obligation, found))
                 .or(() -> seemingly(obligation, proof.signature()::anyStructure).map(found -> {

@@ -147,12 +147,13 @@ final class PlainSpecs {
             throw new BadInputException(
                     model.file() + ": there is nothing to prove; name an inductive invariant with --invariant");
         }
+        String first = init.orElse(behaviour.get(0));
+        String steps = next.orElse(behaviour.get(1));
         if (Theorem.isGenerated(model)
-                && !next.orElse(behaviour.get(1)).equals("Spec")
+                && !(first.equals("Spec") && steps.equals("Spec"))
                 && spec.definition("Spec").isPresent()) {
-            new Console().line("%s: the proof ignores Spec, and is about %s", model, next.orElse(behaviour.get(1)));
+            new Console().line("%s: the proof ignores Spec, and is about %s and %s", model, first, steps);
         }
-        return new Theorem(
-                init.orElse(behaviour.get(0)), next.orElse(behaviour.get(1)), inductive, lemmas, consequences);
+        return new Theorem(first, steps, inductive, lemmas, consequences);
     }
 }

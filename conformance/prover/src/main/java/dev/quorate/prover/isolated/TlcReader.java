@@ -338,6 +338,7 @@ final class TlcReader implements Spec.Reader, Spec {
                 each -> each instanceof SymbolNode symbol
                         && (symbol.getKind() == ASTConstants.VariableDeclKind
                                 || symbol.getName().equals("'")
+                                || symbol.getName().equals("UNCHANGED")
                                 || Optional.ofNullable(
                                                 overrides.get(symbol.getName().toString()))
                                         .filter(by ->

@@ -73,6 +73,8 @@ public final class Structure {
             ((Value.SetValue) value)
                     .elements()
                     .forEach(each -> add(sort.element().get(), each));
+        } else if (sort == Sort.INT && !(value instanceof Value.Int)) {
+            throw new ClassCastException(value + " is no integer");
         } else if (carriers.computeIfAbsent(sort.key(), any -> new LinkedHashSet<>())
                 .add(value)) {
             ranges.clear();

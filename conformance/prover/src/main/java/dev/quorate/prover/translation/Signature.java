@@ -109,15 +109,15 @@ public final class Signature {
 
     /** A subset of a finite constant, or a function to these, with one term for each set. Other shapes stay. */
     private Shape asTerm(Shape shape, Expr type) {
-        if (shape instanceof Shape.Mapping function) {
+        if (type.operands().size() != 2) {
+            return shape;
+        } else if (shape instanceof Shape.Mapping function) {
             return new Shape.Mapping(
                     function.domain(),
                     function.keys(),
                     asTerm(function.result(), type.operand(1).body()));
         }
-        if (!(shape instanceof Shape.Predicate set)
-                || set.key().isTuple()
-                || type.operands().size() != 2) {
+        if (!(shape instanceof Shape.Predicate set) || set.key().isTuple()) {
             return shape;
         }
         Expr sets = type.operand(1).body();
