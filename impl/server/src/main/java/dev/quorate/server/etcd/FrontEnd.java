@@ -55,7 +55,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     static final int LITTLE_WORK = 1000;
 
-    /** Once other answers have taken {@link #BUSY_NANOS}, only those with so little work are still given at once. */
+    /** Once other answers have taken {@link #BUSY_NANOS}, only those with this little work are still given at once. */
     private static final int TINY_WORK = 16;
 
     private static final int TINY_BYTES = 8 << 10;

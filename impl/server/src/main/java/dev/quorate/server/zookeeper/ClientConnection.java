@@ -39,12 +39,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** While so few short packets wait, further ones are still read, because they may be pings. */
     private static final int FEW_PACKETS = 256;
 
-    /** A long packet may keep others waiting for so many half ticks, unless {@link #PROGRESS_BYTES} of it arrive. */
+    /** A long packet may keep others waiting for this many half ticks, unless {@link #PROGRESS_BYTES} of it arrive. */
     private static final int MAX_HELD_UP = 5;
 
     private static final int PROGRESS_BYTES = 32 << 10;
 
-    /** The pings of a slow reader may be behind thousands of requests. So much memory is spent to get at them. */
+    /** The pings of a slow reader may be behind thousands of requests. This much memory may be used to reach them. */
     private static final int READ_AHEAD_BYTES = 1 << 20;
 
     /** The data of a znode needs memory only once it is encoded. That is outside the heap, where there is more room. */
@@ -238,7 +238,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A packet of this length has begun to arrive, and so many of its bytes are here. */
+    /** A packet of this length has begun to arrive, and this many of its bytes are here. */
     void expect(int length, int arrived) {
         if (arrived >= progress + PROGRESS_BYTES) {
             progress = arrived;

@@ -224,7 +224,7 @@ class WatchHubTest {
         assertTrue(events > 0 && events < 1_010_000, events + " of 2,000,000 events");
     }
 
-    /** A megabyte takes so long to become JSON. Meanwhile, no lease is renewed. */
+    /** Printing a megabyte as JSON takes 12 ms. Meanwhile, no lease is renewed. */
     @Test
     void oneEventThatIsSlowToSendDoesNotHoldTheThread() {
         SlowCall greedy = greedyClient(0);

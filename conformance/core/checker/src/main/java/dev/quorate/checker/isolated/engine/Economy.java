@@ -13,10 +13,10 @@ import java.util.Objects;
 final class Economy {
     private static final long PERIOD_NANOS = 50_000_000;
 
-    /** A search begins with so many periods with memos. Most models end within them. */
+    /** A search begins with this many periods with memos. Most models end within them. */
     private static final int WARM_UP = 10;
 
-    /** After a trial that the other way has lost, the next one comes twice as late, up to so many periods. */
+    /** After a trial that the other way has lost, the next one comes twice as late, up to this many periods. */
     private static final int LONGEST_RUN = 160;
 
     private static final int MOST_STATES = 1 << 13;
@@ -56,7 +56,7 @@ final class Economy {
         return way == StepEngine.Way.ALTERNATING ? 5 : portion;
     }
 
-    /** Notes that a portion of states with so many steps has taken so many nanoseconds. */
+    /** Notes the states and steps of a portion, and its time in nanoseconds. */
     void spent(int states, long steps, long time) {
         portion = (int)
                 Math.max(1, Math.min(Math.min(MOST_STATES, 4L * portion), states * PERIOD_NANOS / Math.max(1, time)));
@@ -91,7 +91,7 @@ final class Economy {
         left = run;
     }
 
-    /** Whether memos of so many bytes must go, because they take too much of the heap. */
+    /** Whether memos of this many bytes must go, because they take too much of the heap. */
     boolean drops(long bytes) {
         return switch (way) {
             case MEMOS -> false;

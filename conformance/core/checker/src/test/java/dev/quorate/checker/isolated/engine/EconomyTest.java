@@ -10,7 +10,7 @@ class EconomyTest {
 
     private final Economy economy = new Economy(StepEngine.Way.FASTER);
 
-    /** The share of a minute that goes to the plain way, if a state takes so many nanoseconds in each. */
+    /** The share of a minute that goes to the plain way, if a state takes this many nanoseconds in each. */
     private double plainShare(long withMemos, long plain) {
         long[] spent = new long[2];
         while (spent[0] + spent[1] < 60 * SECOND) {
