@@ -4,6 +4,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
 import dev.quorate.prover.logic.Solver;
@@ -88,7 +89,7 @@ public final class Prover {
                 Theorem theorem = Theorem.ofProofModule(spec, model);
                 List<String> proved =
                         List.copyOf(new Claims(spec).of(theorem.consequences()).keySet());
-                Optional<String> flaw = spec.base().flatMap(base -> flawOf(base.module(), progress));
+                Optional<String> flaw = spec.base().flatMap(base -> flawOf(model, base.module(), progress));
                 return run(
                         model,
                         spec,
@@ -126,9 +127,10 @@ public final class Prover {
     }
 
     /** Why no layer can build on a proof module. That of the spec {@code raft-rules} is called {@code RaftRulesProof}. */
-    private Optional<String> flawOf(String module, Consumer<String> progress) {
+    private Optional<String> flawOf(Model layer, String module, Consumer<String> progress) {
         boolean isProved = proofsAmong(catalog.models()).stream()
                 .filter(each -> module.equalsIgnoreCase(each.spec().replace("-", "") + Spec.SUFFIX))
+                .filter(each -> textsOf(module, each).equals(textsOf(module, layer)))
                 .map(each -> prove(each, progress))
                 .anyMatch(result -> result.passed()
                         && result.fact("module").equals(module)
@@ -137,6 +139,12 @@ public final class Prover {
         return isProved
                 ? Optional.empty()
                 : Optional.of("It builds on " + module + ", which is not proved for its Spec.");
+    }
+
+    /** A module and those that it uses, as a model finds them. */
+    private List<String> textsOf(String module, Model reader) {
+        return new ModuleFiles(reader.module().resolveSibling(module + ".tla"), catalog.library())
+                .all().stream().map(ModelFile::readModule).toList();
     }
 
     private static Result run(

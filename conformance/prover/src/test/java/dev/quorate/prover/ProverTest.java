@@ -11,6 +11,7 @@ import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.checker.verdict.Status;
+import dev.quorate.prover.spec.Spec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,6 +201,20 @@ class ProverTest {
         Path layer = modules.write(
                 "TinyProof", "EXTENDS Rules  Base == INSTANCE LowProof  Init == x = 0  Next == Act  Bad == x' = 1");
         String message = rejection(modules.model("proof", layer, "Act <- Bad"));
+        assertTrue(message.contains("must not replace"), message);
+    }
+
+    @Test
+    void norIntoItsAssumptions() {
+        modules.write("Shared", "VARIABLE x  Fits(n) == n = {}  Always(n) == TRUE");
+        modules.write("LowProof", "EXTENDS Shared  CONSTANT N  ASSUME Fits(N)  Inductive == x = N  Spec == x = N");
+        Path layer = modules.write(
+                "TinyProof", "EXTENDS Shared  CONSTANT N  Base == INSTANCE LowProof  Init == x = N  Next == x' = x");
+        Model model = modules.model("proof", layer, "N = {}");
+        String message = assertThrows(
+                        BadInputException.class,
+                        () -> Spec.with(model, List.of(), Map.of("Fits", "Always"), Spec::name))
+                .getMessage();
         assertTrue(message.contains("must not replace"), message);
     }
 

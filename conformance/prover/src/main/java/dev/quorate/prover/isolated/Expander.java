@@ -85,7 +85,14 @@ record Expander(
 
     /** The body of a definition without parameters. */
     Expr body(OpDefNode definition) {
-        return expand(replacements.getOrDefault(definition, definition).getBody());
+        OpDefNode meant = replacements.getOrDefault(definition, definition);
+        return isStandIn(meant)
+                ? placeOf(definition).unknown(meant.getName() + " in this place")
+                : expand(meant.getBody());
+    }
+
+    private boolean isStandIn(OpDefNode definition) {
+        return isBuiltIn(definition.getBody()) || isNative.test(withoutInstances(definition.getBody()));
     }
 
     private Expr expand(SemanticNode node, Scope scope) {
@@ -249,7 +256,10 @@ record Expander(
         } else if (!(symbol instanceof OpDefNode definition)) {
             return arguments -> here.unknown(name);
         } else if (replacements.containsKey(definition)) {
-            return defined(replacements.get(definition), scope, here);
+            OpDefNode meant = replacements.get(definition);
+            return isStandIn(meant)
+                    ? arguments -> here.unknown(meant.getName() + " as a replacement; give it a definition of your own")
+                    : defined(meant, scope, here);
         } else if (FAITHFUL.contains(name) && isBuiltIn(definition.getBody())) {
             return defined(definition, scope, here);
         } else if (isBuiltIn(definition.getBody())) {

@@ -6,12 +6,12 @@ import dev.quorate.checker.isolated.TlcMaker;
 import dev.quorate.checker.isolated.TlcValues;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.value.Value;
 import dev.quorate.prover.spec.Expr;
 import dev.quorate.prover.spec.Operator;
 import dev.quorate.prover.spec.Spec;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,6 +49,9 @@ import util.UniqueString;
 
 /** Reads a module with TLC's parser, and asks TLC's evaluator about its model. */
 final class TlcReader implements Spec.Reader, Spec {
+    private static final Set<String> ABOUT_STEPS =
+            Set.of("'", "UNCHANGED", "$SquareAct", "$AngleAct", "ENABLED", "\\cdot");
+
     private final Map<String, Optional<Expr>> definitions = new HashMap<>();
     private final Map<OpDefNode, OpDefNode> replaced = new HashMap<>();
     private final Set<OpDefNode> hidden = new HashSet<>();
@@ -87,8 +90,7 @@ final class TlcReader implements Spec.Reader, Spec {
     }
 
     private ModuleNode open(Model model, List<Path> library) {
-        library.forEach(TlcReader::refuseStandardNames);
-        refuseStandardNames(model.module().getParent());
+        refuseOtherMeanings(new ModuleFiles(model.module(), library));
         evaluator = SpecEvaluator.read(model, library);
         // The parser keeps the first of two definitions. A layer could so take its steps and its facts from two bases.
         var parsed = evaluator.tool().getSpecProcessor().getSpecObj();
@@ -191,6 +193,8 @@ final class TlcReader implements Spec.Reader, Spec {
         Set<SemanticNode> seen = new HashSet<>();
         if (!(invariant.getBody() instanceof SubstInNode instance)
                 || invariant.getArity() > 0
+                || Arrays.stream(instance.getInstantiatedModule().getAssumptions())
+                        .anyMatch(each -> reaches(each.getAssume(), replaced::containsKey, seen))
                 || Arrays.stream(module.getOpDefs())
                         .filter(each -> each.getName().toString().startsWith("Base!"))
                         .anyMatch(each -> reaches(each, replaced::containsKey, seen))) {
@@ -287,13 +291,17 @@ final class TlcReader implements Spec.Reader, Spec {
         return all;
     }
 
-    /** The prover would give the operators of such a module their usual meaning, whatever its text says. */
-    private static void refuseStandardNames(Path folder) {
-        for (String name : Expander.STANDARD) {
-            Path file = folder.resolve(name + ".tla");
-            if (Files.exists(file)) {
-                throw new BadInputException(file + " hides a standard module; give it another name");
-            }
+    /** The prover gives the operators of a standard module their usual meaning, and all others that of their text. */
+    private static void refuseOtherMeanings(ModuleFiles files) {
+        Expander.STANDARD.stream()
+                .flatMap(name -> files.find(name).stream())
+                .findFirst()
+                .ifPresent(file -> {
+                    throw new BadInputException(file + " hides a standard module; give it another name");
+                });
+        if (!files.overrides().isEmpty()) {
+            throw new BadInputException(
+                    files.overrides().get(0) + " has Java overrides for this spec, which the prover cannot read");
         }
     }
 
@@ -337,8 +345,7 @@ final class TlcReader implements Spec.Reader, Spec {
                 node,
                 each -> each instanceof SymbolNode symbol
                         && (symbol.getKind() == ASTConstants.VariableDeclKind
-                                || symbol.getName().equals("'")
-                                || symbol.getName().equals("UNCHANGED")
+                                || ABOUT_STEPS.contains(symbol.getName().toString())
                                 || Optional.ofNullable(
                                                 overrides.get(symbol.getName().toString()))
                                         .filter(by ->

@@ -124,6 +124,17 @@ class PlainSpecsTest {
         prove("--invariant", "Inv", "--implies", "OnlyNodes").assertEnds(3, "OnlyNodes");
     }
 
+    /** The module Naturals says {@code Nat == {}}. */
+    @Test
+    void aReplacementIsNotReadFromItsStandIn() throws IOException {
+        Files.writeString(
+                module,
+                Files.readString(module)
+                        .replace("Real ==", "Few == 0..x  Odd == x' = IF 99 \\in Few THEN 1 ELSE 0  Real =="));
+        Files.writeString(module.resolveSibling("Clock.cfg"), "CONSTANT Few <- Nat INIT Init NEXT Odd INVARIANT Inv");
+        prove().assertEnds(2, "Nat as a replacement");
+    }
+
     @Test
     void badInputIsRefused() {
         prove().assertEnds(2, "there is nothing to prove");
