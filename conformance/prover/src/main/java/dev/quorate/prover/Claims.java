@@ -7,6 +7,7 @@ import dev.quorate.prover.spec.Expr;
 import dev.quorate.prover.spec.Operator;
 import dev.quorate.prover.spec.Spec;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Takes the formulas of a spec apart into claims. Hints and reports refer to a claim by its name. */
 record Claims(Spec spec) {
@@ -50,12 +52,25 @@ record Claims(Spec spec) {
         return Expr.and(List.of(one, other), place);
     }
 
-    /** A LET may use the name of a later definition for another formula. So the places must agree, too. */
+    /** A LET or a LOCAL may use the name of a definition for another formula. So the formulas must agree, too. */
     private boolean isNamed(String instance, Expr part) {
         return part.is(Operator.DEFINITION)
                 && spec.definition(instance + part.name())
-                        .filter(body -> body.place().equals(part.operand(0).place()))
+                        .filter(body -> areAlike(body, part.operand(0), new HashMap<>()))
                         .isPresent();
+    }
+
+    /** The map pairs the parts that were compared, and so also the bound names. */
+    private static boolean areAlike(Expr one, Expr other, Map<Expr, Expr> seen) {
+        Expr before = seen.putIfAbsent(one, other);
+        if (before != null && (before.equals(other) || one.is(Operator.BOUND))) {
+            return before.equals(other);
+        }
+        return one.is(other.operator())
+                && one.value().equals(other.value())
+                && one.operands().size() == other.operands().size()
+                && IntStream.range(0, one.operands().size())
+                        .allMatch(i -> areAlike(one.operand(i), other.operand(i), seen));
     }
 
     /** The claims that the hint for a claim or a variable names, in whichever layer. */

@@ -470,6 +470,13 @@ class ProverTest {
         assertEquals(
                 "proved Safety",
                 prove("Safety == LET Wrong == TRUE IN Wrong", "Wrong == FALSE").fact("found"));
+        modules.write("Other", "CONSTANT C  Holds == C");
+        assertEquals(
+                "proved Safety",
+                prove(
+                                "Safety == LET I == INSTANCE Other WITH C <- TRUE IN I!Holds",
+                                "I == INSTANCE Other WITH C <- FALSE")
+                        .fact("found"));
     }
 
     @ParameterizedTest
