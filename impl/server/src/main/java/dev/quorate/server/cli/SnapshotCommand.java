@@ -95,6 +95,8 @@ final class SnapshotCommand {
                         + "; name a new file");
             }
             Salvage found = read(from);
+            // A restore compares its clock with the time in the backup.
+            checkClock(from, "restore this folder itself with --bump-revision");
             write(file, found.backup()::write);
             checkWhole(from, found);
         });
@@ -177,7 +179,7 @@ final class SnapshotCommand {
                                 + ": this is the name of the old cluster; choose another one, so that its servers cannot disturb the new one");
             }
             if (bump == null) {
-                checkClock(source);
+                checkClock(source, "choose with --bump-revision a revision above all that clients have seen");
             }
             Backup<?> start = old.restored(name, raised(old.revision(), bump));
             EarlierRestores earlier = EarlierRestores.of(source);
@@ -194,7 +196,7 @@ final class SnapshotCommand {
         });
     }
 
-    private static void checkClock(Path source) throws IOException {
+    private static void checkClock(Path source, String wayOut) throws IOException {
         Instant written;
         try (Stream<Path> files = Files.isDirectory(source) ? Files.list(source) : Stream.of(source)) {
             written = Instant.ofEpochMilli(
@@ -204,9 +206,8 @@ final class SnapshotCommand {
                 ? written
                 : BackupFile.writtenAt(source).orElse(written);
         if (Instant.now().plus(CLOCK_SKEW).isBefore(written)) {
-            throw new UsageException(
-                    "this machine's clock says " + now() + ", but " + source + " was written at " + written
-                            + "; set the clock, or choose with --bump-revision a revision above all that clients have seen");
+            throw new UsageException("this machine's clock says " + now() + ", but " + source + " was written at "
+                    + written + "; set the clock, or " + wayOut);
         }
     }
 

@@ -187,6 +187,8 @@ class BackupFileTest {
                     first.data(1).resolve("members"),
                     FileTime.from(Instant.now().plusSeconds(3600)));
             assertTrue(second.restore(2, first.data(1)).contains("set the clock"));
+            assertTrue(Site.run(2, "snapshot", "save", "--from", first.data(1), folder.resolve("late"))
+                    .contains("set the clock"));
             second.restore(0, first.data(1), "--bump-revision", 5);
         }
     }
