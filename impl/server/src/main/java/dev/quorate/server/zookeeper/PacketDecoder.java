@@ -16,6 +16,9 @@ final class PacketDecoder extends ByteToMessageDecoder {
     /** The limit that ZooKeeper's clients expect; they call it {@code jute.maxbuffer}. */
     static final int MAX_BYTES = 0xfffff;
 
+    /** The first packet asks for a session, in about 50 bytes. Whoever has none must not take the memory for long packets. */
+    private static final int MAX_FIRST_BYTES = 4 << 10;
+
     private static final int LENGTH_BYTES = 4;
 
     private final BiConsumer<Integer, Integer> incomplete;
@@ -44,11 +47,12 @@ final class PacketDecoder extends ByteToMessageDecoder {
             in.skipBytes(in.readableBytes());
             return;
         }
-        first = false;
-        if (length < 0 || length > MAX_BYTES) {
-            throw new CorruptedFrameException("packet of " + length + " bytes; the limit is " + MAX_BYTES);
+        int limit = first ? MAX_FIRST_BYTES : MAX_BYTES;
+        if (length < 0 || length > limit) {
+            throw new CorruptedFrameException("packet of " + length + " bytes; the limit is " + limit);
         }
         if (in.readableBytes() >= LENGTH_BYTES + length) {
+            first = false;
             in.skipBytes(LENGTH_BYTES);
             out.add(in.readRetainedSlice(length));
         } else {

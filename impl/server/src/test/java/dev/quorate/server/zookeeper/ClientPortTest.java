@@ -2,6 +2,7 @@ package dev.quorate.server.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.server.service.OneServer;
@@ -118,6 +119,14 @@ class ClientPortTest {
                 client.read(new org.apache.zookeeper.proto.SetDataResponse());
                 zxid = read.getZxid();
             }
+        }
+    }
+
+    @Test
+    void aLongFirstPacketGetsNoSession() throws IOException {
+        try (RawClient client = new RawClient(port.address())) {
+            assertThrows(
+                    IOException.class, () -> client.connect(new ConnectRequest(0, 0, 1000, 0, new byte[5000], false)));
         }
     }
 
