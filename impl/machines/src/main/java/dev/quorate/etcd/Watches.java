@@ -2,10 +2,13 @@ package dev.quorate.etcd;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
@@ -24,6 +27,9 @@ import org.pcollections.TreePMap;
  * @param ranges the other watches
  */
 public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W>> byKey, PSet<W> ranges) {
+    /** A binary search among the events costs about as much as to look at this many. */
+    public static final int SEARCH_STEPS = 20;
+
     /**
      * The watches in a new state of the server.
      *
@@ -95,11 +101,31 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
             return Map.of();
         }
         Map<W, List<Event>> events = new LinkedHashMap<>();
-        for (Event event : s.store().eventsSince(revision + 1)) {
+        List<Event> all = s.store().eventsSince(revision + 1);
+        Set<W> concerned = concernedRanges(all);
+        for (Event event : all) {
             of(event.key()).forEach(id -> add(events, id, event));
-            ranges.forEach(id -> add(events, id, event));
+            concerned.forEach(id -> add(events, id, event));
         }
         return events;
+    }
+
+    /** The watches of ranges that must look at these events. A deletion of many keys must not cost each other watch a pass. */
+    public Set<W> concernedRanges(List<Event> events) {
+        if (events.size() <= SEARCH_STEPS || ranges.isEmpty()) {
+            return ranges;
+        }
+        List<String> keys = events.stream().map(Event::key).sorted().toList();
+        Set<W> concerned = new LinkedHashSet<>();
+        for (W id : ranges) {
+            KeyRange range = byId.get(id).keys();
+            int found = Collections.binarySearch(keys, range.key());
+            int first = found >= 0 ? found : -found - 1;
+            if (first < keys.size() && range.contains(keys.get(first))) {
+                concerned.add(id);
+            }
+        }
+        return concerned;
     }
 
     private void add(Map<W, List<Event>> events, W id, Event event) {

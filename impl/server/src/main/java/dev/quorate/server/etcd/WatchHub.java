@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.pcollections.Empty;
 
 /**
  * All watches at this server. Most of them are up to date, and advance together. A watch is alone while it is behind, either
@@ -139,28 +138,38 @@ final class WatchHub implements FrontEnd.Listener {
             return;
         }
         List<Event> events = reached.store().eventsSince(current.revision() + 1);
-        long work = work(events);
-        while (work > Math.max(FEW_EVENTS, budget)) {
-            List<ClientWatch> busy = new ArrayList<>(current.ranges());
-            events.stream().map(Event::key).distinct().map(this::watchesOf).forEach(busy::addAll);
-            busy.sort(Comparator.comparingInt(watch -> watch.stream.size()));
-            busy.subList(busy.size() / 2, busy.size()).forEach(this::fallBehind);
-            work = work(events);
+        long ofRange = 0;
+        Map<String, Long> ofKey = new LinkedHashMap<>();
+        for (Event event : events) {
+            long cost = 1L + event.key().length() / KEY_CHARACTERS;
+            ofRange += cost;
+            if (current.byKey().containsKey(event.key())) {
+                ofKey.merge(event.key(), cost, Long::sum);
+            }
+        }
+        List<Share> shares = new ArrayList<>();
+        Set<ClientWatch> concerned = current.concernedRanges(events);
+        for (ClientWatch watch : current.ranges()) {
+            shares.add(new Share(
+                    watch, concerned.contains(watch) ? ofRange : ofRange * Watches.SEARCH_STEPS / events.size()));
+        }
+        ofKey.forEach((key, cost) -> current.byKey().get(key).forEach(watch -> shares.add(new Share(watch, cost))));
+        long work = shares.stream().mapToLong(Share::work).sum();
+        // If some must go, half of the budget stays for the next states.
+        long most = Math.max(FEW_EVENTS, work > budget ? budget / 2 : budget);
+        if (work > most) {
+            shares.sort(Comparator.comparingInt(share -> share.watch().stream.size()));
+        }
+        while (work > most) {
+            Share last = shares.remove(shares.size() - 1);
+            fallBehind(last.watch());
+            work -= last.work();
         }
         budget -= work;
     }
 
-    private long work(List<Event> events) {
-        return events.stream()
-                .map(Event::key)
-                .mapToLong(key -> (1L + key.length() / KEY_CHARACTERS)
-                        * (current.ranges().size() + watchesOf(key).size()))
-                .sum();
-    }
-
-    private Set<ClientWatch> watchesOf(String key) {
-        return current.byKey().getOrDefault(key, Empty.set());
-    }
+    /** How many events a watch has to look at. */
+    private record Share(ClientWatch watch, long work) {}
 
     private void send(ClientWatch watch, List<Event> events, boolean isLate) {
         OptionalLong left = isLate ? OptionalLong.of(events.get(0).revision()) : watch.stream.send(watch, events);
