@@ -9,6 +9,7 @@ import dev.quorate.server.grpc.StatusException;
 import io.grpc.Status.Code;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
@@ -22,7 +23,6 @@ final class AnswerBudget {
 
     private final long maxBytes;
     private final boolean isWrite;
-    private long bytesRead;
 
     /** @param isWrite whether the request was applied. An error must then say so */
     AnswerBudget(long maxBytes, boolean isWrite) {
@@ -33,13 +33,13 @@ final class AnswerBudget {
     /** Answers the reads of a transaction that begins now. Fails the call as soon as they are too many. */
     BiFunction<State, Range, Answer> reader(LongSupplier nanos) {
         long start = nanos.getAsLong();
+        AtomicLong bytesRead = new AtomicLong();
         return (state, range) -> {
             if (nanos.getAsLong() - start > MAX_NANOS) {
                 throw exceeded("the reads take too long");
             }
             Answer answer = Reads.range(state, range);
-            bytesRead += bytes(answer);
-            if (bytesRead > maxBytes) {
+            if (bytesRead.addAndGet(bytes(answer)) > maxBytes) {
                 throw tooLarge();
             }
             return answer;
@@ -61,7 +61,7 @@ final class AnswerBudget {
         }
     }
 
-    private static long bytes(Answer answer) {
+    static long bytes(Answer answer) {
         if (answer instanceof Answer.Executed executed) {
             return executed.answers().stream().mapToLong(AnswerBudget::bytes).sum();
         } else if (answer instanceof Answer.Found found) {

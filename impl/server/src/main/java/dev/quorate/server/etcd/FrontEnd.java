@@ -56,7 +56,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     static final int LITTLE_WORK = 1000;
 
     /** Once other answers have taken {@link #BUSY_NANOS}, only those with this little work are still given at once. */
-    private static final int TINY_WORK = 16;
+    static final int TINY_WORK = 16;
 
     private static final int TINY_BYTES = 8 << 10;
     private static final long BUSY_NANOS = 100_000_000;
@@ -171,7 +171,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             if (waiting.remove(this)) {
                 pending = pending.minus(cost);
                 longPuts.forEach(put -> longValues.remove(put.key(), put.value().length()));
-                call.attemptInTurn(answer);
+                call.attempt(answer);
             }
         }
     }
@@ -367,7 +367,8 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /**
      * Submits a request. The call fails if the request does.
      *
-     * @param answered receives the answer when this server has applied the request
+     * @param answered receives the answer as soon as this server has applied the request, because an answer that waited
+     *     would keep old values in memory. It must leave long work to {@link #answer}, or to its connection's turn
      */
     void submit(Request request, Call call, Consumer<Answer> answered) {
         RequestChecks.checkWrite(
@@ -405,7 +406,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         whenServing(call, cost, () -> {
             Waiting one = new Waiting(call, cost, List.of());
             // A read that waits for its turn must not keep an old state in memory.
-            reads.add(() -> one.end(() -> read.accept(shown.orElseThrow(Errors::noLeader))));
+            reads.add(() -> one.end(() -> call.attemptInTurn(() -> read.accept(shown.orElseThrow(Errors::noLeader)))));
             if (reads.size() == 1) {
                 thread.execute(this::sync);
             }
@@ -461,7 +462,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         })));
     }
 
-    /** Answers a call with what looks at this many keys, events or leases. */
+    /** Answers a call with what looks at this many keys, events or leases. It may be computed twice, on any thread. */
     void answer(Call call, long work, Supplier<MessageLite> answer) {
         if (call.hasEnded()) {
             return;
@@ -534,9 +535,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         isComputing = true;
         served.add(call.connection());
         Supplier<MessageLite> slow = asides.remove(call).answer();
-        CompletableFuture<MessageLite> computing =
-                CompletableFuture.supplyAsync(() -> call.prepared(slow.get()), helper);
-        await(computing, call, () -> call.reply(computing.join()));
+        CompletableFuture<Runnable> computing =
+                CompletableFuture.supplyAsync(() -> call.prepareReply(slow.get()), helper);
+        await(computing, call, () -> computing.join().run());
         // Sending takes long, too, so the thread reads its sockets between two answers.
         var unused = computing.whenComplete((answer, failure) -> later(0, () -> {
             isComputing = false;

@@ -21,7 +21,6 @@ import io.etcd.jetcd.api.TxnRequest;
 import java.util.Iterator;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads and writes keys. */
@@ -85,7 +84,8 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
             if (operation instanceof Request.Txn txn) {
                 RequestCost.checkConditions(txn, state.store());
             }
-            answer(state, operation, new AnswerBudget(call.maxAnswerBytes(), false), call);
+            AnswerBudget budget = new AnswerBudget(call.maxAnswerBytes(), false);
+            frontEnd.answer(call, work(operation, state.store()), () -> execute(state, operation, budget));
         };
         if (isSerializable) {
             read.accept(frontEnd.state());
@@ -103,22 +103,25 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
         frontEnd.submit(operation, call, answer -> {
             AnswerBudget budget = new AnswerBudget(call.maxAnswerBytes(), true);
             if (answer instanceof Answer.Unread unread) {
-                answer(unread.before(), operation, budget, call);
+                // Thousands may come at once, and a single key can be long. So none counts as tiny.
+                long work = Math.max(
+                        FrontEnd.TINY_WORK + 1, work(operation, unread.before().store()));
+                frontEnd.answer(call, work, () -> execute(unread.before(), operation, budget));
             } else {
-                call.reply(response(budget.checked(answer)));
+                frontEnd.answer(
+                        call, AnswerBudget.bytes(answer) / BYTES_AS_KEY, () -> response(budget.checked(answer)));
             }
         });
     }
 
     /** Executes an operation only for its answer. */
-    private void answer(State state, Operation operation, AnswerBudget budget, Call call) {
-        Supplier<MessageLite> response = () -> response(budget.checked(
+    private MessageLite execute(State state, Operation operation, AnswerBudget budget) {
+        return response(budget.checked(
                 operation instanceof Request.Range range
                         ? pages.range(state, range)
                         : new Transaction(state, budget.reader(frontEnd::nanos))
                                 .execute(operation)
                                 .answer()));
-        frontEnd.answer(call, work(operation, state.store()), response);
     }
 
     /** About how many keys and events an operation looks at. */

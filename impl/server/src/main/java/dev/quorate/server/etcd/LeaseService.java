@@ -120,8 +120,11 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
                 frontEnd.answer(call, lease.get().keys().size(), () -> {
                     new AnswerBudget(call.maxAnswerBytes(), false)
                             .checkKeys(lease.get().keys());
-                    lease.get().keys().forEach(key -> response.addKeys(Messages.bytes(key)));
-                    return response.build();
+                    return response.clone()
+                            .addAllKeys(lease.get().keys().stream()
+                                    .map(Messages::bytes)
+                                    .toList())
+                            .build();
                 });
             } else {
                 call.reply(response);

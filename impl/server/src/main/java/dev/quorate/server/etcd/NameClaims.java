@@ -56,7 +56,7 @@ final class NameClaims implements FrontEnd.Listener {
         private void enter(long revision) {
             written = revision;
             waiting.add(this);
-            look();
+            lookInTurn();
         }
 
         private void lookInTurn() {

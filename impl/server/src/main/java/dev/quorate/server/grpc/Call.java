@@ -55,11 +55,6 @@ public interface Call {
         }
     }
 
-    /** Does the slow part of sending a message that will be the reply, and returns that message. Any thread may call this. */
-    default MessageLite prepared(MessageLite reply) {
-        return reply;
-    }
-
     /** The same for a step that may be expensive. It waits if the call's connection has taken much time, and runs even if the call has ended. */
     default void attemptInTurn(Runnable step) {
         attempt(step);
@@ -84,5 +79,10 @@ public interface Call {
     /** Sends the only answer. */
     default void reply(MessageLite.Builder message) {
         reply(message.build());
+    }
+
+    /** Does the slow part of a reply, on any thread. The result sends it. */
+    default Runnable prepareReply(MessageLite message) {
+        return () -> reply(message);
     }
 }

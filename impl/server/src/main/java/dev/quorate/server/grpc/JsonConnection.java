@@ -41,6 +41,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * A client that speaks JSON over HTTP 1. Each request is a call. The answer to a call with a stream of messages has a line for
@@ -188,7 +189,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         private final boolean keepAlive;
         private final SharedMemory.Account memory;
         private Optional<Receiver<Q>> receiver = Optional.empty();
-        private volatile Optional<String> printed = Optional.empty();
+
         private boolean hasBegun;
         private boolean hasEnded;
 
@@ -238,18 +239,24 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
 
         @Override
-        public MessageLite prepared(MessageLite reply) {
-            printed = Optional.of(messages.response(reply));
-            return reply;
+        public Runnable prepareReply(MessageLite message) {
+            String json = messages.response(message);
+            return () -> {
+                send(message, () -> json);
+                end();
+            };
         }
 
         @Override
         public void send(MessageLite message) {
+            send(message, () -> messages.response(message));
+        }
+
+        private void send(MessageLite message, Supplier<String> printed) {
             if (hasEnded || !server.unread.admits(this, message.getSerializedSize(), isReady())) {
                 return;
             }
-            String json = printed.orElseGet(() -> messages.response(message));
-            printed = Optional.empty();
+            String json = printed.get();
             if (!method.isStream()) {
                 respond(context, Page.json(200, json), keepAlive);
                 return;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableMultimap;
 import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
+import dev.quorate.etcd.Answer;
 import dev.quorate.etcd.Compare;
 import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request;
@@ -19,6 +20,7 @@ import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.StatusException;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
+import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.testing.Await;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.lang.ref.WeakReference;
@@ -37,9 +39,39 @@ class GreedyClientTest {
     private final EmbeddedChannel thread = new EmbeddedChannel();
     private final List<Runnable> helper = new ArrayList<>();
     private final FrontEnd frontEnd =
-            new FrontEnd(null, new OneServer(), FrontEndHost.of(thread.eventLoop()), helper::add);
+            new FrontEnd(new AtOnce(), new OneServer(), FrontEndHost.of(thread.eventLoop()), helper::add);
     private State state = StateMachine.initial();
 
+    /** A cluster that applies each request at once. */
+    private final class AtOnce implements ReplicatedService<Submission, Answer, State> {
+        @Override
+        public void submit(Submission submission, Consumer<Answer> answered) {
+            var applied = StateMachine.apply(state, submission);
+            state = applied.state();
+            answered.accept(applied.answer());
+        }
+
+        @Override
+        public void listen(Listener<Submission, Answer, State> listener) {}
+
+        @Override
+        public void sync(Runnable caughtUp) {
+            caughtUp.run();
+        }
+
+        @Override
+        public void touch(long session) {}
+
+        @Override
+        public void ask(long session) {}
+
+        @Override
+        public boolean isFull() {
+            return false;
+        }
+    }
+
+    /** A call whose connection is so busy that its turn never comes. */
     private record NotingCall(Object connection, int number, Consumer<Object> answered) implements Call {
         @Override
         public void send(MessageLite message) {
@@ -48,6 +80,9 @@ class GreedyClientTest {
 
         @Override
         public void end() {}
+
+        @Override
+        public void attemptInTurn(Runnable step) {}
 
         @Override
         public void fail(StatusException why) {
@@ -71,6 +106,16 @@ class GreedyClientTest {
             thread.runPendingTasks();
         }
         assertEquals(List.of("greedy", "other", "greedy", "greedy"), answered);
+    }
+
+    /** It may hold a whole state, and a connection may have thousands of reads before it. */
+    @Test
+    void theAnswerToAWriteDoesNotWaitForItsConnection() {
+        List<Answer> answers = new ArrayList<>();
+        frontEnd.serving(state);
+        frontEnd.submit(Request.Put.of("a", ""), new NotingCall("busy", 1, any -> {}), answers::add);
+        thread.runPendingTasks();
+        assertEquals(1, answers.size());
     }
 
     @Test
