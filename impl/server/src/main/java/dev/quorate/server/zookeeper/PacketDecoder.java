@@ -16,8 +16,8 @@ final class PacketDecoder extends ByteToMessageDecoder {
     /** The limit that ZooKeeper's clients expect; they call it {@code jute.maxbuffer}. */
     static final int MAX_BYTES = 0xfffff;
 
-    /** The first packet asks for a session, in about 50 bytes. Whoever has none must not take the memory for long packets. */
-    private static final int MAX_FIRST_BYTES = 4 << 10;
+    /** The first packet must be this short. Whoever has no session must not take the memory for long ones. */
+    private static final int SHORT_BYTES = 4 << 10;
 
     private static final int LENGTH_BYTES = 4;
 
@@ -47,14 +47,15 @@ final class PacketDecoder extends ByteToMessageDecoder {
             in.skipBytes(in.readableBytes());
             return;
         }
-        int limit = first ? MAX_FIRST_BYTES : MAX_BYTES;
+        int limit = first ? SHORT_BYTES : MAX_BYTES;
         if (length < 0 || length > limit) {
             throw new CorruptedFrameException("packet of " + length + " bytes; the limit is " + limit);
         }
         if (in.readableBytes() >= LENGTH_BYTES + length) {
             first = false;
             in.skipBytes(LENGTH_BYTES);
-            out.add(in.readRetainedSlice(length));
+            // A short packet that waits must not keep a long buffer in memory.
+            out.add(length <= SHORT_BYTES ? in.readBytes(length) : in.readRetainedSlice(length));
         } else {
             incomplete.accept(length, in.readableBytes());
         }
