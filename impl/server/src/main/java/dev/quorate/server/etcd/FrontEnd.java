@@ -403,10 +403,14 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** The same for a request that may be large. */
     void read(Call call, RequestCost cost, Consumer<State> read) {
+        // A read that waits for its turn must not keep an old state in memory.
+        whenCaughtUp(call, cost, () -> call.attemptInTurn(() -> read.accept(shown.orElseThrow(Errors::noLeader))));
+    }
+
+    private void whenCaughtUp(Call call, RequestCost cost, Runnable then) {
         whenServing(call, cost, () -> {
             Waiting one = new Waiting(call, cost, List.of());
-            // A read that waits for its turn must not keep an old state in memory.
-            reads.add(() -> one.end(() -> call.attemptInTurn(() -> read.accept(shown.orElseThrow(Errors::noLeader)))));
+            reads.add(() -> one.end(then));
             if (reads.size() == 1) {
                 thread.execute(this::sync);
             }
@@ -441,11 +445,14 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         }
     }
 
-    /** Tells the cluster something about a lease, and reads. An interruption between the two fails the call. */
+    /**
+     * Tells the cluster something about a lease, and reads. An interruption between the two fails the call. The read does not
+     * wait for its connection's turn, because a client counts a lease's time from the answer.
+     */
     void readAfter(Consumer<ReplicatedService<?, ?, ?>> tell, Call call, Consumer<State> read) {
         whenServing(call, RequestCost.NONE, () -> {
             tell.accept(service);
-            read(call, read);
+            whenCaughtUp(call, RequestCost.NONE, () -> read.accept(shown.orElseThrow(Errors::noLeader)));
         });
     }
 

@@ -53,10 +53,11 @@ final class Renewals implements FrontEnd.Listener {
                 },
                 call,
                 state -> {
-                    asking.computeIfPresent(lease, (id, all) -> all.remove(seconds) && all.isEmpty() ? null : all);
-                    remaining.accept(Math.min(
-                            seconds.get(),
-                            state.leases().get(lease).map(Lease::ttl).orElse(0L)));
+                    long ttl = state.leases().get(lease).map(Lease::ttl).orElse(0L);
+                    call.attemptInTurn(() -> {
+                        asking.computeIfPresent(lease, (id, all) -> all.remove(seconds) && all.isEmpty() ? null : all);
+                        remaining.accept(Math.min(seconds.get(), ttl));
+                    });
                 });
     }
 

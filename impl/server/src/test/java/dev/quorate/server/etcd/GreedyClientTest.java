@@ -119,6 +119,16 @@ class GreedyClientTest {
     }
 
     @Test
+    void norDoesTheRenewalOfALease() {
+        apply(new Request.Grant(1, 60));
+        List<Long> seconds = new ArrayList<>();
+        frontEnd.serving(state);
+        new Renewals(frontEnd).renew(1, new NotingCall("busy", 1, any -> {}), seconds::add);
+        thread.runPendingTasks();
+        assertEquals(List.of(60L), seconds);
+    }
+
+    @Test
     void locksNeedNotLookAtTheStateBeforeEachCompaction() {
         List<Long> seen = new ArrayList<>();
         frontEnd.addListeners(List.of(new FrontEnd.Listener() {
