@@ -112,7 +112,7 @@ public record Watches<W>(long revision, PMap<W, Watch> byId, PMap<String, PSet<W
 
     /** The watches of ranges that must look at these events. A deletion of many keys must not cost each other watch a pass. */
     public Set<W> concernedRanges(List<Event> events) {
-        if (events.size() <= SEARCH_STEPS || ranges.isEmpty()) {
+        if (events.size() <= SEARCH_STEPS || ranges.size() <= SEARCH_STEPS) {
             return ranges;
         }
         List<String> keys = events.stream().map(Event::key).sorted().toList();

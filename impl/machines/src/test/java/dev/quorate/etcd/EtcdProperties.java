@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -71,20 +70,19 @@ class EtcdProperties {
     void ofManyEventsARangeIsConcernedIffItHasOne(@ForAll long seed) {
         RandomRequests requests = new RandomRequests(seed);
         State s = StateMachine.initial();
-        Watches<KeyRange> watches = Watches.none(s);
-        for (KeyRange range :
-                Stream.generate(requests::range).limit(CLIENTS).distinct().toList()) {
-            watches = watches.add(range, Watch.start(range, 0, s));
+        Watches<Integer> watches = Watches.none(s);
+        while (watches.ranges().size() <= Watches.SEARCH_STEPS) {
+            watches = watches.add(watches.byId().size(), Watch.start(requests.range(), 0, s));
         }
         List<String> keys = List.of("b", requests.range().key() + (seed % 2 == 0 ? "" : "x"));
         for (int i = 0; s.store().events().size() <= Watches.SEARCH_STEPS; i++) {
             s = StateMachine.execute(s, Request.Put.of(keys.get(i % 2), "")).state();
         }
         List<Event> events = s.store().events();
-        for (KeyRange range : watches.ranges()) {
+        for (int id : watches.ranges()) {
             assertEquals(
-                    events.stream().map(Event::key).anyMatch(range::contains),
-                    watches.concernedRanges(events).contains(range));
+                    events.stream().map(Event::key).anyMatch(watches.get(id).keys()::contains),
+                    watches.concernedRanges(events).contains(id));
         }
     }
 

@@ -106,7 +106,7 @@ final class ElectionService implements FrontEnd.Listener {
         private void tell() {
             isLooking = false;
             last = Optional.empty();
-            if (call.isReady() && frontEnd.hasRecentState()) {
+            if (name.isPresent() && call.isReady() && frontEnd.hasRecentState()) {
                 Optional<KeyValue> owner = LockRecipe.owner(frontEnd.state(), name.orElseThrow());
                 last = owner.map(KeyValue::withoutValue);
                 owner.ifPresent(leader -> call.send(response(leader)));
@@ -121,6 +121,8 @@ final class ElectionService implements FrontEnd.Listener {
         @Override
         public void closed() {
             observers.remove(this);
+            // A look may still wait for its turn.
+            name = Optional.empty();
         }
     }
 

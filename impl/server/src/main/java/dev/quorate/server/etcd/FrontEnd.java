@@ -61,6 +61,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     private static final int TINY_BYTES = 8 << 10;
     private static final long BUSY_NANOS = 100_000_000;
 
+    /** While the helper works, ended calls are forgotten after this many new ones. */
+    private static final int SWEEP_INTERVAL = 16;
+
     /** For so long, listeners may hear only of {@linkplain Listener#passed skipped} states. */
     private static final long SKIP_NANOS = 200_000_000;
 
@@ -130,6 +133,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     private final Set<Object> served = new HashSet<>();
 
     private boolean isComputing;
+    private int putAside;
 
     /** The time for answers that are not tiny, since the thread has last read its sockets. */
     private long answeringNanos;
@@ -518,6 +522,10 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** Answers a call with what takes long to compute. The other clients do not wait for it. */
     void aside(Call call, Supplier<MessageLite> answer) {
+        if (++putAside % SWEEP_INTERVAL == 0) {
+            // Nothing counts the memory of their requests.
+            asides.keySet().removeIf(Call::hasEnded);
+        }
         asides.put(call, new Aside(answer, compactedBytes));
         computeNext();
     }

@@ -85,7 +85,10 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
                 RequestCost.checkConditions(txn, state.store());
             }
             AnswerBudget budget = new AnswerBudget(call.maxAnswerBytes(), false);
-            frontEnd.answer(call, work(operation, state.store()), () -> execute(state, operation, budget));
+            frontEnd.answer(
+                    call,
+                    work(operation, state.store(), FrontEnd.LITTLE_WORK),
+                    () -> execute(state, operation, budget));
         };
         if (isSerializable) {
             read.accept(frontEnd.state());
@@ -103,9 +106,9 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
         frontEnd.submit(operation, call, answer -> {
             AnswerBudget budget = new AnswerBudget(call.maxAnswerBytes(), true);
             if (answer instanceof Answer.Unread unread) {
-                // Thousands may come at once, and a single key can be long. So none counts as tiny.
+                // Thousands may come at once. So the estimate must be quick, and none counts as tiny.
                 long work = Math.max(
-                        FrontEnd.TINY_WORK + 1, work(operation, unread.before().store()));
+                        FrontEnd.TINY_WORK + 1, work(operation, unread.before().store(), FrontEnd.TINY_WORK));
                 frontEnd.answer(call, work, () -> execute(unread.before(), operation, budget));
             } else {
                 frontEnd.answer(
@@ -124,13 +127,14 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
                                 .answer()));
     }
 
-    /** About how many keys and events an operation looks at. */
-    private static long work(Operation operation, Store store) {
+    /** About how many keys and events an operation looks at. A range with more than {@code measured} keys is simply much. */
+    private static long work(Operation operation, Store store, int measured) {
         if (operation instanceof Request.Txn txn) {
             // With many parts, the estimate itself would take long.
             Iterator<LongSupplier> parts = Stream.<LongSupplier>concat(
                             txn.allConditions().map(one -> () -> count(one.keys(), store)),
-                            txn.allOperations().map(one -> () -> one instanceof Request.Txn ? 1 : work(one, store)))
+                            txn.allOperations()
+                                    .map(one -> () -> one instanceof Request.Txn ? 1 : work(one, store, measured)))
                     .iterator();
             long sum = 0;
             while (sum <= FrontEnd.LITTLE_WORK && parts.hasNext()) {
@@ -140,22 +144,26 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
         } else if (operation instanceof Request.Range range) {
             long page = Reads.mostKeysRead(range);
             long most = page <= SHORT_PAGE ? page : Long.MAX_VALUE;
-            return (range.countOnly() ? Math.min(count(range.keys(), store), most) : copied(range.keys(), most, store))
+            return (range.countOnly()
+                            ? Math.min(count(range.keys(), store), most)
+                            : copied(range.keys(), most, store, measured))
                     + (range.revision() > 0
                             ? store.eventsSince(range.revision()).size()
                             : 0);
         }
-        return operation instanceof Request.DeleteRange delete ? copied(delete.keys(), Long.MAX_VALUE, store) : 1;
+        return operation instanceof Request.DeleteRange delete
+                ? copied(delete.keys(), Long.MAX_VALUE, store, measured)
+                : 1;
     }
 
     /** A long key or value counts as one more for each 2 kB. So a single one is never much, but a few can be. */
-    private static long copied(KeyRange keys, long most, Store store) {
+    private static long copied(KeyRange keys, long most, Store store, int measured) {
         if (keys.isSingleKey()) {
             return 1 + length(store.get(keys.key())) / BYTES_AS_KEY;
         }
         long count = Math.min(count(keys, store), most);
-        return count > FrontEnd.LITTLE_WORK
-                ? count
+        return count > measured
+                ? FrontEnd.LITTLE_WORK + 1
                 : count
                         + store.keys(keys).values().stream()
                                         .limit(count)

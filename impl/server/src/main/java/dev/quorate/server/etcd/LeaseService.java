@@ -93,6 +93,11 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         }
 
         @Override
+        public boolean isUrgent() {
+            return true;
+        }
+
+        @Override
         public void finished() {
             isFinished = true;
             endIfDone();

@@ -132,7 +132,7 @@ final class WatchHub implements FrontEnd.Listener {
         }
     }
 
-    /** Lets the clients with the most watches fall behind, until the others can advance. */
+    /** Lets the clients with the most work fall behind, until the others can advance. */
     private void keepToBudget(State reached) {
         if (current.byId().isEmpty()) {
             return;
@@ -158,7 +158,10 @@ final class WatchHub implements FrontEnd.Listener {
         // If some must go, half of the budget stays for the next states.
         long most = Math.max(FEW_EVENTS, work > budget ? budget / 2 : budget);
         if (work > most) {
-            shares.sort(Comparator.comparingInt(share -> share.watch().stream.size()));
+            Map<WatchStream, Long> ofStream = new HashMap<>();
+            shares.forEach(share -> ofStream.merge(share.watch().stream, share.work(), Long::sum));
+            shares.sort(Comparator.<Share>comparingLong(share -> ofStream.get(share.watch().stream))
+                    .thenComparingLong(Share::work));
         }
         while (work > most) {
             Share last = shares.remove(shares.size() - 1);

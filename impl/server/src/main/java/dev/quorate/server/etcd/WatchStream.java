@@ -121,11 +121,6 @@ final class WatchStream implements Receiver<WatchRequest> {
         doubtful.add(watch);
     }
 
-    /** The number of its watches. */
-    int size() {
-        return watches.size();
-    }
-
     boolean isReady() {
         return call.isReady();
     }

@@ -160,11 +160,19 @@ final class GrpcCall implements Call {
                 // In other calls, a request counts until it is answered.
                 long freed = called.isStream() ? requestBytes : 0;
                 requestBytes = 0;
-                turns.run(() -> unlessEnded(() -> {
+                inTurn(() -> {
                     hold(-freed);
                     receiver.received(request);
-                }));
+                });
             });
+        }
+
+        private void inTurn(Runnable step) {
+            if (receiver.isUrgent()) {
+                step.run();
+            } else {
+                turns.run(() -> unlessEnded(step));
+            }
         }
 
         @Override
@@ -173,7 +181,7 @@ final class GrpcCall implements Call {
                 if (!hasMessage && !called.isStream()) {
                     throw new StatusException(Code.INTERNAL, "expected one message, found none");
                 }
-                turns.run(() -> unlessEnded(receiver::finished));
+                inTurn(receiver::finished);
             });
         }
 

@@ -9,6 +9,11 @@ public interface Receiver<Q> {
     /** The client has sent a message. Any {@link StatusException} ends the call. */
     void received(Q message);
 
+    /** Whether the messages take so little time that they need not wait behind others of their connection. */
+    default boolean isUrgent() {
+        return false;
+    }
+
     /** The client will send no more messages. */
     default void finished() {}
 

@@ -17,7 +17,7 @@ final class PacketDecoder extends ByteToMessageDecoder {
     static final int MAX_BYTES = 0xfffff;
 
     /** The first packet must be this short. Whoever has no session must not take the memory for long ones. */
-    private static final int SHORT_BYTES = 4 << 10;
+    private static final int MAX_FIRST_BYTES = 4 << 10;
 
     private static final int LENGTH_BYTES = 4;
 
@@ -47,7 +47,7 @@ final class PacketDecoder extends ByteToMessageDecoder {
             in.skipBytes(in.readableBytes());
             return;
         }
-        int limit = first ? SHORT_BYTES : MAX_BYTES;
+        int limit = first ? MAX_FIRST_BYTES : MAX_BYTES;
         if (length < 0 || length > limit) {
             throw new CorruptedFrameException("packet of " + length + " bytes; the limit is " + limit);
         }
@@ -55,7 +55,7 @@ final class PacketDecoder extends ByteToMessageDecoder {
             first = false;
             in.skipBytes(LENGTH_BYTES);
             // A short packet that waits must not keep a long buffer in memory.
-            out.add(length <= SHORT_BYTES ? in.readBytes(length) : in.readRetainedSlice(length));
+            out.add(length < in.capacity() / 2 ? in.readBytes(length) : in.readRetainedSlice(length));
         } else {
             incomplete.accept(length, in.readableBytes());
         }
