@@ -11,7 +11,6 @@ import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.netty.channel.Channel;
 import java.io.InputStream;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -64,6 +63,10 @@ final class GrpcCall implements Call {
     /** The memory of the request that is arriving. */
     private long requestBytes;
 
+    /** The steps that wait for their turn. They hold their requests, so the memory counts until they have run. */
+    private int waitingSteps;
+
+    private boolean isComplete;
     private boolean hasSentHeaders;
     private boolean hasEnded;
 
@@ -171,7 +174,7 @@ final class GrpcCall implements Call {
             if (receiver.isUrgent()) {
                 step.run();
             } else {
-                turns.run(() -> unlessEnded(step));
+                attemptInTurn(() -> unlessEnded(step));
             }
         }
 
@@ -205,8 +208,8 @@ final class GrpcCall implements Call {
         @Override
         public void onComplete() {
             hasEnded = true;
-            // Steps that wait for their turn still hold their requests.
-            turns.run(() -> List.of(memory, ofWatches).forEach(SharedMemory.Account::clear));
+            isComplete = true;
+            releaseIfIdle();
             // A request that waits for the cluster still refers to its call.
             headers = new Metadata();
             server.unread.release(GrpcCall.this);
@@ -237,7 +240,24 @@ final class GrpcCall implements Call {
 
     @Override
     public void attemptInTurn(Runnable step) {
-        turns.run(() -> attempt(step));
+        if (isComplete) {
+            // Nothing would count it while it waits.
+            attempt(step);
+            return;
+        }
+        waitingSteps++;
+        turns.run(() -> {
+            waitingSteps--;
+            releaseIfIdle();
+            attempt(step);
+        });
+    }
+
+    private void releaseIfIdle() {
+        if (isComplete && waitingSteps == 0) {
+            memory.clear();
+            ofWatches.clear();
+        }
     }
 
     /** The library reports a closed connection only later. */

@@ -30,6 +30,8 @@ import io.grpc.netty.NettyServerBuilder;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -56,6 +58,9 @@ public final class GrpcServer implements AutoCloseable {
     /** For each connection. Even a refused call takes up to 12 kB, until its client reads the refusal. */
     private static final int MAX_CALLS =
             (int) Math.min(100_000, Runtime.getRuntime().maxMemory() / 4 / (12 << 10));
+
+    /** Enough for the headers and trailers of all these calls. */
+    private static final long MAX_UNSENT_BYTES = (1 << 20) + 512L * MAX_CALLS;
 
     private static final int HANDSHAKE_SECONDS = 10;
     /** The memory for open requests. Streams and watches each have as much again. */
@@ -92,6 +97,21 @@ public final class GrpcServer implements AutoCloseable {
          * @param method service and method, such as {@code etcdserverpb.KV/Put}
          */
         void ended(String method, boolean succeeded, long nanos);
+    }
+
+    /** Closes a connection that goes on sending, and reads nothing. Errors have no flow control, so they would pile up. */
+    private final class UnsentLimit extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelReadComplete(ChannelHandlerContext context) {
+            context.fireChannelReadComplete();
+            Channel connection = context.channel();
+            if (connection.isActive() && connection.bytesBeforeWritable() > MAX_UNSENT_BYTES) {
+                log.warn(
+                        "unsent",
+                        "closed the connection of " + connection.remoteAddress() + ": it does not read its answers");
+                NettyChannels.abort(connection);
+            }
+        }
     }
 
     /** The library tells only these addresses of a connection. */
@@ -190,6 +210,7 @@ public final class GrpcServer implements AutoCloseable {
         if (isClosed) {
             NettyChannels.abort(channel);
         } else {
+            channel.pipeline().addFirst(new UnsentLimit());
             entrance.pipeline().fireChannelRead(channel);
         }
     }

@@ -86,7 +86,12 @@ final class Marshalling {
                 in.popLimit(outer);
             } else {
                 bytes += isKnown ? 0 : UNKNOWN_BYTES;
+                int start = in.getTotalBytesRead();
                 in.skipField(tag);
+                if (field != null && field.isRepeated()) {
+                    // In a packed list, each byte may become an object.
+                    bytes += (long) MESSAGE_BYTES * (isKnown ? 1 : in.getTotalBytesRead() - start);
+                }
             }
         }
         return bytes;
