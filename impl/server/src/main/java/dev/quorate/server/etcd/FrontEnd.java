@@ -64,6 +64,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** While the helper works, ended calls are forgotten after this many new ones. */
     private static final int SWEEP_INTERVAL = 16;
 
+    /** About how much of the trees of a state each later event replaces. */
+    private static final long TREE_BYTES = 256;
+
     /** For so long, listeners may hear only of {@linkplain Listener#passed skipped} states. */
     private static final long SKIP_NANOS = 200_000_000;
 
@@ -141,13 +144,13 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** What waits because that time was used up. */
     private final Queue<Runnable> deferred = new ArrayDeque<>();
 
-    /** How many bytes all compactions have freed. */
-    private long compactedBytes;
+    /** How many bytes of old states the present one no longer shares. */
+    private long outdatedBytes;
 
     /** The lengths of the long values that the waiting requests write, by key. */
     private final ListMultimap<String, Integer> longValues = ArrayListMultimap.create();
 
-    private record Aside(Supplier<MessageLite> answer, long compactedBefore) {}
+    private record Aside(Supplier<MessageLite> answer, long outdatedBefore) {}
 
     /** Reads that do not wait for the leader yet, because others may come at the same time. */
     private List<Runnable> reads = new ArrayList<>();
@@ -246,7 +249,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
                 unshown.keepLast();
             }
             long freed = before.summary().bytes() - state.summary().bytes();
-            replica.afterTurn(() -> compacted(freed));
+            replica.afterTurn(() -> outdated(freed));
             if (submission.connection() != 0
                     && compact.revision() <= state.store().compacted()) {
                 replica.afterTurn(() -> listeners.forEach(listener -> listener.compactedByClient(compact.revision())));
@@ -262,6 +265,10 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** Compactions may never end, so not every state that is past already is skipped. */
     private void show(State state, boolean isPast) {
+        if (!asides.isEmpty() && shown.isPresent()) {
+            outdated(TREE_BYTES
+                    * state.store().eventsSince(shown.get().revision() + 1).size());
+        }
         shown = Optional.of(state);
         if (isPast && Math.abs(host.nanos() - reachedAt) < SKIP_NANOS) {
             listeners.forEach(listener -> listener.passed(state));
@@ -485,7 +492,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         Optional<MessageLite> known = work <= TINY_WORK ? Optional.of(answer.get()) : Optional.empty();
         if (known.isPresent() && known.get().getSerializedSize() <= TINY_BYTES) {
             call.reply(known.get());
-        } else if (answeringNanos <= BUSY_NANOS) {
+        } else if (!isBusy()) {
             whenFree(() -> call.reply(known.orElseGet(answer)));
         } else {
             // Whichever of the two threads comes to it first gives the answer.
@@ -497,9 +504,14 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         }
     }
 
+    /** Whether {@link #whenFree} would have to wait. */
+    boolean isBusy() {
+        return answeringNanos > BUSY_NANOS;
+    }
+
     /** Sends something that may be long: at once, unless such tasks have kept the thread from its sockets for a while. */
     void whenFree(Runnable sending) {
-        if (answeringNanos > BUSY_NANOS) {
+        if (isBusy()) {
             deferred.add(sending);
             return;
         } else if (answeringNanos++ == 0) {
@@ -515,7 +527,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     private void sendDeferred() {
         answeringNanos = 0;
-        while (!deferred.isEmpty() && answeringNanos <= BUSY_NANOS) {
+        while (!deferred.isEmpty() && !isBusy()) {
             whenFree(deferred.remove());
         }
     }
@@ -526,7 +538,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
             // Nothing counts the memory of their requests.
             asides.keySet().removeIf(Call::hasEnded);
         }
-        asides.put(call, new Aside(answer, compactedBytes));
+        asides.put(call, new Aside(answer, outdatedBytes));
         computeNext();
     }
 
@@ -560,15 +572,15 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         }));
     }
 
-    /** An answer that waits keeps its state in memory, with all that was compacted since. */
-    private void compacted(long bytes) {
+    /** An answer that waits keeps its state in memory, with all that was compacted or replaced since. */
+    private void outdated(long bytes) {
         List<Call> oldest = asides.keySet().stream()
-                .takeWhile(call -> compactedBytes - asides.get(call).compactedBefore() > call.maxAnswerBytes())
+                .takeWhile(call -> outdatedBytes - asides.get(call).outdatedBefore() > call.maxAnswerBytes())
                 .toList();
         oldest.forEach(asides::remove);
         oldest.forEach(call -> call.fail(Errors.of(Code.UNAVAILABLE, "request timed out")));
         // Only now, or one large compaction would fail even the answers that have just begun to wait.
-        compactedBytes += bytes;
+        outdatedBytes += bytes;
     }
 
     /** Does something after a delay. Even without one, the thread first reads its sockets. */

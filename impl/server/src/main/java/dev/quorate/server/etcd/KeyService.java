@@ -20,6 +20,7 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.TxnRequest;
 import java.util.Iterator;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -106,10 +107,18 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
         frontEnd.submit(operation, call, answer -> {
             AnswerBudget budget = new AnswerBudget(call.maxAnswerBytes(), true);
             if (answer instanceof Answer.Unread unread) {
-                // Thousands may come at once. So the estimate must be quick, and none counts as tiny.
-                long work = Math.max(
-                        FrontEnd.TINY_WORK + 1, work(operation, unread.before().store(), FrontEnd.TINY_WORK));
-                frontEnd.answer(call, work, () -> execute(unread.before(), operation, budget));
+                // Thousands may come at once. So none counts as tiny, and the estimate must be timed, or quick.
+                IntConsumer reply = measured -> frontEnd.answer(
+                        call,
+                        Math.max(
+                                FrontEnd.TINY_WORK + 1,
+                                work(operation, unread.before().store(), measured)),
+                        () -> execute(unread.before(), operation, budget));
+                if (frontEnd.isBusy()) {
+                    reply.accept(FrontEnd.TINY_WORK);
+                } else {
+                    frontEnd.whenFree(() -> reply.accept(FrontEnd.LITTLE_WORK));
+                }
             } else {
                 frontEnd.answer(
                         call, AnswerBudget.bytes(answer) / BYTES_AS_KEY, () -> response(budget.checked(answer)));

@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +32,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -80,7 +82,10 @@ public final class TlsContext {
 
     /** Looks at the files now and then, until the group is shut down. */
     public void renewWith(EventLoopGroup group) {
-        Future<?> unused = group.scheduleWithFixedDelay(this::renew, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        // Not on the group's threads, because the disk may hang.
+        var thread = Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("quorate-certificates", true));
+        Future<?> unused = thread.scheduleWithFixedDelay(this::renew, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        unused = group.terminationFuture().addListener(ended -> thread.shutdownNow());
     }
 
     private void renew() {
