@@ -82,7 +82,9 @@ record KeyService(FrontEnd frontEnd, PagedReads pages) {
     private void read(boolean isSerializable, Operation operation, Call call) {
         RequestChecks.checkValid(operation);
         Consumer<State> read = state -> {
-            if (operation instanceof Request.Txn txn) {
+            if (call.hasEnded()) {
+                return;
+            } else if (operation instanceof Request.Txn txn) {
                 RequestCost.checkConditions(txn, state.store());
             }
             AnswerBudget budget = new AnswerBudget(call.maxAnswerBytes(), false);

@@ -55,7 +55,7 @@ public interface Call {
         }
     }
 
-    /** The same for a step that may be expensive. It waits if the call's connection has taken much time, and runs even if the call has ended. */
+    /** The same for a step that may be expensive. It waits if the call's connection has taken much time. If the call is over, it runs at once. */
     default void attemptInTurn(Runnable step) {
         attempt(step);
     }

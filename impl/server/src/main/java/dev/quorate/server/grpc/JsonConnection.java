@@ -36,6 +36,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -64,6 +65,17 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     /** Gathers the parts of each request for this handler. It disconnects a client whose request finds no memory. */
     HttpObjectAggregator aggregator() {
         return new HttpObjectAggregator(2 * server.maxBytes) {
+            /** The library answers some requests itself, and these answers must not pile up, either. */
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object part) throws Exception {
+                if (part instanceof HttpRequest && !context.channel().isWritable()) {
+                    ReferenceCountUtil.release(part);
+                    NettyChannels.abort(context.channel());
+                } else {
+                    super.channelRead(context, part);
+                }
+            }
+
             @Override
             protected void aggregate(FullHttpMessage request, HttpContent part) throws Exception {
                 if (!incomplete.add(part.content().readableBytes())) {

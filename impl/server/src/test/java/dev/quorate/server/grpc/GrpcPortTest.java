@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import dev.quorate.server.peers.Transport;
 import dev.quorate.testing.Await;
+import io.etcd.jetcd.api.WatchCreateRequest;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
@@ -19,7 +20,9 @@ import io.grpc.Status.Code;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -174,6 +177,19 @@ class GrpcPortTest {
         leaveRoomFor(50 * request.length);
         assertEquals(Code.RESOURCE_EXHAUSTED, echo(request));
         assertEquals(Code.OK, echo(PART.toByteArray()));
+    }
+
+    @Test
+    void soDoesEachElementOfAPackedList() {
+        WatchCreateRequest request = WatchCreateRequest.newBuilder()
+                .addAllFiltersValue(Collections.nCopies(10_000, 200))
+                .build();
+        List<Long> counted = new ArrayList<>();
+        Marshalling.parse(
+                request.toByteString().newInput(),
+                new Methods.Method<>("", request, true, true, call -> any -> {}),
+                counted::add);
+        assertTrue(counted.get(0) >= 10_000 * 20);
     }
 
     /** Returns the call that takes the rest of this connection's memory. */
