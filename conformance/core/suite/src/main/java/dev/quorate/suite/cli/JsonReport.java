@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,12 +24,22 @@ public final class JsonReport {
     @Option(names = "--json", paramLabel = "FILE", description = "Write a JSON report to this file.")
     private Path file;
 
-    /** Reports a file that cannot be written. Commands call this before their long work starts. */
+    /**
+     * Reports a file that cannot be written. Deletes an earlier report, whose "OK" must not outlast a run that ends early.
+     * Commands call this before their long work starts.
+     */
     public void check() {
         Inputs.checkFolder("--json", file);
         if (file != null && Files.isRegularFile(file) && !isReport(file)) {
             throw new BadInputException(
                     "--json would replace " + file + ", which is not a report; name the file to write first");
+        }
+        try {
+            if (file != null && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new BadInputException("--json " + file + ": cannot replace this file; name another one", e);
         }
     }
 
