@@ -113,6 +113,8 @@ public final class FolderChecks {
                 .map(file -> file.resolveSibling(FaultsFile.NAME))
                 .filter(Files::exists)
                 .forEach(file -> skipped.put(relative(file).toString(), "its models need --home"));
+        SpecFolder.embedded(given.stream().anyMatch(Files::isDirectory) ? selected : Set.of())
+                .forEach(module -> skipped.put("the CONFIG in " + relative(module), "move it into a .cfg file"));
         if (models.isEmpty()) {
             throw new BadInputException(given.get(0) + ": every model "
                     + (checks.tlc().simulation().isEmpty()

@@ -6,6 +6,7 @@ import dev.quorate.checker.check.ModelOutcome;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Folders;
+import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.Tags;
 import dev.quorate.checker.tlc.IgnoredConjunct;
@@ -13,6 +14,8 @@ import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.verdict.Status;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -86,10 +89,17 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
 
     @Override
     public String repeatCommand(Model model) {
-        return "quorate check " + Folders.relative(model.file())
-                + checks.library().stream()
-                        .map(entry -> " --library " + Folders.relative(entry))
-                        .collect(Collectors.joining())
+        List<String> words = new ArrayList<>(
+                List.of("quorate", "check", Folders.relative(model.file()).toString()));
+        checks.library()
+                .forEach(entry -> Collections.addAll(
+                        words, "--library", Folders.relative(entry).toString()));
+        if (!checks.tlc().jars().isEmpty()) {
+            Collections.addAll(words, "--tla2tools", Library.join(checks.tlc().jars().stream()));
+        }
+        return words.stream()
+                        .map(word -> word.contains(" ") ? '"' + word + '"' : word)
+                        .collect(Collectors.joining(" "))
                 + checks.tlc().simulation().map(walks -> " " + walks).orElse("");
     }
 

@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +27,8 @@ import java.util.stream.Stream;
 public final class SpecFolder {
     private static final Pattern SECTION =
             Pattern.compile("\\b(" + String.join("|", ModelFile.KEYWORDS) + ")\\s+[^\\s=:]|\\\\\\* *@");
+
+    private static final Pattern EMBEDDED = Pattern.compile("---- *CONFIG \\w+ *----");
 
     /** How deep to look for models that a check leaves out. Somebody may name a whole home folder. */
     private static final int LEVELS_BELOW = 5;
@@ -101,8 +105,19 @@ public final class SpecFolder {
                 .map(Configuration::file);
     }
 
+    /** The modules beside these configurations that have one in their own text, as the official TLC allows. */
+    static Stream<Path> embedded(Set<Path> configurations) {
+        return configurations.stream()
+                .map(Path::getParent)
+                .distinct()
+                .flatMap(folder -> modulesIn(folder).stream())
+                .filter(module -> Files.isRegularFile(module)
+                        && Files.isReadable(module)
+                        && EMBEDDED.matcher(ModelFile.readModule(module)).find());
+    }
+
     /** The configurations near these modules whose own module names one of them: it may be a copy, or extend it. */
-    static Stream<Configuration> related(List<Path> given, boolean recursive) {
+    public static Stream<Configuration> related(List<Path> given, boolean recursive) {
         return given.stream()
                 .map(Library::absolute)
                 .filter(path -> isModule(path) && !Files.isDirectory(path))
@@ -130,7 +145,7 @@ public final class SpecFolder {
                 throw new BadInputException(
                         given + ": no TLA+ specs here; expected modules such as Clock.tla, and for each"
                                 + " model a TLC configuration such as Clock.cfg"
-                                + (recursive ? "" : "; --recursive looks further"));
+                                + (recursive ? "" : "; `check --recursive` looks further"));
             }
             return found;
         } else if (name(path).endsWith(".cfg")) {
@@ -149,12 +164,15 @@ public final class SpecFolder {
     private static List<Configuration> inFolder(Path root, boolean recursive) {
         List<Configuration> found = new ArrayList<>();
         List<Path> todo = new ArrayList<>(List.of(root));
+        Set<Path> linked = new HashSet<>();
         while (!todo.isEmpty()) {
             List<Path> files = list(todo.remove(todo.size() - 1));
             boolean hasModules = files.stream().anyMatch(SpecFolder::isModule);
             for (Path file : files) {
                 if (recursive && Files.isDirectory(file) && !name(file).startsWith(".")) {
-                    todo.add(file);
+                    if (!Files.isSymbolicLink(file) || leadsElsewhere(file, linked)) {
+                        todo.add(file);
+                    }
                 } else if (name(file).matches("(?is).*\\.cfg")
                         && (hasModules || moduleOf(file).isPresent() || isForTlc(file))) {
                     found.add(new Configuration(root.relativize(file).toString().replace('\\', '/'), file));
@@ -163,6 +181,15 @@ public final class SpecFolder {
         }
         found.sort(Comparator.comparing(Configuration::name));
         return found;
+    }
+
+    /** Whether a link leads neither back up, nor to the folder of an earlier link. Then it would only repeat models, perhaps for ever. */
+    private static boolean leadsElsewhere(Path link, Set<Path> earlier) {
+        try {
+            return !link.getParent().toRealPath().startsWith(link.toRealPath()) && earlier.add(link.toRealPath());
+        } catch (IOException e) {
+            throw new BadInputException(link + ": cannot follow this link", e);
+        }
     }
 
     /** Other programs have files such as {@code setup.cfg}, too. */

@@ -48,7 +48,7 @@ public final class Tags {
     private static final Pattern TAG = Pattern.compile("\\\\\\*\\s*@(\\S+)\\s*(.*?)\\s*");
 
     /** A comment that was meant as a tag on which the verdict depends. */
-    private static final Pattern NEARLY_TAG = Pattern.compile("[\\\\(]\\*[*\\s]*@(expect|distinct|module)\\b");
+    private static final Pattern NEARLY_TAG = Pattern.compile("(?m)^[\\\\(* \\t]*@(expect|distinct|module)\\b");
 
     /** The tags that {@link #record} replaces. */
     private static final List<String> RESULTS = List.of("expect", "distinct", "generated", "length", "depth");
@@ -75,7 +75,7 @@ public final class Tags {
             Matcher tag = TAG.matcher(words);
             if (!tag.matches()) {
                 Matcher nearly = NEARLY_TAG.matcher(words);
-                if (nearly.lookingAt()) {
+                if (nearly.find()) {
                     throw wrong("@%1$s would be ignored; begin its comment with  \\* @%1$s".formatted(nearly.group(1)));
                 } else if (values.isEmpty() && words.matches("\\\\\\*.*\\S.*") && startsLine(text, comment)) {
                     description.add(words.substring(2).strip());
