@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Mappers;
 import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.SourceLine;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -36,6 +38,7 @@ import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.StringValue;
 import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.Value;
+import util.ToolIO;
 import util.UniqueString;
 
 /** The module Json, and the operators of IOUtils that read the environment. The engine leaves them to TLC. */
@@ -142,6 +145,7 @@ public final class FileOperators {
                     LogLines.add(values.get(values.size() - 1), new SourceLine(path, i + 1, 1, lines.get(i)));
                 }
             }
+            ToolIO.out.println(String.format(Locale.ROOT, "read %,d lines of %s", values.size(), path));
             return tuple(values);
         });
     }
@@ -159,10 +163,14 @@ public final class FileOperators {
         }
     }
 
-    /** A relative path starts in the spec's folder. If no file is there, it starts where the user ran the command. */
+    /** A relative path starts in the spec's folder, or where the user ran the command. An old sample must not hide a new log. */
     private static Path find(StringValue file) {
         Path beside = home.resolve(file.val.toString());
         Path here = Path.of(System.getProperty(TlcOptions.STARTED_IN, "")).resolve(file.val.toString());
+        if (Files.exists(beside) && Files.exists(here) && !Catalog.isSame(beside, here)) {
+            throw new IllegalArgumentException(
+                    "both " + beside + " and " + here.toAbsolutePath() + " exist; name one by its whole path");
+        }
         return Files.exists(beside) || !Files.exists(here) ? beside : here;
     }
 

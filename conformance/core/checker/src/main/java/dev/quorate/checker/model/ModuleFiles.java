@@ -46,7 +46,7 @@ public final class ModuleFiles {
 
     private static final Pattern IMPORT =
             Pattern.compile("(?=[EI])\\b(?:EXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*+)|INSTANCE\\s+(\\w+))");
-    private static final Pattern HEADER = Pattern.compile("----\\s*MODULE\\s");
+    private static final Pattern HEADER = Pattern.compile("----\\s*MODULE");
     private static final Pattern WORD = Pattern.compile("\\w+");
 
     /** The last text that a file of each name had. Hundreds of models share their modules. */
@@ -163,7 +163,18 @@ public final class ModuleFiles {
     /** Those of them that list their overrides in a class {@code TLCOverrides}. TLC takes only the first such class. */
     public List<Path> indexes() {
         return Stream.concat(entries.stream().filter(entry -> Library.has(entry, INDEX)), FOREIGN_INDEXES.stream())
-                .filter(ModuleFiles::fitsBundledTlc)
+                .filter(this::fitsBundledTlc)
+                .distinct()
+                .toList();
+    }
+
+    /** The same for an official TLC with these jars, where the CommunityModules' class competes with the spec's own. */
+    public List<Path> indexesAfter(List<Path> jars) {
+        List<Path> own = indexes();
+        return Stream.of(jars, entries, own)
+                .flatMap(List::stream)
+                .filter(entry -> !own.isEmpty() && Library.has(entry, INDEX))
+                .map(entry -> entry.toAbsolutePath().normalize())
                 .distinct()
                 .toList();
     }
@@ -182,9 +193,8 @@ public final class ModuleFiles {
         return Stream.concat(entries.stream().filter(entry -> Library.has(entry, file)), onClassPath(file).stream());
     }
 
-    /** The classes of the CommunityModules need a newer TLC. The bundled one has its own code for them. */
-    private static boolean fitsBundledTlc(Path entry) {
-        return !Library.has(entry, "tlc2/overrides/IOUtils.class");
+    private boolean fitsBundledTlc(Path entry) {
+        return !CommunityClasses.areAllIn(entry, List.copyOf(used().keySet()));
     }
 
     private synchronized Map<String, Optional<Path>> used() {

@@ -11,6 +11,7 @@ import dev.quorate.checker.output.TlcOutput;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.ConfigurationSyntax;
 import dev.quorate.checker.tlc.TimeLimit;
+import dev.quorate.checker.tlc.TlcMessages;
 import dev.quorate.checker.tlc.TlcOptions;
 import dev.quorate.checker.tlc.TlcPatches;
 import dev.quorate.checker.tlc.TlcResult;
@@ -173,6 +174,10 @@ public final class TlcRun {
         long start = System.nanoTime();
         ModuleTexts modules = new ModuleTexts(model.module(), library);
         Process process = workspace.start(command(workspace.folder, job, modules), home());
+        if (options.jars().isEmpty() && options.properties().containsKey("tlc2.tool.queue.IStateQueue")) {
+            printed.accept(TlcMessages.warning(
+                    "the bundled TLC always searches breadth first; IStateQueue needs --tla2tools"));
+        }
         TlcOutput output = new TlcOutput(progress, printed);
         AtomicBoolean timedOut = new AtomicBoolean();
         watch(process, start, timedOut);
@@ -198,6 +203,8 @@ public final class TlcRun {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         options.memory().ifPresent(memory -> command.add("-Xmx" + memory));
         command.addAll(flags());
+        // Our corrections take room on the stack, and must not overflow it where plain TLC would not.
+        command.add("-Xss4m");
         if (Runtime.version().feature() >= 23) {
             // TLC keeps fingerprints in off-heap memory. Newer JDKs would print a warning about that.
             command.add("--sun-misc-unsafe-memory-access=allow");
@@ -234,8 +241,11 @@ public final class TlcRun {
         options.simulation()
                 .ifPresent(walks -> command.addAll(List.of(
                         "-simulate", files + "num=" + walks.behaviours(), "-depth", Integer.toString(walks.depth()))));
-        // Check liveness only once, on the complete graph. With intermediate checks, the result would depend on timing.
-        command.addAll(List.of("-lncheck", "final"));
+        if (options.jars().isEmpty()) {
+            // Check liveness only once, on the complete graph. With intermediate checks, the result would depend on
+            // timing.
+            command.addAll(List.of("-lncheck", "final"));
+        }
         command.add(model.module().getFileName().toString().replaceFirst("\\.tla$", ""));
         return command;
     }
@@ -266,11 +276,11 @@ public final class TlcRun {
         // Surefire runs tests from a jar that refers to the classpath. This property has the real one.
         String own = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         ModuleFiles files = new ModuleFiles(model.module(), library);
-        if (options.jars().isEmpty()) {
-            if (files.indexes().size() > 1) {
-                throw new BadInputException("each of " + files.indexes()
-                        + " has a class TLCOverrides, and TLC would ignore all but the first");
-            }
+        List<Path> indexes = options.jars().isEmpty() ? files.indexes() : files.indexesAfter(options.jars());
+        if (indexes.size() > 1) {
+            throw new BadInputException(
+                    "each of " + indexes + " has a class TLCOverrides, and TLC would ignore all but the first");
+        } else if (options.jars().isEmpty()) {
             Path patched = folder.resolve(TlcProcess.PATCHED);
             TlcPatches.write(patched);
             return Library.join(Stream.of(List.of(patched), files.indexes(), Library.split(own), files.classPath())

@@ -31,6 +31,10 @@ public final class TlcMessages {
             + "(java\\.lang\\.RuntimeException|util\\.Assert\\$TLCRuntimeException|tlc2\\.tool\\.\\w+Exception)\\s*(: |$)"
             + "|@!@!@(START|END)MSG \\S+ @!@!@");
 
+    /** A field of a record whose value is a string. */
+    private static final Pattern FIELD =
+            Pattern.compile("(?<![\\w.-])([\\w.-]++)(\"? (?:\\|->|:>))\\s+\"(?:[^\"\\\\]|\\\\.)*+\"");
+
     private TlcMessages() {}
 
     /** Whether a message with this code of {@code tlc2.output.EC} says that a formula is false. */
@@ -62,12 +66,17 @@ public final class TlcMessages {
         if (message.contains("StackOverflowError")) {
             return OVERFLOW;
         }
-        return PLACE.matcher(WRAPPER.matcher(message).replaceAll(""))
+        return PLACE.matcher(WRAPPER.matcher(withoutEnvironment(message)).replaceAll(""))
                 .replaceAll("$3.tla:$1:$2")
                 .lines()
                 .filter(line -> !line.isBlank() && !NOISE.matcher(line).find())
                 .map(String::stripTrailing)
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** If a variable is missing from {@code IOEnv}, TLC prints all others. The secrets of a CI job would end up in its report. */
+    private static String withoutEnvironment(String message) {
+        return FIELD.matcher(message).replaceAll(field -> System.getenv(field.group(1)) == null ? "$0" : "$1$2 ...");
     }
 
     /** Prints a message of ours in TLC's process, as TLC's option {@code -tool} does. */
