@@ -1,11 +1,11 @@
 package tlc2.additions;
 
+import dev.quorate.checker.isolated.engine.Definitions;
 import dev.quorate.checker.tlc.SourceLine;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.Set;
-import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.TLCState;
@@ -59,8 +59,7 @@ public final class LogLines {
 
     private static synchronized void note(
             Value value, Tool tool, SemanticNode expression, Context context, TLCState now) {
-        if (!LINES.containsKey(value)
-                || tool.getLevelBound(expression, context, tool.getId()) == LevelConstants.ConstantLevel) {
+        if (!LINES.containsKey(value) || !Definitions.dependsOnState(tool, expression, context)) {
             return;
         }
         boolean isPlain = expression instanceof OpApplNode line

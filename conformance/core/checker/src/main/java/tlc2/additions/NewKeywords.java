@@ -31,8 +31,6 @@ public final class NewKeywords {
     // Like TLC's own data, they belong to the configuration that this copy of TLC has read last.
     private static final List<String> POSTCONDITIONS = new ArrayList<>();
 
-    private static boolean isAfterSearch;
-
     private NewKeywords() {}
 
     /** Called before TLC reads a configuration. */
@@ -85,6 +83,11 @@ public final class NewKeywords {
         return !POSTCONDITIONS.isEmpty();
     }
 
+    /** Their names. */
+    public static List<String> postconditions() {
+        return List.copyOf(POSTCONDITIONS);
+    }
+
     /**
      * Checks the postconditions, unless the search has already failed.
      *
@@ -95,7 +98,7 @@ public final class NewKeywords {
         if (result != EC.NO_ERROR) {
             return result;
         }
-        isAfterSearch = true;
+
         for (String name : POSTCONDITIONS) {
             try {
                 if (!evaluate((Tool) search.tool, name, TLCState.Empty, TLCState.Empty)
@@ -109,10 +112,6 @@ public final class NewKeywords {
             }
         }
         return result;
-    }
-
-    static boolean isAfterSearch() {
-        return isAfterSearch;
     }
 
     /** Prints as TLC's option -tool does. TLC's own printer has no texts for these codes. */

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tlc2.TLCGlobals;
 import tlc2.module.TLC;
@@ -30,6 +32,9 @@ import tlc2.value.impl.Value;
 public final class SearchOperators {
     /** Switches on action composition in a newer TLC. Here it is always on. */
     private static final String COMPOSITION = "-Dtlc2.tool.impl.Tool.cdot";
+
+    /** The registers that one of several workers has set. */
+    private static final Set<Integer> CHANGED = ConcurrentHashMap.newKeySet();
 
     private SearchOperators() {}
 
@@ -90,11 +95,18 @@ public final class SearchOperators {
         };
     }
 
-    /** Each worker has its own registers. After the search, TLC would silently show those of the first. */
+    /** Called when a register of a worker is set: by itself during the search, or for all workers before it. */
+    public static void noteWrite(IdThread worker, int register) {
+        if (Thread.currentThread() == worker && TLCGlobals.getNumWorkers() > 1) {
+            CHANGED.add(register);
+        }
+    }
+
+    /** Each worker has its own registers. If they differ, chance would decide the verdict. */
     private static Value register(Value key) {
-        if (NewKeywords.isAfterSearch() && TLCGlobals.getNumWorkers() > 1) {
+        if (key instanceof IntValue number && CHANGED.contains(number.val)) {
             throw new IllegalStateException(
-                    Overrides.UNSUPPORTED + "this postcondition: it can read registers only with --workers 1");
+                    Overrides.UNSUPPORTED + "this TLCGet: it can read registers that change only with --workers 1");
         }
         return TLC.TLCGet(key);
     }

@@ -4,12 +4,17 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SymbolNode;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateMut;
 import tlc2.tool.impl.EngineMode;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.OpValue;
 import tlc2.value.impl.Value;
+import util.Assert;
 
 /**
  * Issue 798. TLC remembers the value of an operator's argument or of a LET if the expression has no primes. But a
@@ -74,6 +79,13 @@ public final class LazyArguments {
     /** The same in the initial predicate, where there is no next state. */
     public static Value recallInInit(LazyValue lazy, TLCState now) {
         return recall(lazy, now, TLCState.Empty);
+    }
+
+    /** Replaces the error for {@code UNCHANGED} of a name that TLC has evaluated already, such as {@code clientVars == <<>>}. */
+    public static void failUnlessConstant(String message, Tool tool, SymbolNode name, Context context) {
+        if (!(tool.lookup(name, context, false) instanceof Value value) || value instanceof OpValue) {
+            Assert.fail(message);
+        }
     }
 
     /** TLC assigns the variables of a {@code TLCStateMut} in place while it looks for states. */

@@ -43,7 +43,9 @@ public final class ErrorReplay {
     /** The call stack of the current evaluation; null outside a replay. */
     private static CallStack calls;
 
-    private final AbstractChecker checker;
+    /** Replays the step in which a simulation has failed; null if there is none. */
+    private static Runnable ofSimulation;
+
     private final ITool tool;
     private final Set<String> printed = new HashSet<>();
 
@@ -52,9 +54,8 @@ public final class ErrorReplay {
 
     private record Step(Action action, TLCState to) {}
 
-    private ErrorReplay(AbstractChecker checker) {
-        this.checker = checker;
-        tool = checker.tool;
+    private ErrorReplay(ITool tool) {
+        this.tool = tool;
     }
 
     /**
@@ -63,11 +64,16 @@ public final class ErrorReplay {
      * @param code TLC's result, a constant of {@code EC}
      */
     public static void after(int code) {
-        if (TLCGlobals.mainChecker == null || TlcMessages.isViolation(code)) {
+        if (TlcMessages.isViolation(code)) {
             return;
         }
+        AbstractChecker search = TLCGlobals.mainChecker;
         try {
-            new ErrorReplay(TLCGlobals.mainChecker).replay(code);
+            if (search != null) {
+                new ErrorReplay(search.tool).replay(code, search.predErrState, search.errState);
+            } else if (ofSimulation != null) {
+                ofSimulation.run();
+            }
         } catch (RuntimeException | LinkageError | VirtualMachineError e) {
             // TLC's own report stands. Only the place may be missing.
         }
@@ -95,9 +101,13 @@ public final class ErrorReplay {
         }
     }
 
-    private void replay(int code) {
-        TLCState from = checker.predErrState;
-        TLCState to = checker.errState;
+    /** Called before a simulation prints a behaviour: the trace, and then this state unless the trace ends with it. */
+    public static void keepLastStep(ITool tool, TLCState to, StateVec trace) {
+        TLCState from = trace.elementAt(trace.size() - 1);
+        ofSimulation = () -> new ErrorReplay(tool).replayStepsFrom(from, to);
+    }
+
+    private void replay(int code, TLCState from, TLCState to) {
         if (from != null) {
             replayStepsFrom(from, to);
         } else if (to != null && !to.allAssigned()) {
@@ -154,8 +164,9 @@ public final class ErrorReplay {
         }
     }
 
-    private List<OrderOfSolution> temporalParts() {
-        return IntStream.range(0, checker.liveCheck.getNumChecker())
+    private static List<OrderOfSolution> temporalParts() {
+        AbstractChecker checker = TLCGlobals.mainChecker;
+        return IntStream.range(0, checker == null ? 0 : checker.liveCheck.getNumChecker())
                 .mapToObj(i -> checker.liveCheck.getChecker(i).getSolution())
                 .toList();
     }

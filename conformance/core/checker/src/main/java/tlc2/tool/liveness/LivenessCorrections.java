@@ -1,5 +1,6 @@
 package tlc2.tool.liveness;
 
+import dev.quorate.checker.isolated.engine.Definitions;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
@@ -82,10 +83,15 @@ public final class LivenessCorrections {
         for (SemanticNode each : expressions) {
             if (each instanceof ExprNode expression
                     && expression.getLevel() == LevelConstants.ConstantLevel
-                    && ((Tool) tool).getLevelBound(each, context, tool.getId()) > LevelConstants.ConstantLevel) {
+                    && Definitions.dependsOnState((Tool) tool, each, context)) {
                 throw new IllegalArgumentException("this depends on the state");
             }
         }
+    }
+
+    /** Brings a formula, or null, into negation normal form. TLC forgets that below {@code []} and {@code <>}, and then raises false alarms. */
+    public static LiveExprNode withNegatedAtoms(LiveExprNode formula) {
+        return formula == null ? null : formula.pushNeg(false);
     }
 
     /** Issue 604. TLC ignores constants in a node of the tableau, so that a behavior can satisfy FALSE. */

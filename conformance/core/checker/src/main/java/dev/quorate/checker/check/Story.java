@@ -70,10 +70,10 @@ record Story(Model model, TlcResult result) {
         } else {
             failure.loop("back to the state after step %,d, and for ever: %s"
                     .formatted(start, String.join("; ", steps(start + 1, size + 1))));
-            if (model.configuration().mergesStates()) {
-                failure.because(
-                        List.of("with a VIEW or a SYMMETRY, the loop may only seem to close; confirm it without them"));
-            }
+        }
+        if (model.configuration().mergesStates()) {
+            failure.because(
+                    List.of("with a VIEW or a SYMMETRY, the loop may only seem to close; confirm it without them"));
         }
     }
 

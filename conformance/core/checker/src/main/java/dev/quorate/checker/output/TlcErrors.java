@@ -42,21 +42,22 @@ final class TlcErrors {
     /** Initial states without an action, and temporal formulas that TLC does not support. */
     private static final Set<Integer> UNSUPPORTED = Set.of(2115, 2213, 2214, 2249, 2253);
 
-    /** Those of which a newer TLC supports some. */
-    private static final Set<Integer> TEMPORAL = Set.of(2213, 2214);
+    /** The forms of specs and properties of which a newer TLC supports some. */
+    private static final Set<Integer> NEWER = Set.of(2115, 2213, 2214, 2231, 2236);
 
     private static final Pattern UNASSIGNED = Pattern.compile("the identifier (\\w+) is either undefined");
 
     /** Operators that the bundled TLC lacks. These errors have no code of their own. */
-    private static final Pattern MISSING =
-            Pattern.compile(Pattern.quote(Overrides.UNSUPPORTED) + "|does not support action composition");
+    private static final Pattern MISSING = Pattern.compile(Pattern.quote(Overrides.UNSUPPORTED)
+            + "|does not support action composition|the value of a variable contains \\{ <");
 
     /** Memory, the disk, and bugs of TLC. */
     private static final Set<Integer> SYSTEM =
             Set.of(1001, 1002, 1003, 2125, 2126, 2127, 2128, 2129, 2161, 2162, 2163, 2167, 2174, 2175, 2254);
 
-    private static final Pattern RESOURCES = Pattern.compile(
-            "lang\\.OutOfMemoryError|Java heap space|GC overhead|ran out of memory|No space left|exception was a java\\.n?io");
+    private static final Pattern RESOURCES =
+            Pattern.compile("lang\\.OutOfMemoryError|Java heap space|GC overhead|ran out of memory|No space left"
+                    + "|Too many possible next states|exception was a java\\.n?io");
     private static final Pattern EVALUATION = Pattern.compile("Attempted to|In evaluation|Overflow|StackOverflowError");
     private static final String ASSERT = "The first argument of Assert evaluated to FALSE";
 
@@ -128,7 +129,7 @@ final class TlcErrors {
         return isEvaluation ? Verdict.ERROR : Verdict.INVALID;
     }
 
-    /** Whether a result is due to a formula that a newer TLC may know: a temporal one, or an assignment by {@code \subseteq}. */
+    /** Whether a result is due to a formula that a newer TLC may know, such as an assignment by {@code \subseteq}, or inside ENABLED. */
     boolean needsNewerTlc(TlcResult result) {
         if (isEmpty() || result.message().contains("--tla2tools")) {
             return false;
@@ -137,9 +138,10 @@ final class TlcErrors {
                 .matcher(first().text)
                 .results()
                 .anyMatch(name -> result.details().places().stream()
-                        .anyMatch(place -> place.text().matches(".*\\b" + name.group(1) + "'?\\s*\\\\subseteq.*")));
+                        .anyMatch(place -> place.text().contains("ENABLED")
+                                || place.text().matches(".*\\b" + name.group(1) + "'?\\s*\\\\subseteq.*")));
         return isAssignment
-                || TEMPORAL.contains(first().code)
+                || NEWER.contains(first().code)
                 || (result.verdict() == Verdict.INVALID
                         && MISSING.matcher(first().text).find());
     }
@@ -183,6 +185,16 @@ final class TlcErrors {
                 .map(found -> found + " ")
                 .orElse("");
         return message.replaceFirst("[Aa]ssumption ", "$0" + name + "at ");
+    }
+
+    /** An error after a violation. TLC has then failed to compute the counterexample again, and has printed only its beginning. */
+    Optional<String> inTrace() {
+        return printed.stream()
+                .filter(error -> TlcMessages.isViolation(first().code)
+                        && !TlcMessages.isViolation(error.code)
+                        && !ACCOMPANYING.contains(error.code))
+                .findFirst()
+                .map(Printed::text);
     }
 
     /** The whole texts of all errors. */

@@ -2,6 +2,7 @@ package dev.quorate.checker.output;
 
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.source.ParserMessages;
 import dev.quorate.checker.tlc.SourceLine;
@@ -21,6 +22,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -46,6 +48,7 @@ public final class TlcOutput {
     public static final int RANDOM = 9005;
     public static final int LOG_LINE = 9006;
     public static final int NOT_MERGED = 9007;
+    public static final int STEPS = 9008;
 
     /** Inside a message, the marker of a nested one may follow some text. */
     private static final Pattern START = Pattern.compile("(.*)@!@!@STARTMSG (-?\\d+):(\\d+) @!@!@");
@@ -185,7 +188,7 @@ public final class TlcOutput {
             }
             case COMPUTING_STATES -> hasStarted = true;
             case ErrorReplay.ERROR, ErrorReplay.CALLS, ErrorReplay.STATE -> errors.add(code, text);
-            case NEVER_FIRED, RANDOM, LOG_LINE, NOT_MERGED, SIMULATION -> told.put(code, text);
+            case NEVER_FIRED, RANDOM, LOG_LINE, NOT_MERGED, STEPS, SIMULATION -> told.put(code, text);
             case FINISHED -> isCompleted |= told.containsKey(SIMULATION);
             case SIMULATION_PROGRESS ->
                 SIMULATED.matcher(text).results().forEach(found -> {
@@ -268,6 +271,16 @@ public final class TlcOutput {
 
     /** The result of a run that has ended. */
     public TlcResult result(Model model, ModuleTexts modules, TlcOptions options, int exitStatus, Duration time) {
+        boolean hasPostcondition = ModelFile.code(model.text()).matches("(?s).*\\bPOSTCONDITIONS?\\b.*");
+        // An official TLC goes on with the postcondition, which may have errors of its own.
+        errors.inTrace()
+                .filter(any -> options.jars().isEmpty() || !hasPostcondition)
+                .ifPresent(why -> {
+                    printed.accept(TlcMessages.warning("TLC could not rebuild the counterexample: " + why));
+                    trace.clear();
+                    headings.clear();
+                    loop = OptionalInt.empty();
+                });
         TlcResult result = ofTlc(model, modules, exitStatus, time);
         boolean isMerged = model.configuration().mergesStates() && !told.containsKey(NOT_MERGED);
         if (result.verdict() != Verdict.VERIFIED) {
@@ -276,10 +289,18 @@ public final class TlcOutput {
                             + "\nA newer TLC may be able to check this; choose an official one with --tla2tools")
                     : result;
         } else if (isCutShort) {
-            return stopped("the spec has ended the search early, with TLCSet(\"exit\", TRUE)", time);
+            String why = "the spec has ended the search early, with TLCSet(\"exit\", TRUE)";
+            // A trace spec ends when it has matched its log, and its postcondition says so.
+            return hasPostcondition ? result.onlyTested(why) : stopped(why, time);
         } else if (options.simulation().isPresent()) {
-            return result.onlyTested(
-                    "random behaviours, with " + options.simulation().get());
+            TlcOptions.Simulation walks = options.simulation().get();
+            String length = told.containsKey(STEPS)
+                    ? String.format(
+                            Locale.ROOT,
+                            " of %.1f steps on average",
+                            (double) number(told.get(STEPS)) / walks.behaviours())
+                    : "";
+            return result.onlyTested("random behaviours" + length + ", with " + walks);
         } else if (checksLiveness && isMerged) {
             String why =
                     "a VIEW or a SYMMETRY may have merged or split states, and then TLC can miss a violation of liveness";
@@ -288,7 +309,8 @@ public final class TlcOutput {
                     : stopped(
                             "TLC has found no violation, but " + why
                                     + ".\nCheck it in a model without VIEW and SYMMETRY."
-                                    + " For a folder, --accept-view takes TLC's answer",
+                                    + " For a folder, --accept-view takes TLC's answer."
+                                    + "\nA newer TLC (--tla2tools) knows more formulas to be safety properties",
                             time);
         }
         return told.containsKey(RANDOM) ? result.onlyTested(TlcResult.RANDOM) : result;

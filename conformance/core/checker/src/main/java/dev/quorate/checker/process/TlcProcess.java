@@ -26,6 +26,7 @@ import java.util.List;
 import tlc2.TLC;
 import tlc2.TLCGlobals;
 import tlc2.additions.LogLines;
+import tlc2.corrections.Simulations;
 import tlc2.output.EC;
 import tlc2.tool.Action;
 import tlc2.tool.ErrorReplay;
@@ -125,6 +126,7 @@ public final class TlcProcess {
 
     private static void printObservations() {
         TlcMessages.print(TlcOutput.NEVER_FIRED, String.join("\n", Coverage.neverFired()));
+        TlcMessages.print(TlcOutput.STEPS, Simulations.steps());
         if (Definitions.wasRandom()) {
             TlcMessages.print(TlcOutput.RANDOM, "");
         }

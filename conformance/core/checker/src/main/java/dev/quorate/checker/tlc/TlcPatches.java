@@ -43,6 +43,7 @@ public final class TlcPatches {
     private static final String PROCESSOR = "tlc2/tool/impl/SpecProcessor.";
     private static final String SEARCH = "tlc2/tool/ModelChecker.";
     private static final String SIMULATOR = "tlc2/tool/Simulator.";
+    private static final String WALKER = "tlc2/tool/SimulationWorker.";
     private static final String LIVE = "tlc2/tool/liveness/";
     private static final String LAZY = VALUE + "LazyValue.";
     private static final String LAMBDA = VALUE + "FcnLambdaValue";
@@ -91,10 +92,35 @@ public final class TlcPatches {
             result(VALUE + "FcnRcdValue.compareOtherInterval(", INTERVALS + "compareDomains", "this", "fcn"),
             // Naturals rounds -1 \div 2 to 0. Integers has the right code.
             body("tlc2/module/Naturals.Divide(", "tlc2/module/Integers.Divide", "x", "y"),
+            // An instance sees constants of the spec.
+            before(PROCESSOR + "processConstantDefns()", "tlc2/corrections/Instances.markExtended", "this.moduleTbl"),
+            // A counterexample lacks its last step, or takes one that a constraint excludes.
+            call(
+                    "tlc2/tool/TLCTrace.printTrace(",
+                    "tlc2/tool/TraceApp.getState(Ltlc2/tool/TLCState;",
+                    "tlc2/corrections/Counterexamples.step"),
+            result(
+                    TOOL + "getState(JLtlc2/tool/TLCState;",
+                    "tlc2/corrections/Counterexamples.allowedStep",
+                    "this",
+                    "fp",
+                    "s"),
+            // UNCHANGED of a constant is an error.
+            call(
+                    TOOL + "processUnchangedImpl0Arity(",
+                    "util/Assert.fail",
+                    ARGUMENTS + "failUnlessConstant",
+                    "this",
+                    "opNode",
+                    "c"),
+            // Each worker has its own registers.
+            before("tlc2/util/IdThread.setLocalValue(", "tlc2/additions/SearchOperators.noteWrite", "this", "idx"),
             // 742, 604 and 971
             before(LIVE + "LNConj.toDNF(", LIVENESS + "refuseTooManyCases", "this"),
             result(LIVE + "TBPar.isLocallyConsistent(", LIVENESS + "isConsistent", "this"),
             call(LIVE + "TableauDiskGraph.recordNode(", LIVE + "TableauNodePtrTable.put", LIVENESS + "record"),
+            // The tableau ignores a negated temporal formula.
+            result(LIVE + "Liveness.parseLiveness(", LIVENESS + "withNegatedAtoms"),
             // The parser's level of a formula may be too low.
             body(
                     LIVE + "Liveness.astToLive(Ltlc2/tool/ITool;Ltla2sany/semantic/ExprNode;Ltlc2/util/Context;I",
@@ -117,7 +143,13 @@ public final class TlcPatches {
             call(SIMULATOR + "simulate(", "tlc2/tool/ITool.getInitStates", SIMULATIONS + "initialStates"),
             call(SIMULATOR + "printBehavior(", "tlc2/tool/ITool.getState", SIMULATIONS + "step"),
             call(SIMULATOR + "printBehavior(", "tlc2/tool/TLCState.fingerPrint", SIMULATIONS + "fingerprint"),
-            body(LIVE + "LiveCheck1.checkTrace(", SIMULATIONS + "skipLiveness"),
+            call(
+                    SIMULATOR + "printBehavior(",
+                    "tlc2/output/StatePrinter.printState(Ltlc2/tool/TLCStateInfo;",
+                    SIMULATIONS + "print"),
+            call(SIMULATOR + "<init>(", "tlc2/tool/ITool.livenessIsTrue", SIMULATIONS + "skipsLiveness"),
+            call(WALKER + "randomNextStates(", "tlc2/tool/ITool.getNextStates", SIMULATIONS + "nextStates"),
+            result(WALKER + "randomNextStates(", SIMULATIONS + "chosen"),
             // Strings beyond ASCII.
             argument(
                     "tla2sany/parser/SimpleCharStream.<init>(Ljava/io/InputStream;III",
@@ -154,6 +186,12 @@ public final class TlcPatches {
             result(SEARCH + "getStatesGenerated(", COMPOSITION + "generated"),
             // No wrong results: an error gets its trace and its place.
             call("tlc2/tool/Worker.run(", "tlc2/output/MP.printError", ERRORS + "printWithTrace", "curState"),
+            before(
+                    SIMULATOR + "printBehavior(Ltlc2/tool/TLCState;",
+                    ERRORS + "keepLastStep",
+                    "this.tool",
+                    "state",
+                    "stateTrace"),
             before("tlc2/tool/FingerprintException.getNewHead(", ERRORS + "keepCalls"),
             // No bugs: what a search has covered.
             before(CONFIGURATION + "parse(", COVERAGE + "forget"),

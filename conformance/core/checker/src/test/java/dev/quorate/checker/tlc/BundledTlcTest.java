@@ -254,6 +254,32 @@ public class BundledTlcTest {
                     "SPECIFICATION Spec PROPERTY Property");
         }
 
+        @ParameterizedTest
+        @ValueSource(strings = {"%s  Inv == I!Use = Top + x", "Inv == LET %s IN I!Use = Top + x"})
+        void anInstanceHasItsOwnConstantsInAModuleThatItExtends(String invariant) throws IOException {
+            Files.writeString(folder.resolve("Shared.tla"), "---- MODULE Shared ----\nCONSTANT K  Top == K\n====");
+            Files.writeString(folder.resolve("Part.tla"), "---- MODULE Part ----\nEXTENDS Shared  Use == Top\n====");
+            String spec = "EXTENDS Naturals, Shared  VARIABLE x  Init == x = 0  Next == x' = x\n"
+                    + invariant.formatted("I == INSTANCE Part WITH K <- 7");
+            assertVerdict(Verdict.VIOLATED, check(spec, "INIT Init NEXT Next INVARIANT Inv CONSTANT K = 1"));
+            assertVerdict(Verdict.VERIFIED, check(spec, "INIT Init NEXT Next INVARIANT Inv CONSTANT K = 7"));
+        }
+
+        @Test
+        void aConstantIsUnchanged() throws IOException {
+            assertStates(2, "x = 0 /\\ y = 0", "x' = 1 /\\ UNCHANGED <<Max, y>>");
+        }
+
+        @Test
+        void fairnessMayBeWrittenWithLeadsTo() throws IOException {
+            String spec = """
+        Range(f) == {f[x] : x \\in DOMAIN f}  VARIABLE x
+        Spec == x = 0 /\\ [][x' = 1]_x /\\ ([](x = 0) ~> (x = 1))
+        Reaches == \\A n \\in Range(<<0, %d>>) : <>(x = n)""";
+            assertVerdict(Verdict.VERIFIED, check(spec.formatted(1), "SPECIFICATION Spec PROPERTY Reaches"));
+            assertVerdict(Verdict.VIOLATED, check(spec.formatted(2), "SPECIFICATION Spec PROPERTY Reaches"));
+        }
+
         private void assertStates(int distinct, String initial, String next) throws IOException {
             String spec = """
                     EXTENDS Integers

@@ -158,7 +158,11 @@ class NewerTlcTest {
     @Tag("full")
     @Test
     void aPostconditionDoesNotReadTheRegistersOfOneWorkerAmongSeveral() throws IOException {
-        check("TLC", "ASSUME TLCSet(1, 0)\nNone == TLCGet(1) = 0", "POSTCONDITION None", "--workers=2")
+        check(
+                        "TLC",
+                        "ASSUME TLCSet(1, 0)\nNone == TLCGet(1) = 0  Note == TLCSet(1, n)",
+                        "INVARIANT Note POSTCONDITION None",
+                        "--workers=2")
                 .assertEnds(2, "only with --workers 1");
     }
 

@@ -1,9 +1,11 @@
 package dev.quorate.suite.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.checker.model.Mappers;
+import dev.quorate.checker.tlc.TlcMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +40,8 @@ class TlcHabitsTest {
         assertEquals(
                 "[\"Force\",\"Never\"]",
                 Mappers.JSON.readTree(json.toFile()).findValue("neverFired").toString());
+        box.check("--json", json.toString(), "--depth", "3").assertEnds(2, "--depth");
+        assertFalse(Files.exists(json));
         box.model("VARIABLE n  Init == n = 0  Next == TRUE /\\ n = 1 /\\ n' = 0", "INIT Init NEXT Next")
                 .check()
                 .assertEnds(0, "never fired: the next-state relation");
@@ -101,6 +105,65 @@ class TlcHabitsTest {
         box.model(DOOR, "SPECIFICATION Spec PROPERTY One").check("--simulate").assertEnds(1, "violates One");
         box.check("--depth", "3").assertEnds(2, "--depth has no effect without --simulate");
         box.check("--simulate", "--depth", "0").assertEnds(2, "--depth 0");
+    }
+
+    @Tag("long")
+    @Test
+    void aSimulationGoesOnWithinTheConstraints() {
+        String spec = """
+        EXTENDS Naturals  VARIABLE n  Init == n \\in {0} \\cup 50..99  Next == n' \\in {n + 1} \\cup 50..99
+        Bound == n <= 12  Inv == n # 13  Partial == n = 5 => <<>>[n]""";
+        String[] once = {"--simulate", "--behaviours", "1"};
+        String model = "INIT Init NEXT Next CONSTRAINT Bound";
+        box.module("specs/S", spec);
+        box.write("specs/S.cfg", model);
+        box.check(once).assertEnds(0, "of 12.0 steps");
+        box.model(spec, model + " INVARIANT Inv").check(once).assertEnds(1, "Inv, after 13 steps");
+        box.model(spec, model + " INVARIANT Partial").check(once).assertEnds(1, "after 5 steps", "S.tla:3:");
+    }
+
+    @Tag("long")
+    @Test
+    void severalWorkersDoNotChangeTheVerdictOfASpecWithRegisters() {
+        box.model("""
+        EXTENDS Naturals, TLC  VARIABLE n  ASSUME TLCSet(1, 0)  Init == n \\in 1..99
+        Next == n' = n /\\ TLCSet(1, TLCGet(1) + 1) /\\ Assert(TLCGet(1) < 99, "all")""", "INIT Init NEXT Next");
+        box.check().assertEnds(1, "violates assertion");
+        box.check("--workers", "2").assertEnds(2, "--workers 1");
+    }
+
+    @Tag("long")
+    @Test
+    void aSampleBesideTheSpecDoesNotHideTheLogInTheWorkingFolder() {
+        box.write("specs/pom.xml", "1");
+        box.model("EXTENDS Json  ASSUME ndJsonDeserialize(\"pom.xml\") = <<1>>", "")
+                .check()
+                .assertEnds(1, "exist;");
+    }
+
+    @Tag("long")
+    @Test
+    void aCounterexampleIsWholeAndKeepsToTheConstraints() {
+        String spec = """
+        EXTENDS Naturals  VARIABLES n, h  Init == n = 0 /\\ h = 0  View == n  Grows == h' > h  Low == h < 3
+        Next == n' = n + 1 /\\ h' \\in {h, h + 1}  Faulty == n' = n /\\ \\E i \\in 1..2 : h' = h + <<3>>[i]""";
+        box.model(spec, "INIT Init NEXT Next VIEW View ACTION_CONSTRAINT Grows INVARIANT Low")
+                .check("--engine", "both")
+                .assertEnds(1, "h' = 1", "h' = 2");
+        box.model(spec, "INIT Init NEXT Faulty INVARIANT Low").check().assertEnds(1, "Low, after 1 step");
+    }
+
+    @Test
+    void aRandomInvariantOnlyTestsASpec() {
+        box.model("""
+        EXTENDS Naturals, Randomization  VARIABLE n  Init == n = 0  Next == n' = n
+        Inv == \\A k \\in RandomSubset(2, 1..9) : k > 0""", "INIT Init NEXT Next INVARIANT Inv").check().assertEnds(0, "S  tested");
+    }
+
+    @Test
+    void anErrorDoesNotShowTheEnvironment() {
+        assertEquals(
+                "[PATH |-> ..., op |-> \"put\"]", TlcMessages.whole("[PATH |->\n  \"se\\\"cret\", op |-> \"put\"]"));
     }
 
     /** The files are those of the page. */

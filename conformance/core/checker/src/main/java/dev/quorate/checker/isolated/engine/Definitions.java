@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
@@ -16,18 +17,25 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.AtNode;
+import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tla2sany.semantic.ThmOrAssumpDefNode;
+import tlc2.additions.NewKeywords;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.Coverage;
+import tlc2.tool.impl.ModelConfig;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
+import tlc2.util.Vect;
 import tlc2.value.impl.EvaluatingValue;
+import tlc2.value.impl.LazyValue;
 import tlc2.value.impl.MethodValue;
 
 /** Follows the definitions that expressions use, also through instances and the overrides of the configuration. */
@@ -86,9 +94,15 @@ public final class Definitions {
                 .filter(tool -> {
                     List<SemanticNode> roots = ofSteps(tool);
                     roots.addAll(ofStart(tool));
-                    tool.getModelConfig()
-                            .getOverrides()
-                            .values()
+                    ModelConfig model = tool.getModelConfig();
+                    // TLC has evaluated and dropped those that are constant.
+                    Stream.of(
+                                    model.getOverrides().values(),
+                                    NewKeywords.postconditions(),
+                                    names(model.getInvariants()),
+                                    names(model.getProperties()),
+                                    names(model.getConstraints()))
+                            .flatMap(Collection::stream)
                             .forEach(name -> roots.add(tool.getRootModule().getOpDef(name)));
                     roots.add(tool.getViewSpec());
                     roots.removeIf(Objects::isNull);
@@ -97,6 +111,12 @@ public final class Definitions {
                                     && isRandom(methodOf(java)));
                 })
                 .isPresent();
+    }
+
+    private static List<String> names(Vect<?> section) {
+        return IntStream.range(0, section.size())
+                .mapToObj(i -> section.elementAt(i).toString())
+                .toList();
     }
 
     private static void refuseOthers(Tool tool, List<SemanticNode> expressions, Predicate<Method> isAllowed) {
@@ -128,6 +148,26 @@ public final class Definitions {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("unsupported version of TLC: cannot read its operators", e);
         }
+    }
+
+    /**
+     * Whether an expression reads a variable, or asks TLC about its search. TLC's own estimate takes each parameter for a variable
+     * that has the name of one.
+     */
+    public static boolean dependsOnState(Tool tool, SemanticNode expression, Context context) {
+        if (tool.getLevelBound(expression, context, tool.getId()) == LevelConstants.ConstantLevel) {
+            return false;
+        }
+        return usedBy(tool, List.of(expression)).stream()
+                .anyMatch(symbol -> context.lookup(symbol) instanceof OpDefNode
+                        || readsState(tool, tool.lookup(symbol, context, false)));
+    }
+
+    private static boolean readsState(Tool tool, Object meaning) {
+        return (meaning instanceof OpDeclNode name && name.getKind() == ASTConstants.VariableDeclKind)
+                || (meaning instanceof LazyValue lazy && dependsOnState(tool, lazy.expr, lazy.con))
+                || (meaning instanceof EvaluatingValue own && own.getMinLevel() > 0)
+                || (meaning instanceof MethodValue java && java.getMinLevel() > 0);
     }
 
     /** All operators, constants and variables that some expressions use, directly or not. */

@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tlc2.corrections.Counterexamples;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
@@ -287,6 +288,9 @@ final class Expander {
                     : successors(path.get(path.size() - 1));
             path.add(candidates
                     .filter(state -> layout.fingerprint(state) == each)
+                    .filter(state -> path.isEmpty()
+                            || Counterexamples.isAllowed(
+                                    tool, layout.whole(path.get(path.size() - 1)), layout.whole(state)))
                     .findFirst()
                     .orElseThrow(() -> new IllegalStateException("the engine does not find its own path again")));
         }

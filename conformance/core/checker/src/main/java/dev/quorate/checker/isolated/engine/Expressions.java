@@ -33,6 +33,9 @@ import tlc2.value.impl.Value;
 
 /** Analyses the expressions of a spec before they are evaluated on states. Thread-safe. */
 final class Expressions {
+    /** Each branch of an action takes memory. TLC tries one value after the other, and may stop at the first. */
+    private static final int MOST_BRANCHES = 100_000;
+
     /** Increases whenever a conjunct of a {@link Formula} reads a cell for the first time. */
     final AtomicInteger readings = new AtomicInteger();
 
@@ -181,7 +184,11 @@ final class Expressions {
     }
 
     List<Context> contexts(OpApplNode quantifier, Context context, TLCState state) {
-        return SpecActions.contexts(tool, quantifier, context, state);
+        List<Context> all = SpecActions.contexts(tool, quantifier, context, state, MOST_BRANCHES + 1);
+        if (all.size() > MOST_BRANCHES) {
+            throw new EngineRefusal("an action chooses among more than %,d values".formatted(MOST_BRANCHES));
+        }
+        return all;
     }
 
     /** The definition behind an expression: replaces the name of an operator without arguments by its body. */

@@ -1,0 +1,49 @@
+package tlc2.corrections;
+
+import tlc2.tool.Action;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+import tlc2.tool.TLCStateInfo;
+import tlc2.tool.TraceApp;
+import tlc2.tool.impl.Tool;
+
+/**
+ * TLC rebuilds a counterexample from fingerprints, and takes the first step that fits. With a VIEW, that may be one which a
+ * constraint has excluded from the search, and which differs in a hidden variable. And after an error on the way, it ends the
+ * counterexample without a word.
+ */
+public final class Counterexamples {
+    private Counterexamples() {}
+
+    /** Called with the step that TLC has found to a fingerprint, or null. Returns the first one within the constraints, if there is one. */
+    public static TLCStateInfo allowedStep(TLCStateInfo found, Tool tool, long fingerprint, TLCState from) {
+        if (found == null || isAllowed(tool, from, found.state)) {
+            return found;
+        }
+        for (Action action : tool.getActions()) {
+            StateVec next = tool.getNextStates(action, from);
+            for (int i = 0; i < next.size(); i++) {
+                TLCState to = next.elementAt(i);
+                if (to.fingerPrint() == fingerprint && isAllowed(tool, from, to)) {
+                    to.setPredecessor(from);
+                    return new TLCStateInfo(to, action.getLocation());
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Replaces its search for the action of a step. That also evaluates steps that the search had not come to, and which may fail. */
+    public static TLCStateInfo step(TraceApp tool, TLCState to, TLCState from) {
+        try {
+            return tool.getState(to, from);
+        } catch (RuntimeException | StackOverflowError e) {
+            return new TLCStateInfo(to, "?");
+        }
+    }
+
+    /** Whether a step with the right fingerprint may stand in a counterexample. */
+    public static boolean isAllowed(Tool tool, TLCState from, TLCState to) {
+        return tool.getViewSpec() == null || (tool.isInModel(to) && tool.isInActions(from, to));
+    }
+}
