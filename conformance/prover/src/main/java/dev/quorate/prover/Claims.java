@@ -22,7 +22,8 @@ record Claims(Spec spec) {
     /** The body of a definition, which must exist. */
     Expr required(String name) {
         return spec.definition(name)
-                .orElseThrow(() -> new BadInputException(spec.name() + ".tla: the module must define " + name));
+                .orElseThrow(() -> new BadInputException(
+                        spec.name() + ".tla: the module must define " + name + ", without parameters"));
     }
 
     /** The conjuncts of some definitions, by name. Those that have none count as the definition itself. */

@@ -20,6 +20,9 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
     /** The limit on the solver's work in its first attempt at a formula. It is worth about half a second. */
     private static final long FIRST_LIMIT = 4_000_000;
 
+    /** With an unlucky seed, more time does not help. So this many others get a short attempt. */
+    private static final int RESTARTS = 2;
+
     /**
      * Tries a proof. A small counterexample is much cheaper than the last attempt, so the search for one comes before it.
      *
@@ -46,7 +49,11 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
         if (counterexample.isPresent()) {
             return new Verdict(Status.FAILED, List.of(counterexample.get()), List.of());
         }
-        List<Obligation> open = attempt(doubtful, solver, 10 * FIRST_LIMIT * effort, progress);
+        List<Obligation> open = doubtful;
+        for (int i = 1; i <= RESTARTS; i++) {
+            open = attempt(open, new Solver(solver.seed() ^ i), FIRST_LIMIT, progress);
+        }
+        open = attempt(open, solver, 10 * FIRST_LIMIT * effort, progress);
         if (open.isEmpty()) {
             return unlessVacuous(proof, examples, solver);
         }
@@ -92,14 +99,18 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
         List<String> problems = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         for (Proof.Action action : proof.actions()) {
-            if (examples.isPossible(action)) {
+            boolean hasExample = examples.isPossible(action);
+            // With Ballot <- Few, an example may rely on a last ballot.
+            if (hasExample && proof.spec().overrides().isEmpty()) {
                 continue;
             }
             if (action.steps().stream()
-                    .allMatch(step ->
-                            solver.proves(proof.facts(action.given(), Optional.of(step)), Term.FALSE, FIRST_LIMIT))) {
+                    .allMatch(step -> solver.proves(
+                            proof.facts(action.given(), Optional.of(step)),
+                            Term.FALSE,
+                            hasExample ? Solver.LITTLE_WORK : FIRST_LIMIT))) {
                 problems.add("No state allows " + action.name() + ". So the proof may be vacuous.");
-            } else {
+            } else if (!hasExample) {
                 notes.add("no small state was found that allows " + action.name());
             }
         }

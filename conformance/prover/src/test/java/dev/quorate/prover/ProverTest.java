@@ -485,7 +485,7 @@ class ProverTest {
         modules.write("TinyProof", text().replace("\n" + name + " ==", "\nOld =="));
         Model model =
                 modules.model("proof", modules.write("MCTiny", "EXTENDS TinyProof " + name + " == Old"), CONSTANTS);
-        assertEquals("TinyProof.tla: the module must define " + name, rejection(model));
+        assertEquals("TinyProof.tla: the module must define " + name + ", without parameters", rejection(model));
     }
 
     /** The sign § marks the place. */

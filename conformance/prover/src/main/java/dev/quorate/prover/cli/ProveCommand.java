@@ -74,12 +74,12 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
         }
         int width = Console.width(models, Model::id);
         for (Model model : models) {
-            Result result = proofs.prover().apply(model, what -> console.progress(model.spec() + ": " + what));
+            Result result = proofs.prove(model, what -> console.progress(model.spec() + ": " + what));
             results.add(result);
             console.print(result, width);
             print(console, "trusts", result.passed() ? result.facts().get("trusted") : List.of());
-            print(console, "ignores", result.facts().get("ignored"));
-            print(console, "note", result.facts().get("notes"));
+            print(console, "ignores", result.facts().getOrDefault("ignored", List.of()));
+            print(console, "note", result.facts().getOrDefault("notes", List.of()));
         }
         json.write("prove", results);
         if (results.count(Status.OK) > 0) {
@@ -94,15 +94,19 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
     }
 
     static Result notRun(Model model) {
+        return notRun(model, Status.UNDECIDED, NO_SOLVER);
+    }
+
+    private static Result notRun(Model model, Status status, String why) {
         return new Result(
                 Result.Kind.PROOF,
                 model.spec(),
                 model.name(),
-                Status.UNDECIDED,
+                status,
                 0,
                 Map.of(),
                 Map.of("found", "not run"),
-                List.of(NO_SOLVER));
+                List.of(why));
     }
 
     @Override
@@ -121,7 +125,19 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
         return Prover.solver().isPresent();
     }
 
-    private record Proofs(List<Model> models, BiFunction<Model, Consumer<String>, Result> prover) {}
+    private record Proofs(List<Model> models, BiFunction<Model, Consumer<String>, Result> prover) {
+        /** One model that is refused must not hide the others. */
+        Result prove(Model model, Consumer<String> progress) {
+            try {
+                return prover.apply(model, progress);
+            } catch (BadInputException e) {
+                if (models.size() == 1) {
+                    throw e;
+                }
+                return notRun(model, Status.BAD_INPUT, e.getMessage());
+            }
+        }
+    }
 
     private Proofs proofs() {
         BadInputException.checkRange("--seed", seed, 0, Integer.MAX_VALUE);
@@ -141,7 +157,8 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
                             progress));
         } else if (plain.isGiven()) {
             throw new BadInputException(
-                    "--invariant, --lemma, --implies, --init, --next, --config and --effort are for a file, such as Spec.tla");
+                    "--invariant, --lemma, --implies, --init, --next, --config and --effort are for a file, such as Spec.tla"
+                            + (selectors.size() > 1 ? ". Separate several names by commas" : ""));
         }
         Catalog catalog = home.catalog();
         return new Proofs(models(catalog), new Prover(catalog, seed)::prove);
@@ -151,6 +168,10 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
     private void warn(List<Path> files, List<Model> models) {
         List<String> lines = new ArrayList<>();
         SpecFolder.below(files).forEach(file -> lines.add(file + " is skipped: it is in a folder below"));
+        SpecFolder.related(files, false)
+                .map(SpecFolder.Configuration::file)
+                .filter(file -> models.stream().noneMatch(model -> Catalog.isSame(model.file(), file)))
+                .forEach(file -> lines.add(file + " is skipped: name it to prove what it checks"));
         for (Model model : models) {
             List<Path> library = Project.libraryInThisJvm(model.module(), home.library());
             lines.addAll(new ModuleTexts(model.module(), library).warnings());

@@ -255,6 +255,9 @@ record Expander(
             return arguments -> expand(statement.getBody(), scope);
         } else if (!(symbol instanceof OpDefNode definition)) {
             return arguments -> here.unknown(name);
+        } else if (replacements.containsKey(definition) && scope.isInInstance()) {
+            // TLC applies the instance's substitutions to some names in the replacement, and not to others.
+            return arguments -> here.unknown(name + " inside an INSTANCE, when the model replaces it");
         } else if (replacements.containsKey(definition)) {
             OpDefNode meant = replacements.get(definition);
             return isStandIn(meant)

@@ -52,6 +52,16 @@ final class TlcReader implements Spec.Reader, Spec {
     private static final Set<String> ABOUT_STEPS =
             Set.of("'", "UNCHANGED", "$SquareAct", "$AngleAct", "ENABLED", "\\cdot");
 
+    /** TLC's operators that can have another value each time, like a variable. */
+    private static final Set<String> CHANGING = Set.of(
+            "RandomElement",
+            "RandomSubset",
+            "RandomSetOfSubsets",
+            "RandomSubsetSet",
+            "TLCGet",
+            "TLCGetOrDefault",
+            "JavaTime");
+
     private final Map<String, Optional<Expr>> definitions = new HashMap<>();
     private final Map<OpDefNode, OpDefNode> replaced = new HashMap<>();
     private final Set<OpDefNode> hidden = new HashSet<>();
@@ -70,6 +80,12 @@ final class TlcReader implements Spec.Reader, Spec {
         if (proofs.size() != 1) {
             throw new BadInputException("%s: %s must extend one module whose name ends in \"%s\", but extends %d"
                     .formatted(model, root.getName(), SUFFIX, proofs.size()));
+        }
+        for (OpDefNode each : proofs.get(0).getOpDefs()) {
+            OpDefNode checked = root.getOpDef(each.getName());
+            if (each.isLocal() && checked != null && !checked.getBody().equals(each.getBody())) {
+                throw new BadInputException("a name has two meanings: " + each.getName());
+            }
         }
         replacements.forEach((name, by) -> replaced.put(defined(proofs.get(0), name), defined(root, by)));
         choose(proofs.get(0));
@@ -90,7 +106,8 @@ final class TlcReader implements Spec.Reader, Spec {
     }
 
     private ModuleNode open(Model model, List<Path> library) {
-        refuseOtherMeanings(new ModuleFiles(model.module(), library));
+        ModuleFiles files = new ModuleFiles(model.module(), library);
+        refuseOtherMeanings(files);
         evaluator = SpecEvaluator.read(model, library);
         // The parser keeps the first of two definitions. A layer could so take its steps and its facts from two bases.
         var parsed = evaluator.tool().getSpecProcessor().getSpecObj();
@@ -102,15 +119,27 @@ final class TlcReader implements Spec.Reader, Spec {
                         "a name has two meanings: " + warning.strip().replaceAll("\\s+", " "));
             }
         }
-        for (ModuleNode each :
-                evaluator.tool().getSpecProcessor().getModuleTbl().getModuleNodes()) {
+        ModuleNode[] modules =
+                evaluator.tool().getSpecProcessor().getModuleTbl().getModuleNodes();
+        for (ModuleNode each : modules) {
+            // The parser must have read no file that was not examined.
+            if (!files.find(each.getName().toString()).stream().allMatch(files.all()::contains)) {
+                throw new BadInputException("put a space before the INSTANCE of " + each.getName());
+            }
+        }
+        refuseNestingInInstances(modules);
+        return evaluator.root();
+    }
+
+    private static void refuseNestingInInstances(ModuleNode[] modules) {
+        for (ModuleNode each : modules) {
+            refuseNestingInInstances(each.getInnerModules());
             if (each.isInstantiated() && each.getInnerModules().length > 0) {
                 // The parser lets their definitions escape the substitution.
                 throw new BadInputException(
                         each.getName() + ": the prover knows no module that is nested in an INSTANCE");
             }
         }
-        return evaluator.root();
     }
 
     private void choose(ModuleNode chosen) {
@@ -320,11 +349,13 @@ final class TlcReader implements Spec.Reader, Spec {
                 if (definition == null
                         || definition.getLevel() != LevelConstants.ConstantLevel
                         || usesVariable(definition)
+                        || !evaluator.tool().getModelConfig().getModOverrides().isEmpty()
+                        || !evaluator.tool().getModelConfig().getModConstants().isEmpty()
                         || reaches(definition, this::isChanged, new HashSet<>())
                         || Arrays.stream(definition.getParams()).anyMatch(each -> each.getArity() > 0)) {
-                    throw new BadInputException(
-                            name.place()
-                                    + ": Hidden must be a set of strings that name constant definitions, and the model must not replace anything inside");
+                    throw new BadInputException(name.place()
+                            + ": Hidden must be a set of strings that name constant definitions, and the model must not replace anything inside"
+                            + ", or with <- [M]. Nor may they be random");
                 }
                 hidden.add(definition);
             }
@@ -346,6 +377,8 @@ final class TlcReader implements Spec.Reader, Spec {
                 each -> each instanceof SymbolNode symbol
                         && (symbol.getKind() == ASTConstants.VariableDeclKind
                                 || ABOUT_STEPS.contains(symbol.getName().toString())
+                                || CHANGING.contains(
+                                        Expr.withoutInstance(symbol.getName().toString()))
                                 || Optional.ofNullable(
                                                 overrides.get(symbol.getName().toString()))
                                         .filter(by ->

@@ -205,6 +205,7 @@ public final class Steps {
     private static boolean isChoice(Expr body) {
         return body.is(Operator.CASE)
                 || body.is(Operator.OR)
+                || (body.is(Operator.AND) && body.operands().size() == 1 && isChoice(body.operand(0)))
                 || (body.is(Operator.EXISTS) && (body.operand(2).is(Operator.DEFINITION) || isChoice(body.operand(2))));
     }
 

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A spec that knows nothing of this prover, and uses the names of proof modules for other things. */
@@ -61,6 +62,38 @@ class PlainSpecsTest {
                 module.resolveSibling("Clock.cfg"), "CONSTANT Node = {a, b} INIT Init NEXT Next INVARIANT Inv");
         prove().assertEnds(0, "any two majorities of a finite set");
         prove("--init", "Init", "--next", "Jump").assertEnds(1, "keeps Meet");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        x = 0           | x' = I!Use          | Val <- Other | 2 | inside an INSTANCE
+        x = 0           | x' = Coin(1)        | Coin <- Toss | 2 | RandomElement
+        x = 0 /\\ IsLast | x' = 1 - x          | Nat <- Few   | 3 | No state allows
+        x = 0           | /\\ Flip \\/ Stuck  | Nat <- Few   | 3 | No state allows Stuck
+        """)
+    void whatTheModelChangesGivesNoEmptyOrWrongProof(
+            String init, String next, String change, int status, String message) throws IOException {
+        Files.writeString(
+                module.resolveSibling("Part.tla"),
+                "---- MODULE Part ----\nCONSTANT K  VARIABLE x  Val == x  Use == Val\n====");
+        Files.writeString(module, """
+        ---- MODULE Clock ----
+        EXTENDS Naturals, TLC, Part  ASSUME K \\in 1..2  I == INSTANCE Part WITH K <- 1
+        Top == K  Other == IF x = 0 THEN Top ELSE 0  Coin(i) == i  Toss(i) == RandomElement(0..9)
+        Few == 0..1  IsLast == \\A n \\in Nat : n <= x + 1  Flip == x' = 1 - x  Stuck == x = 7 /\\ x' = 0
+        Init == %s  Next == %s
+        Spec == Init /\\ [][Next]_x  Inv == x \\in 0..1
+        ====""".formatted(init, next));
+        Files.writeString(
+                module.resolveSibling("Clock.cfg"), "SPECIFICATION Spec INVARIANT Inv CONSTANT K = 2 " + change);
+        prove().assertEnds(status, message);
+    }
+
+    @Test
+    void aRefusedModelDoesNotHideTheOthers() throws IOException {
+        Files.writeString(module.resolveSibling("ClockA.cfg"), "INIT Init NEXT Next");
+        Files.writeString(module.resolveSibling("ClockB.cfg"), "INIT Init NEXT Next INVARIANT Inv");
+        prove().assertEnds(2, "nothing to prove", "proved Inv");
     }
 
     @Test
