@@ -18,6 +18,7 @@ import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.util.FP64;
 import tlc2.value.RandomEnumerableValues;
+import tlc2.value.impl.TupleValue;
 
 /** A model that TLC has read, and that the engine accepts. */
 record LoadedModel(Tool tool, Symmetry symmetry, StateVec initial) {
@@ -97,6 +98,10 @@ record LoadedModel(Tool tool, Symmetry symmetry, StateVec initial) {
                     && tool.lookup(application.getOperator(), Context.Empty, false) instanceof OpDefNode definition
                     && definition.getBody() != null) {
                 collect(tool, definition.getBody(), seen);
+                return;
+            } else if (tool.lookup(application.getOperator(), Context.Empty, false) instanceof TupleValue none
+                    && none.size() == 0) {
+                // TLC has evaluated a definition such as clientVars == <<>>.
                 return;
             }
         }
