@@ -20,6 +20,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -89,6 +90,33 @@ class RulesLinkTest {
                 .limit(Boolean.getBoolean("quorate.full") ? 10 : 2)
                 .forEach(trace ->
                         assertEquals(Optional.empty(), link(spec).follow(trace).problem()));
+    }
+
+    /** Each walk has only some features, so the first few may well lack one. */
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource({
+        "raft-complete, InstallSnapshot",
+        "raft-complete, ReadIndex",
+        "raft-complete, ChangeMembership",
+        "multi-paxos-complete, InstallSnapshot",
+        "multi-paxos-complete, Replace",
+        "zab-complete, Snap",
+        "zab-complete, Replace"
+    })
+    void soDoThoseWithEachFeature(String spec, String event) {
+        Walks walks = new Walks(Binding.of(spec).orElseThrow(), 1);
+        Trace trace = LongStream.rangeClosed(1, 2000)
+                .mapToObj(walks::get)
+                .filter(walk -> ((Value.SetValue) walk.constants().get("Node"))
+                                .elements()
+                                .size()
+                        == 5)
+                .filter(walk -> walk.statistics().all().keySet().stream().anyMatch(name -> name.endsWith(event)))
+                .findFirst()
+                .orElseThrow()
+                .trace();
+        assertEquals(Optional.empty(), link(spec).follow(trace).problem());
     }
 
     /** A search shows the link only the beginnings of a few walks. */
