@@ -236,6 +236,9 @@ public final class FolderChecks {
             return ModelOutcome.of(
                     model, TlcResult.invalid(modules.algorithmError().get()));
         }
+        if (modules.asksForTermination() && !model.configuration().properties().contains("Termination")) {
+            outcome = outcome.withNote("warning: termination was not checked; for that, add  PROPERTY Termination");
+        }
         for (String warning : modules.warnings()) {
             outcome = outcome.withNote(warning);
         }

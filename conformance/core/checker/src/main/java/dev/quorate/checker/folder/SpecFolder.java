@@ -111,9 +111,14 @@ public final class SpecFolder {
                 .map(Path::getParent)
                 .distinct()
                 .flatMap(folder -> modulesIn(folder).stream())
-                .filter(module -> Files.isRegularFile(module)
-                        && Files.isReadable(module)
-                        && EMBEDDED.matcher(ModelFile.readModule(module)).find());
+                .filter(SpecFolder::hasConfiguration);
+    }
+
+    /** Whether a module has a configuration in its own text. */
+    public static boolean hasConfiguration(Path module) {
+        return Files.isRegularFile(module)
+                && Files.isReadable(module)
+                && EMBEDDED.matcher(ModelFile.readModule(module)).find();
     }
 
     /** The configurations near these modules whose own module names one of them: it may be a copy, or extend it. */
@@ -183,10 +188,11 @@ public final class SpecFolder {
         return found;
     }
 
-    /** Whether a link leads neither back up, nor to the folder of an earlier link. Then it would only repeat models, perhaps for ever. */
+    /** Whether a link is new, and does not lead back up. Otherwise it would only repeat models, perhaps for ever. */
     private static boolean leadsElsewhere(Path link, Set<Path> earlier) {
         try {
-            return !link.getParent().toRealPath().startsWith(link.toRealPath()) && earlier.add(link.toRealPath());
+            return !link.getParent().toRealPath().startsWith(link.toRealPath())
+                    && earlier.add(link.getParent().toRealPath().resolve(link.getFileName()));
         } catch (IOException e) {
             throw new BadInputException(link + ": cannot follow this link", e);
         }

@@ -157,7 +157,15 @@ public final class ModuleFiles {
         Stream<Path> byName = used().keySet().stream()
                 .flatMap(module -> isInTlc(module) ? Stream.of(module) : Stream.of(module, "tlc2/module/" + module))
                 .flatMap(type -> entriesWith(type + ".class"));
-        return Stream.concat(indexes().stream(), byName).distinct().toList();
+        List<Path> all = Stream.concat(indexes().stream(), byName).distinct().toList();
+        // Nobody has named the folder above `models`, and it may be /tmp.
+        Path above = Catalog.folderOf(root);
+        if (!above.equals(home()) && all.contains(above)) {
+            Catalog.list(above).stream()
+                    .filter(file -> file.toString().endsWith(".class") || file.endsWith("tlc2"))
+                    .forEach(file -> Project.trusted(file, home(), "Move the models elsewhere"));
+        }
+        return all;
     }
 
     /** Those of them that list their overrides in a class {@code TLCOverrides}. TLC takes only the first such class. */
@@ -170,7 +178,9 @@ public final class ModuleFiles {
 
     /** The same for an official TLC with these jars, where the CommunityModules' class competes with the spec's own. */
     public List<Path> indexesAfter(List<Path> jars) {
-        List<Path> own = indexes();
+        List<Path> own = Stream.concat(
+                        indexes().stream(), jars.stream().filter(jar -> Library.has(jar, INDEX) && fitsBundledTlc(jar)))
+                .toList();
         return Stream.of(jars, entries, own)
                 .flatMap(List::stream)
                 .filter(entry -> !own.isEmpty() && Library.has(entry, INDEX))

@@ -55,7 +55,9 @@ public record Project(List<Path> library, Map<String, String> properties) {
      * @throws BadInputException if the file is invalid, or belongs neither to this user nor to the owner of the folder
      */
     public static Project around(Path folder) {
-        return fileAround(folder).map(file -> read(trusted(file, folder))).orElse(new Project(List.of(), Map.of()));
+        return fileAround(folder)
+                .map(file -> read(trusted(file, folder, "Put your own " + FILE + " beside the specs; it may be empty")))
+                .orElse(new Project(List.of(), Map.of()));
     }
 
     /** The file that {@link #around} reads. */
@@ -80,15 +82,15 @@ public record Project(List<Path> library, Map<String, String> properties) {
     }
 
     /** A library can run code. Whoever owns the specs can do that anyway, but not whoever may write to a folder above them. */
-    private static Path trusted(Path file, Path folder) {
+    static Path trusted(Path file, Path folder, String wayOut) {
         try {
             List<String> trusted = List.of(
                     System.getProperty("user.name"), Files.getOwner(folder).getName());
             for (UserPrincipal owner : List.of(Files.getOwner(file, LinkOption.NOFOLLOW_LINKS), Files.getOwner(file))) {
                 expect(
                         trusted.contains(owner.getName()),
-                        "%s belongs to another user, %s, and could run code. Put your own %s beside the specs; it may be empty"
-                                .formatted(file, owner.getName(), FILE));
+                        "%s belongs to another user, %s, and could run code. %s"
+                                .formatted(file, owner.getName(), wayOut));
             }
             return file;
         } catch (IOException e) {

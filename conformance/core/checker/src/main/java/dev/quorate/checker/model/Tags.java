@@ -48,7 +48,8 @@ public final class Tags {
     private static final Pattern TAG = Pattern.compile("\\\\\\*\\s*@(\\S+)\\s*(.*?)\\s*");
 
     /** A comment that was meant as a tag on which the verdict depends. */
-    private static final Pattern NEARLY_TAG = Pattern.compile("(?m)^[\\\\(* \\t]*@(expect|distinct|module)\\b");
+    private static final Pattern NEARLY_TAG =
+            Pattern.compile("(?m)(?:\\A[\\\\(]|^)[* \\t]*@(expect|distinct|module)\\b");
 
     /** The tags that {@link #record} replaces. */
     private static final List<String> RESULTS = List.of("expect", "distinct", "generated", "length", "depth");

@@ -44,6 +44,8 @@ public final class ModuleTexts {
     /** The initial value of a variable for which a PlusCal algorithm gives none. */
     private static final String UNDEFINED = "defaultInitValue";
 
+    private static final Pattern TERMINATION = Pattern.compile("PlusCal\\s+options\\s*\\([^)]*\\btermination\\b");
+
     private final ModuleFiles files;
     private final Set<String> seen = new HashSet<>();
     private final Set<String> absent = new HashSet<>();
@@ -67,6 +69,15 @@ public final class ModuleTexts {
     public ModuleTexts(Path root, List<Path> library) {
         files = new ModuleFiles(root, library);
         add(files.rootName());
+        following.forEach((name, module) -> {
+            if (seen.contains(name)
+                    && (files.find(name).isPresent()
+                            || ModuleFiles.bundled(name).isPresent())) {
+                throw new BadInputException(
+                        "%s: after its end follows a module %s, but TLC would take another one of that name; rename it"
+                                .formatted(module.file.getFileName(), name));
+            }
+        });
         for (ModuleText module : modules.values()) {
             module.translate().ifPresent(difference -> report(module, difference));
             module.error().ifPresent(error -> warnings.add("warning: " + error));
@@ -238,5 +249,11 @@ public final class ModuleTexts {
                 : Files.writeString(
                         folder.resolve(configuration.getFileName()),
                         "%s\nCONSTANT %s = %s\n".formatted(model, UNDEFINED, UNDEFINED));
+    }
+
+    /** Whether an algorithm has the option with which the translator adds {@code PROPERTY Termination} to a configuration. */
+    public boolean asksForTermination() {
+        return modules.values().stream()
+                .anyMatch(module -> TERMINATION.matcher(module.text()).find());
     }
 }

@@ -1,9 +1,11 @@
 package dev.quorate.checker.source;
 
+import dev.quorate.checker.model.ModelFile;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -41,8 +43,20 @@ final class Unicode {
     /** The text in ASCII, with the same lines. Strings stay as they are. */
     static String toAscii(String text) {
         List<String> lines = withoutTabs(text).lines().toList();
-        int[] starts = starts(lines.stream().map(Unicode::masked).toList());
-        return lines.stream().map(line -> widened(line, starts) + "\n").collect(Collectors.joining());
+        List<String> code = maskedInParts(withoutTabs(text)).lines().toList();
+        int[] starts = starts(code);
+        return IntStream.range(0, lines.size())
+                .mapToObj(i -> widened(lines.get(i), code.get(i), starts) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** A comment may have strings of PlusCal, but none reaches beyond its end. */
+    private static String maskedInParts(String text) {
+        StringBuilder code = new StringBuilder();
+        for (ModelFile.Comment comment : ModelFile.comments(text)) {
+            code.append(masked(text.substring(code.length(), comment.end())));
+        }
+        return code + masked(text.substring(code.length()));
     }
 
     /** The new place of each column. A symbol gets a space on both sides. */
@@ -64,8 +78,7 @@ final class Unicode {
         return starts;
     }
 
-    private static String widened(String line, int[] starts) {
-        String code = masked(line);
+    private static String widened(String line, String code, int[] starts) {
         StringBuilder result = new StringBuilder();
         int column = 0;
         while (column < line.length()) {

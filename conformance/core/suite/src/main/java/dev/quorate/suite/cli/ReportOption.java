@@ -38,6 +38,10 @@ final class ReportOption {
         try {
             if (folder != null) {
                 Files.createDirectories(folder);
+                // An earlier "passed" must not outlast a run that ends early. The SARIF file marks the folder as ours.
+                for (String verdicts : List.of("junit.xml", "index.html")) {
+                    Files.deleteIfExists(folder.resolve(verdicts));
+                }
             }
         } catch (IOException e) {
             throw new BadInputException("--report " + folder + ": cannot create this folder: " + e, e);
