@@ -33,6 +33,9 @@ public final class SearchOperators {
     /** Switches on action composition in a newer TLC. Here it is always on. */
     private static final String COMPOSITION = "-Dtlc2.tool.impl.Tool.cdot";
 
+    /** No place in TLC's file of states. */
+    private static final long COPY_OF_EXPLORED = Long.MIN_VALUE;
+
     /** The registers that one of several workers has set. */
     private static final Set<Integer> CHANGED = ConcurrentHashMap.newKeySet();
 
@@ -68,7 +71,20 @@ public final class SearchOperators {
             return now.getLevel();
         }
         // A successor gets its level only when TLC stores it. Until then, it looks like an initial state.
-        return now != explored && now.isInitial() ? explored.getLevel() + 1 : now.getLevel();
+        return isExplored(now) ? explored.getLevel() : now.isInitial() ? explored.getLevel() + 1 : now.getLevel();
+    }
+
+    /** Replaces the copy of a state that a lazy function or set keeps. It would look like a successor. */
+    public static TLCState copy(TLCState state) {
+        TLCState copy = state.copy();
+        if ((TLCGlobals.mainChecker != null || TLCGlobals.simulator != null) && isExplored(state)) {
+            copy.uid = COPY_OF_EXPLORED;
+        }
+        return copy;
+    }
+
+    private static boolean isExplored(TLCState state) {
+        return state.uid == COPY_OF_EXPLORED || state == IdThread.getCurrentState();
     }
 
     private static Value get(Value key) {
@@ -179,7 +195,7 @@ public final class SearchOperators {
                 }
                 IdThread.setCurrentState(explored);
             }
-            if (now != explored) {
+            if (!isExplored(now)) {
                 states.add(new RecordValue(explored));
             }
         }

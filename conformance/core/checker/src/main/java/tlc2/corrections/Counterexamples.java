@@ -1,5 +1,6 @@
 package tlc2.corrections;
 
+import java.util.stream.IntStream;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -33,6 +34,20 @@ public final class Counterexamples {
         return found;
     }
 
+    /** The same for an initial state. */
+    public static TLCStateInfo allowedStart(TLCStateInfo found, Tool tool, long fingerprint) {
+        if (found == null || isAllowed(tool, null, found.state)) {
+            return found;
+        }
+        StateVec all = tool.getInitStates();
+        return IntStream.range(0, all.size())
+                .mapToObj(all::elementAt)
+                .filter(state -> state.fingerPrint() == fingerprint && isAllowed(tool, null, state))
+                .findFirst()
+                .map(state -> new TLCStateInfo(state, found.info.toString()))
+                .orElse(found);
+    }
+
     /** Replaces its search for the action of a step. That also evaluates steps that the search had not come to, and which may fail. */
     public static TLCStateInfo step(TraceApp tool, TLCState to, TLCState from) {
         try {
@@ -42,8 +57,8 @@ public final class Counterexamples {
         }
     }
 
-    /** Whether a step with the right fingerprint may stand in a counterexample. */
+    /** Whether a step with the right fingerprint may stand in a counterexample. An initial state comes from null. */
     public static boolean isAllowed(Tool tool, TLCState from, TLCState to) {
-        return tool.getViewSpec() == null || (tool.isInModel(to) && tool.isInActions(from, to));
+        return tool.getViewSpec() == null || (tool.isInModel(to) && (from == null || tool.isInActions(from, to)));
     }
 }

@@ -1,5 +1,6 @@
 package tlc2.corrections;
 
+import java.util.Arrays;
 import tlc2.tool.TLCState;
 import tlc2.value.impl.FcnLambdaValue;
 import tlc2.value.impl.FcnRcdValue;
@@ -62,6 +63,27 @@ public final class Functions {
             table = table.takeExcept(new ValueExcept(except, except.idx));
         }
         function.fcnRcd = (FcnRcdValue) table;
+    }
+
+    /** Replaces EXCEPT for a table. If its domain is stored as an interval, as after {@code TLCEval}, TLC changes the wrong entry. */
+    public static Value except(FcnRcdValue function, ValueExcept except) {
+        if (except.idx >= except.path.length) {
+            return except.value;
+        }
+        Value key = except.path[except.idx];
+        for (int i = 0; i < function.values.length; i++) {
+            if (key.equals(function.intv == null ? function.domain[i] : IntValue.gen(function.intv.low + i))) {
+                Value[] results = Arrays.copyOf(function.values, function.values.length, Value[].class);
+                except.idx++;
+                results[i] = results[i].takeExcept(except);
+                // Keys that are not sorted yet will be sorted in place.
+                boolean isSorted = function.isNormalized();
+                return function.intv != null
+                        ? new FcnRcdValue(function.intv, results)
+                        : new FcnRcdValue(isSorted ? function.domain : function.domain.clone(), results, isSorted);
+            }
+        }
+        return function;
     }
 
     /** Whether a value is a lazy function whose body tells all. Only then may TLC replace {@code f[x]} by the body. */

@@ -1,64 +1,110 @@
 package tlc2.corrections;
 
-import java.util.ArrayDeque;
+import dev.quorate.checker.tlc.TlcMessages;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tla2sany.semantic.ExternalModuleTable;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDeclNode;
+import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
+import tlc2.tool.impl.ModelConfig;
+import tlc2.tool.impl.OpDefEvaluator;
+import tlc2.tool.impl.WorkerValue;
+import tlc2.util.Vect;
+import util.ToolIO;
 
 /**
  * TLC evaluates a constant definition only once, unless its module is instantiated. It overlooks the modules that such a module
  * extends. If both a spec and its {@code INSTANCE M WITH K <- 7} extend a module with {@code Top == K}, then the instance would
- * see the spec's value of Top.
+ * see the spec's value of Top. Like TLC's own data, these are about the spec that was read last.
  */
 public final class Instances {
+    /** All that some instance uses. */
+    private static Set<SemanticNode> inside = Set.of();
+
+    /** The spec's constants that have another value in some instance. */
+    private static List<OpDeclNode> changed = List.of();
+
     private Instances() {}
 
-    /** Marks these modules as instantiated, too. That makes their definitions slower, so only where a constant really changes. */
-    public static void markExtended(ExternalModuleTable modules) {
-        Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        Deque<SemanticNode> todo = new ArrayDeque<>(List.of(modules.getModuleNodes()));
-        while (!todo.isEmpty()) {
-            SemanticNode node = todo.pop();
-            if (node instanceof SubstInNode instance) {
-                mark(instance);
-            }
-            parts(node).filter(part -> part != null && seen.add(part)).forEach(todo::push);
-        }
-    }
-
-    private static Stream<SemanticNode> parts(SemanticNode node) {
-        if (node instanceof ModuleNode module) {
-            return Stream.<SemanticNode[]>of(module.getOpDefs(), module.getInnerModules(), module.getAssumptions())
-                    .flatMap(Stream::of);
-        } else if (node instanceof OpArgNode argument) {
-            return Stream.of(argument.getOp());
-        }
-        return Stream.concat(
-                Stream.of(node instanceof OpApplNode application ? application.getOperator() : null),
-                Stream.ofNullable(node.getChildren()).flatMap(Stream::of));
-    }
-
-    private static void mark(SubstInNode instance) {
-        List<OpDeclNode> changed = Stream.of(instance.getSubsts())
+    /** Called before TLC evaluates the constant definitions. */
+    public static void find(ModuleNode root, ModelConfig model) {
+        List<SubstInNode> all =
+                usedBy(Stream.concat(Stream.of(root.getOpDefs()), Stream.of(root.getAssumptions()))).stream()
+                        .filter(SubstInNode.class::isInstance)
+                        .map(SubstInNode.class::cast)
+                        .toList();
+        inside = usedBy(all.stream().map(SubstInNode::getBody));
+        changed = all.stream()
+                .flatMap(instance -> Stream.of(instance.getSubsts()))
                 .filter(each -> !(each.getExpr() instanceof OpApplNode name
                         && name.getOperator().equals(each.getOp())))
+                .filter(each -> !(each.getExpr() instanceof OpArgNode same
+                        && same.getOp().equals(each.getOp())))
                 .map(Subst::getOp)
+                .distinct()
+                .filter(List.of(root.getConstantDecls())::contains)
                 .toList();
-        for (ModuleNode extended : instance.getInstantiatedModule().getExtendedModuleSet()) {
-            if (Stream.of(extended.getConstantDecls()).anyMatch(changed::contains)) {
-                extended.setInstantiated(true);
+        if (model.getModOverrides().isEmpty() && model.getModConstants().isEmpty()) {
+            warnOfCopies(root, model);
+        }
+    }
+
+    /** After {@code INSTANCE M}, the root has copies of M's definitions. A model that changes one does not change M. */
+    private static void warnOfCopies(ModuleNode root, ModelConfig model) {
+        Set<Object> replaced = new HashSet<>(model.getOverrides().keySet());
+        for (int i = 0; i < model.getConstants().size(); i++) {
+            replaced.add(((Vect<?>) model.getConstants().elementAt(i)).elementAt(0));
+        }
+        for (OpDefNode copy : root.getOpDefs()) {
+            if (replaced.contains(copy.getName().toString())
+                    && copy.getBody() instanceof SubstInNode
+                    && copy.getSource() != copy
+                    && inside.contains(copy.getSource())) {
+                ToolIO.out.println(TlcMessages.WARNING
+                        + "the model changes %1$s, but not for the definitions of %2$s. That needs %1$s <- [%2$s] ..."
+                                .formatted(
+                                        copy.getName(),
+                                        copy.getSource()
+                                                .getOriginallyDefinedInModuleNode()
+                                                .getName()));
             }
         }
+    }
+
+    /** Replaces the evaluation of a definition. After an exception, TLC evaluates it at each use. */
+    public static Object evaluateOnce(OpDefEvaluator spec, OpDefNode definition) {
+        if (!changed.isEmpty()
+                && inside.contains(definition)
+                && !Collections.disjoint(usedBy(Stream.of(definition)), changed)) {
+            throw new UnsupportedOperationException("its value depends on the instance");
+        }
+        return WorkerValue.demux(spec, definition);
+    }
+
+    private static Set<SemanticNode> usedBy(Stream<SemanticNode> roots) {
+        Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<SemanticNode> todo = new ArrayList<>(roots.toList());
+        while (!todo.isEmpty()) {
+            SemanticNode node = todo.remove(todo.size() - 1);
+            if (node != null && seen.add(node)) {
+                todo.add(
+                        node instanceof OpApplNode application
+                                ? application.getOperator()
+                                : node instanceof OpArgNode argument ? argument.getOp() : null);
+                Optional.ofNullable(node.getChildren()).ifPresent(parts -> Collections.addAll(todo, parts));
+            }
+        }
+        return seen;
     }
 }

@@ -3,6 +3,8 @@ package tlc2.corrections;
 import dev.quorate.checker.isolated.GraphState;
 import dev.quorate.checker.tlc.TlcMessages;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import tlc2.additions.NewKeywords;
@@ -19,6 +21,7 @@ import tlc2.tool.impl.Tool;
 import tlc2.util.FP64;
 import util.Assert;
 import util.ToolIO;
+import util.UniqueString;
 
 /** What TLC's simulation leaves out, or gets wrong. */
 public final class Simulations {
@@ -26,6 +29,9 @@ public final class Simulations {
     private static StateVec excluded;
 
     private static long steps;
+
+    /** The variables whose values must stay lazy. */
+    private static final Set<UniqueString> TOO_LARGE = new HashSet<>();
 
     private Simulations() {}
 
@@ -74,6 +80,19 @@ public final class Simulations {
             excluded = all;
         }
         return kept;
+    }
+
+    /** Evaluates the lazy values of a state, as a search does. Otherwise they would nest deeper with each step. */
+    public static void settle(TLCState state) {
+        state.getVals().forEach((name, value) -> {
+            try {
+                if (!TOO_LARGE.contains(name)) {
+                    value.fingerPrint(0);
+                }
+            } catch (RuntimeException e) {
+                TOO_LARGE.add(name);
+            }
+        });
     }
 
     /** Called with the steps among which it draws, or null. If all are excluded, the behaviour ends, but not in a deadlock. */

@@ -94,6 +94,13 @@ public final class ErrorReplay {
         return code;
     }
 
+    /** Called before TLC notes an error. After {@code TLCSet("exit", TRUE)}, it would take the first error for a second, and drop it. */
+    public static void keepFirstError(AbstractChecker search) {
+        if (search.errorCode == EC.NO_ERROR) {
+            search.done = false;
+        }
+    }
+
     /** Keeps the call stack. The bundled TLC loses it if an operation on a value fails. */
     public static void keepCalls() {
         if (calls != null) {

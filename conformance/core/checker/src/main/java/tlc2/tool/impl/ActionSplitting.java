@@ -2,9 +2,12 @@ package tlc2.tool.impl;
 
 import java.util.function.Supplier;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+import tlc2.corrections.Randoms;
 import tlc2.tool.TLCState;
 import tlc2.tool.coverage.CostModel;
 import tlc2.util.Context;
+import tlc2.value.IValue;
 
 /**
  * While TLC reads a spec, it makes an action for each value of {@code \E t \in 1..2000000000}. The check of a log needs
@@ -37,6 +40,11 @@ public final class ActionSplitting {
         if (isOff) {
             throw new UnsupportedOperationException("actions are not split");
         }
-        return tool.contexts(quantifier, context, now, next, control, costs);
+        return Randoms.unlessDrawn(() -> tool.contexts(quantifier, context, now, next, control, costs));
+    }
+
+    /** The same for an argument of an action. */
+    public static IValue argument(Tool tool, SemanticNode argument, Context context, TLCState none, CostModel costs) {
+        return Randoms.unlessDrawn(() -> tool.eval(argument, context, none, costs));
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.checker.isolated.engine.Definitions;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.output.EC;
 import tlc2.tool.Action;
@@ -67,7 +68,12 @@ public final class LivenessCorrections {
     }
 
     /** Replaces the evaluation of an operator's argument before the search. After an exception, TLC keeps the formula whole. */
-    public static IValue argument(ITool tool, SemanticNode argument, Context context, TLCState none) {
+    public static IValue argument(ITool tool, SemanticNode argument, Context context, TLCState none, OpApplNode call) {
+        if (call.getOperator() instanceof OpDefNode called
+                && called.getInRecursive()
+                && call.getLevel() < LevelConstants.TemporalLevel) {
+            throw new IllegalArgumentException("TLC would unfold both branches of each IF, for ever");
+        }
         refuseSeemingConstants(tool, context, argument);
         return tool.eval(argument, context, none);
     }

@@ -45,11 +45,13 @@ final class TlcErrors {
     /** The forms of specs and properties of which a newer TLC supports some. */
     private static final Set<Integer> NEWER = Set.of(2115, 2213, 2214, 2231, 2236);
 
+    private static final Pattern COMPARISON = Pattern.compile("Attempted to (compare|check equality)");
     private static final Pattern UNASSIGNED = Pattern.compile("the identifier (\\w+) is either undefined");
 
     /** Operators that the bundled TLC lacks. These errors have no code of their own. */
-    private static final Pattern MISSING = Pattern.compile(Pattern.quote(Overrides.UNSUPPORTED)
-            + "|does not support action composition|the value of a variable contains \\{ <");
+    private static final Pattern MISSING = Pattern.compile(
+            Pattern.quote(Overrides.UNSUPPORTED)
+                    + "|does not support action composition|encountered a temporal formula|the value of a variable contains \\{ <");
 
     /** Memory, the disk, and bugs of TLC. */
     private static final Set<Integer> SYSTEM =
@@ -176,7 +178,10 @@ final class TlcErrors {
         Printed first = first();
         String message = TlcMessages.whole(first.text);
         if (first.code != FALSE_ASSUMPTION && first.code != FAILED_ASSUMPTION) {
-            return message;
+            return COMPARISON.matcher(message).find()
+                    ? message
+                            + "\nIf these are parts of records with different fields, a newer TLC can compare those (--tla2tools)."
+                    : message;
         }
         String name = placesIn(first.text)
                 .findFirst()

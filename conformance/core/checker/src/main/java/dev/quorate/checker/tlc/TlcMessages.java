@@ -31,9 +31,10 @@ public final class TlcMessages {
             + "(java\\.lang\\.RuntimeException|util\\.Assert\\$TLCRuntimeException|tlc2\\.tool\\.\\w+Exception)\\s*(: |$)"
             + "|@!@!@(START|END)MSG \\S+ @!@!@");
 
-    /** A field of a record whose value is a string. */
-    private static final Pattern FIELD =
-            Pattern.compile("(?<![\\w.-])([\\w.-]++)(\"? (?:\\|->|:>))\\s+\"(?:[^\"\\\\]|\\\\.)*+\"");
+    /** A variable of the environment, as a field of a record. */
+    private static final Pattern FIELD = Pattern.compile(System.getenv().keySet().stream()
+            .map(name -> "|" + Pattern.quote(name))
+            .collect(Collectors.joining("", "(?<!\\w)(PATH", ")(\"? (?:\\|->|:>))\\s+\"(?:[^\"\\\\]|\\\\.)*+\"")));
 
     private TlcMessages() {}
 
@@ -76,7 +77,7 @@ public final class TlcMessages {
 
     /** If a variable is missing from {@code IOEnv}, TLC prints all others. The secrets of a CI job would end up in its report. */
     private static String withoutEnvironment(String message) {
-        return FIELD.matcher(message).replaceAll(field -> System.getenv(field.group(1)) == null ? "$0" : "$1$2 ...");
+        return FIELD.matcher(message).replaceAll("$1$2 ...");
     }
 
     /** Prints a message of ours in TLC's process, as TLC's option {@code -tool} does. */

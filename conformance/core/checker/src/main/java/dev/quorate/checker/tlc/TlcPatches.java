@@ -28,6 +28,7 @@ public final class TlcPatches {
     private static final String FUNCTIONS = "tlc2/corrections/Functions.";
     private static final String INTERVALS = "tlc2/corrections/Intervals.";
     private static final String SIMULATIONS = "tlc2/corrections/Simulations.";
+    private static final String RANDOMS = "tlc2/corrections/Randoms.";
     private static final String SETS = "tlc2/corrections/EmptySets.";
     private static final String LIVENESS = "tlc2/tool/liveness/LivenessCorrections.";
     private static final String TREES = "tla2sany/parser/SyntaxTrees.";
@@ -93,7 +94,35 @@ public final class TlcPatches {
             // Naturals rounds -1 \div 2 to 0. Integers has the right code.
             body("tlc2/module/Naturals.Divide(", "tlc2/module/Integers.Divide", "x", "y"),
             // An instance sees constants of the spec.
-            before(PROCESSOR + "processConstantDefns()", "tlc2/corrections/Instances.markExtended", "this.moduleTbl"),
+            before(
+                    PROCESSOR + "processConstantDefns()",
+                    "tlc2/corrections/Instances.find",
+                    "this.rootModule",
+                    "this.config"),
+            call(
+                    PROCESSOR + "processConstantDefns(L",
+                    "tlc2/tool/impl/WorkerValue.demux(Ltlc2/tool/impl/OpDefEvaluator;Ltla2sany/semantic/OpDefNode;",
+                    "tlc2/corrections/Instances.evaluateOnce"),
+            // Violations that go unseen.
+            before("tlc2/tool/AbstractChecker.setErrState(", ERRORS + "keepFirstError", "this"),
+            before(
+                    PROCESSOR + "processConfigProps(",
+                    "tlc2/corrections/SafetyProperties.add",
+                    "name",
+                    "pred",
+                    "subs",
+                    "this.opDefEvaluator",
+                    "this.invVec",
+                    "this.invNameVec",
+                    "this.impliedActionVec",
+                    "this.impliedActNameVec"),
+            // EXCEPT changes the wrong entry.
+            body(VALUE + "FcnRcdValue.takeExcept(Ltlc2", FUNCTIONS + "except", "this", "ex"),
+            // Random values.
+            before("tlc2/tool/impl/WorkerValue.demux(", RANDOMS + "watch"),
+            call("tlc2/tool/impl/WorkerValue.demux(", "tlc2/value/IValue.mutates", RANDOMS + "needsCopies"),
+            call(TOOL + "getActionsAppl(", TOOL + "eval", "tlc2/tool/impl/ActionSplitting.argument"),
+            result("tlc2/module/Randomization.RandomSubset(", RANDOMS + "subset", "v2"),
             // A counterexample lacks its last step, or takes one that a constraint excludes.
             call(
                     "tlc2/tool/TLCTrace.printTrace(",
@@ -105,6 +134,7 @@ public final class TlcPatches {
                     "this",
                     "fp",
                     "s"),
+            result(TOOL + "getState(J)", "tlc2/corrections/Counterexamples.allowedStart", "this", "fp"),
             // UNCHANGED of a constant is an error.
             call(
                     TOOL + "processUnchangedImpl0Arity(",
@@ -129,7 +159,7 @@ public final class TlcPatches {
                     "expr",
                     "con",
                     "level"),
-            call(LIVE + "Liveness.astToLiveAppl(", EVAL, LIVENESS + "argument"),
+            call(LIVE + "Liveness.astToLiveAppl(", EVAL, LIVENESS + "argument", "expr"),
             call(LIVE + "Liveness.astToLiveAppl(", "tlc2/tool/ITool.contexts", LIVENESS + "bounds"),
             // 1224
             before(
@@ -139,7 +169,8 @@ public final class TlcPatches {
                     "args",
                     "params"),
             // Simulations.
-            before(SIMULATOR + "<init>(", "tlc2/value/RandomEnumerableValues.setSeed", "seed"),
+            before(SIMULATOR + "<init>(", RANDOMS + "beginSimulation", "seed"),
+            before(WALKER + "randomNextStates(", SIMULATIONS + "settle", "state"),
             call(SIMULATOR + "simulate(", "tlc2/tool/ITool.getInitStates", SIMULATIONS + "initialStates"),
             call(SIMULATOR + "printBehavior(", "tlc2/tool/ITool.getState", SIMULATIONS + "step"),
             call(SIMULATOR + "printBehavior(", "tlc2/tool/TLCState.fingerPrint", SIMULATIONS + "fingerprint"),
@@ -168,6 +199,8 @@ public final class TlcPatches {
                     "this.defns",
                     "this.toolId",
                     "this.resolver"),
+            call(LAMBDA + ".<init>(", "tlc2/tool/TLCState.copy", "tlc2/additions/SearchOperators.copy"),
+            call(VALUE + "SetPredValue.<init>(", "tlc2/tool/TLCState.copy", "tlc2/additions/SearchOperators.copy"),
             before(CONFIGURATION + "parse(", KEYWORDS + "forget"),
             call(
                     CONFIGURATION + "getNextToken(",
@@ -203,8 +236,8 @@ public final class TlcPatches {
                     TOOL
                             + "eval(Ltla2sany/semantic/SemanticNode;Ltlc2/util/Context;Ltlc2/tool/TLCState;Ltlc2/tool/TLCState;",
                     COVERAGE + "evaluate"),
-            before("tlc2/module/Randomization.Random", COVERAGE + "noteRandom"),
-            before("tlc2/module/TLC.RandomElement(", COVERAGE + "noteRandom"),
+            before("tlc2/module/Randomization.Random", RANDOMS + "note"),
+            before("tlc2/module/TLC.RandomElement(", RANDOMS + "note"),
             result(EVERY_EVALUATION, "tlc2/additions/LogLines.evaluated", "this", "expr", "c", "s0"),
             // No bugs: what the engine needs, and the time limit. Nearly every long evaluation creates values.
             call(

@@ -58,11 +58,11 @@ class TlcOutputTest {
 
     @Test
     void aWrappedMessageKeepsAllItsLines() {
-        String inner = message("2184:0", "Attempted to compare\n{1}\nwith\n{1}");
+        String inner = message("2184:0", "Attempted to apply\n{1}\nwith\n{1}");
         String outer = "TLC threw an unexpected exception.\nThe exception was a java.lang.RuntimeException\n"
                 + ": util.Assert$TLCRuntimeException: " + inner + "at the end";
         assertEquals(
-                "Attempted to compare\n{1}\nwith\n{1}\nat the end",
+                "Attempted to apply\n{1}\nwith\n{1}\nat the end",
                 read(STARTED + message("1000:1", outer), 75).message());
     }
 

@@ -266,6 +266,25 @@ public class BundledTlcTest {
         }
 
         @Test
+        void exceptChangesTheRightItemOfAnEvaluatedSequence() throws IOException {
+            assertFacts("[TLCEval(<<x, 0>>) EXCEPT ![1] = 5] = <<5, 0>>");
+        }
+
+        @ParameterizedTest
+        @CsvSource({
+            "[](x # i), VIOLATED",
+            "i > 0 => Never(i), VIOLATED",
+            "i > 1 => Never(i), VERIFIED",
+            "Never(i + 5), VERIFIED"
+        })
+        void quantifiedSafetyNeedsNoFairBehaviour(String part, Verdict expected) throws IOException {
+            String spec = """
+        EXTENDS Naturals  VARIABLE x  Next == x' = x + 1  Spec == x = 0 /\\ [][Next]_x /\\ WF_x(Next)
+        Low == x < 3  Never(k) == [][x' # k]_x  Safe == \\A i \\in {1} : %s""";
+            assertVerdict(expected, check(spec.formatted(part), "SPECIFICATION Spec CONSTRAINT Low PROPERTY Safe"));
+        }
+
+        @Test
         void aConstantIsUnchanged() throws IOException {
             assertStates(2, "x = 0 /\\ y = 0", "x' = 1 /\\ UNCHANGED <<Max, y>>");
         }

@@ -166,6 +166,21 @@ class TlcHabitsTest {
                 "[PATH |-> ..., op |-> \"put\"]", TlcMessages.whole("[PATH |->\n  \"se\\\"cret\", op |-> \"put\"]"));
     }
 
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        TLCSet("exit", TRUE) /\\ Set({2, 5})                      ; --fresh
+        Set([i \\in {1} |-> {TLCGet("level") + 1, 5}][1])          ; --fresh
+        Set(RandomSubset(2, 1..10))                               ; --simulate
+        """)
+    void noOperatorOfTlcHidesAViolation(String next, String option) {
+        box.model("""
+        EXTENDS Naturals, TLC, Randomization  VARIABLE s  Set(v) == s = {} /\\ s' = v
+        Init == s = {}  Inv == s # {2, 5}  Next == %s""".formatted(next), "INIT Init NEXT Next INVARIANT Inv")
+                .check(option)
+                .assertEnds(1, "violates Inv");
+    }
+
     /** The files are those of the page. */
     @Tag("long")
     @Test
@@ -180,6 +195,20 @@ class TlcHabitsTest {
                 "specs/lock.ndjson",
                 log.replaceFirst("\"release\", \"client\": \"ann\"", "\"release\", \"client\": \"bob\""));
         box.check().assertEnds(1, "violates Accepted", "lock.ndjson:3:1");
+
+        // The page's way for specs with steps that are not logged.
+        box.write(
+                "specs/TraceLock.tla",
+                Files.readString(box.folder().resolve("specs/TraceLock.tla"))
+                        .replaceFirst(
+                                "Accepted ==.*",
+                                "ASSUME TLCSet(1, 0)  Note == at > TLCGet(1) => TLCSet(1, at)  Accepted == TLCGet(1) > Len(Log)"));
+        box.write(
+                "specs/TraceLock.cfg",
+                Files.readString(box.folder().resolve("specs/TraceLock.cfg")) + "CONSTRAINT Note");
+        box.check().assertEnds(1, "violates Accepted", "lock.ndjson:3:1");
+        box.write("specs/lock.ndjson", log);
+        box.check().assertEnds(0, "verified");
     }
 
     @Tag("long")

@@ -288,9 +288,8 @@ final class Expander {
                     : successors(path.get(path.size() - 1));
             path.add(candidates
                     .filter(state -> layout.fingerprint(state) == each)
-                    .filter(state -> path.isEmpty()
-                            || Counterexamples.isAllowed(
-                                    tool, layout.whole(path.get(path.size() - 1)), layout.whole(state)))
+                    .filter(state -> Counterexamples.isAllowed(
+                            tool, path.isEmpty() ? null : layout.whole(path.get(path.size() - 1)), layout.whole(state)))
                     .findFirst()
                     .orElseThrow(() -> new IllegalStateException("the engine does not find its own path again")));
         }

@@ -1,0 +1,81 @@
+package tlc2.corrections;
+
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import tlc2.TLCGlobals;
+import tlc2.tool.impl.Coverage;
+import tlc2.value.IValue;
+import tlc2.value.RandomEnumerableValues;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.Value;
+
+/** Random values that TLC draws badly, too often, or too seldom. */
+public final class Randoms {
+    /** Whether one was drawn since {@link #watch}. It matters only while TLC reads a spec, on one thread. */
+    private static boolean isDrawn;
+
+    private static boolean isSimulation;
+
+    private Randoms() {}
+
+    /** Called before a simulation reads its spec. */
+    public static void beginSimulation(long seed) {
+        RandomEnumerableValues.setSeed(seed);
+        isSimulation = true;
+    }
+
+    /** Called for each random value. */
+    public static void note() {
+        isDrawn = true;
+        Coverage.noteRandom();
+    }
+
+    /** Called before TLC evaluates something in advance. */
+    public static void watch() {
+        isDrawn = false;
+    }
+
+    /** Whether each worker must evaluate a constant definition for itself. With a random one, they would disagree. */
+    public static boolean needsCopies(IValue value) {
+        if (isDrawn && TLCGlobals.getNumWorkers() > 1) {
+            value.initialize();
+        }
+        return !isDrawn && value.mutates();
+    }
+
+    /** Throws if a simulation would split an action by random values, and so never draw them again. TLC then keeps it whole. */
+    public static <T> T unlessDrawn(Supplier<T> evaluation) {
+        watch();
+        T value = evaluation.get();
+        if (isSimulation && isDrawn) {
+            throw new UnsupportedOperationException("this is random");
+        }
+        return value;
+    }
+
+    /** Replaces a random subset of an interval or a listed set. TLC draws only the first element; the others follow from that. */
+    public static Value subset(Value drawn, Value all) {
+        if (!(all instanceof IntervalValue || all instanceof SetEnumValue)) {
+            return drawn;
+        }
+        // R. Floyd's algorithm, from J. Bentley, "A Sample of Brilliance" (1987).
+        Random random = RandomEnumerableValues.get();
+        Set<Integer> chosen = new TreeSet<>();
+        for (int last = all.size() - drawn.size(); last < all.size(); last++) {
+            if (!chosen.add(random.nextInt(last + 1))) {
+                chosen.add(last);
+            }
+        }
+        return new SetEnumValue(
+                chosen.stream()
+                        .map(i -> all instanceof IntervalValue numbers
+                                ? IntValue.gen(numbers.low + i)
+                                : ((SetEnumValue) all).elems.elementAt(i))
+                        .toArray(Value[]::new),
+                false);
+    }
+}
