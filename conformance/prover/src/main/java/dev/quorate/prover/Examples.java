@@ -119,7 +119,10 @@ record Examples(Proof proof, Solver solver) {
     boolean satisfiesAssumptions() {
         Structure constants = proof.signature().structure();
         constants.add(Sort.INT, Value.of(SAMPLED));
-        return proof.assumptions().stream().allMatch(each -> holdsAsFarAsKnown(each, constants));
+        // This adds their strings and negative numbers to the ranges.
+        constants.unknowns(proof.assumptions());
+        return proof.assumptions().stream().allMatch(each -> holdsAsFarAsKnown(each, constants))
+                && !constants.hasGuessed();
     }
 
     /** What a formula says about an operator can only be sampled. */

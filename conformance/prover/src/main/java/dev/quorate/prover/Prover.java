@@ -85,21 +85,25 @@ public final class Prover {
             if (!begun.add(model.id())) {
                 throw new BadInputException(model + " builds on itself");
             }
-            Result result = Spec.with(model, catalog.library(), faults, spec -> {
-                Theorem theorem = Theorem.ofProofModule(spec, model);
-                List<String> proved =
-                        List.copyOf(new Claims(spec).of(theorem.consequences()).keySet());
-                Optional<String> flaw = spec.base().flatMap(base -> flawOf(model, base.module(), progress));
-                return run(
-                        model,
-                        spec,
-                        theorem,
-                        proved,
-                        proof -> flaw.map(List::of)
-                                .map(Verdict::undecided)
-                                .orElseGet(() -> Verdict.of(proof, new Solver(seed), 1, progress)));
-            });
-            results.put(model.id(), result);
+            try {
+                Result result = Spec.with(model, catalog.library(), faults, spec -> {
+                    Theorem theorem = Theorem.ofProofModule(spec, model);
+                    List<String> proved = List.copyOf(
+                            new Claims(spec).of(theorem.consequences()).keySet());
+                    Optional<String> flaw = spec.base().flatMap(base -> flawOf(model, base.module(), progress));
+                    return run(
+                            model,
+                            spec,
+                            theorem,
+                            proved,
+                            proof -> flaw.map(List::of)
+                                    .map(Verdict::undecided)
+                                    .orElseGet(() -> Verdict.of(proof, new Solver(seed), 1, progress)));
+                });
+                results.put(model.id(), result);
+            } finally {
+                begun.remove(model.id());
+            }
         }
         return results.get(model.id());
     }

@@ -83,7 +83,9 @@ final class PlainSpecs {
             return found.stream().map(this::model).toList();
         }
         Path module = given.toAbsolutePath();
-        if (config.isPresent()) {
+        if (config.filter(file -> !file.toString().endsWith(".cfg")).isPresent()) {
+            throw new BadInputException("--config " + config.get() + ": TLC reads only files that end in .cfg");
+        } else if (config.isPresent()) {
             return List.of(model(config.get().toAbsolutePath(), module));
         }
         List<Model> own = SpecFolder.of(module).stream().map(this::model).toList();
@@ -153,6 +155,10 @@ final class PlainSpecs {
                 && !(first.equals("Spec") && steps.equals("Spec"))
                 && spec.definition("Spec").isPresent()) {
             new Console().line("%s: the proof ignores Spec, and is about %s and %s", model, first, steps);
+        } else if (!List.of(List.of("Spec", "Spec"), List.of("Init", "Next")).contains(List.of(first, steps))) {
+            // A configuration that tries an inductive invariant with TLC begins with that invariant, and not with Init.
+            new Console()
+                    .line("%s: the proof is about the initial states of %s, and the steps of %s", model, first, steps);
         }
         return new Theorem(first, steps, inductive, lemmas, consequences);
     }

@@ -175,6 +175,9 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
         for (Model model : models) {
             List<Path> library = Project.libraryInThisJvm(model.module(), home.library());
             lines.addAll(new ModuleTexts(model.module(), library).warnings());
+            if (SpecFolder.hasConfiguration(model.module())) {
+                lines.add("the CONFIG in " + model.module() + " is skipped: move it into a .cfg file");
+            }
             ModelFile.unknownConstant(model, library).ifPresent(lines::add);
         }
         Console console = new Console();

@@ -82,6 +82,9 @@ final class TlcReader implements Spec.Reader, Spec {
                     .formatted(model, root.getName(), SUFFIX, proofs.size()));
         }
         for (OpDefNode each : proofs.get(0).getOpDefs()) {
+            if (each.getName().equals("StepSafety") && each.getArity() > 0) {
+                throw new BadInputException("StepSafety must have no parameters");
+            }
             OpDefNode checked = root.getOpDef(each.getName());
             if (each.isLocal() && checked != null && !checked.getBody().equals(each.getBody())) {
                 throw new BadInputException("a name has two meanings: " + each.getName());
@@ -146,7 +149,8 @@ final class TlcReader implements Spec.Reader, Spec {
         module = chosen;
         evaluator.tool().getModelConfig().getOverrides().forEach((name, by) -> {
             OpDefNode old = module.getOpDef(name);
-            boolean readsState = usesVariable(evaluator.root().getOpDef(by));
+            boolean readsState = usesVariable(evaluator.root().getOpDef(by))
+                    || varies(evaluator.root().getOpDef(by));
             if (old != null && (readsState || usesVariable(old))) {
                 if (old.getBody() instanceof SubstInNode) {
                     throw new BadInputException(name + " <- " + by + ": " + name
@@ -166,6 +170,18 @@ final class TlcReader implements Spec.Reader, Spec {
         expander = new Expander(declared, hidden, replaced, body -> body.getToolObject(tool) instanceof OpValue);
     }
 
+    /** Whether TLC may give an operator different values for the same arguments. Without any, it draws a random value only once. */
+    private boolean varies(OpDefNode operator) {
+        return operator != null
+                && uses(
+                        operator,
+                        symbol -> {
+                            String name = Expr.withoutInstance(symbol.getName().toString());
+                            return CHANGING.contains(name) && (operator.getArity() > 0 || !name.startsWith("Random"));
+                        },
+                        new HashSet<>());
+    }
+
     private void refuseActionsInModules() {
         Map<?, ?> byModule = evaluator.tool().getModelConfig().getModOverrides();
         byModule.forEach((inner, changes) -> ((Map<?, ?>) changes).forEach((name, by) -> {
@@ -176,7 +192,8 @@ final class TlcReader implements Spec.Reader, Spec {
                     .getModuleNode(UniqueString.uniqueStringOf(inner.toString()));
             if (changed == null
                     || usesVariable(changed.getOpDef(name.toString()))
-                    || usesVariable(evaluator.root().getOpDef(by.toString()))) {
+                    || usesVariable(evaluator.root().getOpDef(by.toString()))
+                    || varies(evaluator.root().getOpDef(by.toString()))) {
                 throw new BadInputException(
                         "%s <- [%s] %s: the prover cannot replace a definition with variables inside a module"
                                 .formatted(name, inner, by));
@@ -348,6 +365,7 @@ final class TlcReader implements Spec.Reader, Spec {
                         : null;
                 if (definition == null
                         || definition.getLevel() != LevelConstants.ConstantLevel
+                        || varies(definition)
                         || usesVariable(definition)
                         || !evaluator.tool().getModelConfig().getModOverrides().isEmpty()
                         || !evaluator.tool().getModelConfig().getModConstants().isEmpty()
@@ -367,22 +385,22 @@ final class TlcReader implements Spec.Reader, Spec {
      * This also counts what the model puts in the place of a name, and a prime on a parameter.
      */
     private boolean usesVariable(SemanticNode node) {
-        return usesVariable(node, new HashSet<>());
+        return uses(
+                node,
+                symbol -> symbol.getKind() == ASTConstants.VariableDeclKind
+                        || ABOUT_STEPS.contains(symbol.getName().toString()),
+                new HashSet<>());
     }
 
-    private boolean usesVariable(SemanticNode node, Set<SemanticNode> seen) {
+    private boolean uses(SemanticNode node, Predicate<SymbolNode> isWanted, Set<SemanticNode> seen) {
         Map<String, String> overrides = evaluator.tool().getModelConfig().getOverrides();
         return reaches(
                 node,
                 each -> each instanceof SymbolNode symbol
-                        && (symbol.getKind() == ASTConstants.VariableDeclKind
-                                || ABOUT_STEPS.contains(symbol.getName().toString())
-                                || CHANGING.contains(
-                                        Expr.withoutInstance(symbol.getName().toString()))
+                        && (isWanted.test(symbol)
                                 || Optional.ofNullable(
                                                 overrides.get(symbol.getName().toString()))
-                                        .filter(by ->
-                                                usesVariable(evaluator.root().getOpDef(by), seen))
+                                        .filter(by -> uses(evaluator.root().getOpDef(by), isWanted, seen))
                                         .isPresent()),
                 seen);
     }

@@ -46,6 +46,13 @@ public final class Structure {
     private final Map<Object, Set<Value>> carriers = new HashMap<>();
     private final Map<Object, List<Term>> ranges = new HashMap<>();
 
+    private boolean hasGuessed;
+
+    /** Whether TLC could not compute a value that was needed. */
+    public boolean hasGuessed() {
+        return hasGuessed;
+    }
+
     /** Interprets a function. It is false, or has the first value of its sort, wherever {@link #put} says nothing. */
     public void know(Symbol symbol) {
         tables.putIfAbsent(symbol, new HashMap<>());
@@ -273,6 +280,7 @@ public final class Structure {
         List<Value> arguments = term.operands().stream().map(Term::value).toList();
         Value result =
                 tables.get(term.symbol()).computeIfAbsent(arguments, computed.getOrDefault(term.symbol(), any -> null));
+        hasGuessed |= result == null && computed.containsKey(term.symbol());
         return result == null ? range(term.sort()).get(0) : Term.of(result, term.sort());
     }
 
@@ -287,7 +295,7 @@ public final class Structure {
      * The free symbols of some formulas that are not interpreted yet. Their strings and negative numbers, such
      * as -1 for "none", join the ranges.
      */
-    List<Symbol> unknowns(List<Term> formulas) {
+    public List<Symbol> unknowns(List<Term> formulas) {
         Set<Symbol> unknowns = new LinkedHashSet<>();
         formulas.forEach(formula -> collect(formula, Set.of(), unknowns));
         return List.copyOf(unknowns);

@@ -154,7 +154,11 @@ public final class Signature {
             if (!binders.isEmpty() && !(result instanceof Shape.Scalar || result instanceof Shape.Fixed)) {
                 throw new Refusal("the result of a constant operator must have no parts; make it a function");
             }
-            return result;
+            // Without a symbol, the model's operator would never be compared with its type.
+            return !binders.isEmpty() && result instanceof Shape.Fixed
+                    ? new Shape.Scalar(new Symbol(
+                            parameters, types.apply(formula.operand(1)).sort()))
+                    : result;
         } catch (Refusal e) {
             throw e.at(formula.place());
         }

@@ -129,7 +129,9 @@ public final class Steps {
         return switch (expr.operator()) {
             case DEFINITION -> {
                 boolean isAction = isAbove && !isChoice(expr.body());
-                yield split(expr.operand(0), scope, isAction ? named(step, expr.name()) : step, isAbove && !isAction);
+                // A choice lends its name to those of its branches that have none.
+                Step inside = isAbove ? step.of(expr.name()) : step;
+                yield split(expr.operand(0), scope, isAction ? named(step, expr.name()) : inside, isAbove && !isAction);
             }
             case AND -> {
                 List<Step> steps = List.of(step);

@@ -90,6 +90,20 @@ class PlainSpecsTest {
     }
 
     @Test
+    void anAssumptionAboutStringsIsTestedWithoutTheModelsBound() throws IOException {
+        Files.writeString(module, """
+        ---- MODULE Clock ----
+        EXTENDS Naturals, FiniteSets  VARIABLE x
+        Node == {"a", "b", "c", "d", "e"}  Three == {"a", "b", "c"}
+        ASSUME \\A Q, R \\in SUBSET Node : Cardinality(Q) = 2 /\\ Cardinality(R) = 2 => Q \\cap R # {}
+        Init == x = 0  Next == x' = 1 - x  Inv == x \\in 0..1
+        ====""");
+        Files.writeString(
+                module.resolveSibling("Clock.cfg"), "INIT Init NEXT Next INVARIANT Inv CONSTANT Node <- Three");
+        prove().assertEnds(3, "not seen to satisfy");
+    }
+
+    @Test
     void aRefusedModelDoesNotHideTheOthers() throws IOException {
         Files.writeString(module.resolveSibling("ClockA.cfg"), "INIT Init NEXT Next");
         Files.writeString(module.resolveSibling("ClockB.cfg"), "INIT Init NEXT Next INVARIANT Inv");
