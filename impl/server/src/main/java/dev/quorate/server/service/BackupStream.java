@@ -1,17 +1,20 @@
 package dev.quorate.server.service;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands out a backup piece by piece, as fast as its receiver asks. A thread of its own writes it from an immutable state.
+ * Hands out a backup piece by piece, as fast as its receiver asks. Another thread writes it from an immutable state.
  * So a backup needs no disk space, does not delay clients, and cannot be overtaken by a compaction.
  */
 public final class BackupStream implements AutoCloseable {
@@ -30,6 +33,11 @@ public final class BackupStream implements AutoCloseable {
     /** A receiver that is silent for this long is gone. Its old state must not stay in memory. */
     private static final long SILENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** A writer notices its end only at the next piece. If each new backup got a new thread, these would pile up. */
+    private static final Executor WRITERS = Executors.newFixedThreadPool(
+            2 * MAX_AT_ONCE,
+            new ThreadFactoryBuilder().setNameFormat("backup").setDaemon(true).build());
+
     /** The piece that was asked for last. */
     private CompletableFuture<byte[]> wanted = CompletableFuture.completedFuture(new byte[0]);
 
@@ -46,9 +54,7 @@ public final class BackupStream implements AutoCloseable {
         // No estimate knows all that takes memory.
         HeapPressure pressure = new HeapPressure();
         BackupStream stream = new BackupStream(() -> hasRoom.getAsBoolean() && !pressure.isHigh());
-        Thread writer = new Thread(() -> stream.write(backup), "backup");
-        writer.setDaemon(true);
-        writer.start();
+        WRITERS.execute(() -> stream.write(backup));
         return stream;
     }
 
@@ -64,6 +70,8 @@ public final class BackupStream implements AutoCloseable {
 
     private void write(Backup<?> backup) {
         try {
+            // It may have been given up while it waited for a thread.
+            var unused = awaitReceiver();
             OutputStream pieces = new BufferedOutputStream(new Pieces(), PIECE_BYTES);
             backup.write(pieces);
             pieces.flush();
