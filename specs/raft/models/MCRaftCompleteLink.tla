@@ -30,4 +30,10 @@ NeverSecondCommitter == Link!NeverSecondCommitter
 JoinRound(n) ==
     LET s == nodes[n]
     IN  s.role = "Leader" /\ MayRead(s) /\ Step(n, Confirm(n, [s EXCEPT !.leading.round = s.leading.confirmed + 1]), {})
+
+\* If the first entries for C are late, they overlap its snapshot, and arrive before or after that.
+Overlap ==
+    [EntriesOverSnapshot |->
+        Write(A) \o Write(A) \o Send(A, C) \o Send(A, C) \o Send(A, B) \o Snap(A, 2)
+        \o Slow({"InstallSnapshot"}, Send(A, C)) \o Arrive \o Leads(A, 1, 3)]
 =============================================================================
