@@ -1,5 +1,6 @@
 package tlc2.corrections;
 
+import java.util.Objects;
 import java.util.stream.IntStream;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
@@ -51,7 +52,8 @@ public final class Counterexamples {
     /** Replaces its search for the action of a step. That also evaluates steps that the search had not come to, and which may fail. */
     public static TLCStateInfo step(TraceApp tool, TLCState to, TLCState from) {
         try {
-            return tool.getState(to, from);
+            // A random action may not take this step again.
+            return Objects.requireNonNullElse(tool.getState(to, from), new TLCStateInfo(to, "?"));
         } catch (RuntimeException | StackOverflowError e) {
             return new TLCStateInfo(to, "?");
         }

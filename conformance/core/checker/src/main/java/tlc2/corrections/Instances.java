@@ -69,7 +69,7 @@ public final class Instances {
         for (OpDefNode copy : root.getOpDefs()) {
             if (replaced.contains(copy.getName().toString())
                     && copy.getBody() instanceof SubstInNode
-                    && copy.getSource() != copy
+                    && !copy.getSource().equals(copy)
                     && inside.contains(copy.getSource())) {
                 ToolIO.out.println(TlcMessages.WARNING
                         + "the model changes %1$s, but not for the definitions of %2$s. That needs %1$s <- [%2$s] ..."

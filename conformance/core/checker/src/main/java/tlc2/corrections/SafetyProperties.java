@@ -31,16 +31,14 @@ public final class SafetyProperties {
 
     private SafetyProperties() {}
 
-    /** Called for each conjunct of a property. The last parameters are TLC's lists of invariants and of action properties. */
+    /** Called for each conjunct of a property. It adds to TLC's list of invariants. */
     public static void add(
             String name,
             ExprNode formula,
             tlc2.util.List instances,
             OpDefEvaluator spec,
             Vect<Action> invariants,
-            Vect<String> invariantNames,
-            Vect<Action> actions,
-            Vect<String> actionNames) {
+            Vect<String> invariantNames) {
         property = name.startsWith("line ") ? property : name;
         boolean isOpaque = formula instanceof LetInNode
                 || (formula instanceof OpApplNode outer
@@ -51,14 +49,13 @@ public final class SafetyProperties {
                                         && outer.getOperator().getKind() == ASTConstants.UserDefinedOpKind)));
         if (isOpaque && instances.isEmpty()) {
             always((Tool) spec, formula, Context.Empty, part -> {
-                boolean isAction = is(part.pred, "$SquareAct");
-                (isAction ? actions : invariants).addElement(part);
-                (isAction ? actionNames : invariantNames).addElement(property);
+                invariants.addElement(part);
+                invariantNames.addElement(property);
             });
         }
     }
 
-    /** Finds each P of a conjunct {@code []P}, where P is about a state or a step. */
+    /** Finds each P of a conjunct {@code []P}, where P is about a state. With a step, TLC refuses the property. */
     private static void always(Tool tool, SemanticNode formula, Context context, Consumer<Action> found) {
         if (formula instanceof LetInNode let) {
             always(tool, let.getBody(), context, found);
@@ -75,8 +72,7 @@ public final class SafetyProperties {
     private static void parts(Tool tool, OpApplNode formula, Context context, Consumer<Action> found) {
         ExprOrOpArgNode[] parts = formula.getArgs();
         if (is(formula, "[]")) {
-            if (is(parts[0], "$SquareAct")
-                    || tool.getLevelBound(parts[0], context, tool.getId()) < LevelConstants.ActionLevel) {
+            if (tool.getLevelBound(parts[0], context, tool.getId()) < LevelConstants.ActionLevel) {
                 found.accept(new Action(parts[0], context));
             }
         } else if (is(formula, "$ConjList") || is(formula, "\\land")) {

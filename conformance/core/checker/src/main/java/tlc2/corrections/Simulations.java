@@ -135,12 +135,6 @@ public final class Simulations {
         }
     }
 
-    /** Replaces its search for the action of a step. That fails if the action is random, or another one has an error. */
-    public static TLCStateInfo step(ITool tool, TLCState to, TLCState from) {
-        TLCStateInfo found = Counterexamples.step(tool, to, from);
-        return new TLCStateInfo(to, found == null ? "?" : found.info.toString());
-    }
-
     /** Replaces its printing of a state, which needs a fingerprint. */
     public static void print(TLCStateInfo step, TLCState before, int number) {
         step.fp = fingerprint(step.state);

@@ -276,6 +276,9 @@ public final class TlcRun {
         // Surefire runs tests from a jar that refers to the classpath. This property has the real one.
         String own = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         ModuleFiles files = new ModuleFiles(model.module(), library);
+        if (!options.jars().isEmpty()) {
+            checkJars(options.jars());
+        }
         List<Path> indexes = options.jars().isEmpty() ? files.indexes() : files.indexesAfter(options.jars());
         if (indexes.size() > 1) {
             throw new BadInputException(
@@ -287,7 +290,7 @@ public final class TlcRun {
                     .flatMap(List::stream)
                     .map(entry -> withoutSeparator(entry, folder)));
         }
-        checkJars(options.jars());
+
         List<Path> ours =
                 Library.split(own).stream().filter(entry -> !isTlc(entry)).toList();
         return Library.join(Stream.of(options.jars(), files.classPath(), library, ours)

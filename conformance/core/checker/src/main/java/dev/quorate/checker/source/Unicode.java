@@ -50,11 +50,12 @@ final class Unicode {
                 .collect(Collectors.joining());
     }
 
-    /** A comment may have strings of PlusCal, but none reaches beyond its end. */
+    /** A comment may have strings and comments of PlusCal, but no string reaches beyond its end. */
     private static String maskedInParts(String text) {
         StringBuilder code = new StringBuilder();
         for (ModelFile.Comment comment : ModelFile.comments(text)) {
-            code.append(masked(text.substring(code.length(), comment.end())));
+            code.append(masked(text.substring(code.length(), comment.start() + 2)));
+            code.append(maskedInParts(text.substring(code.length(), comment.end())));
         }
         return code + masked(text.substring(code.length()));
     }

@@ -113,9 +113,7 @@ public final class TlcPatches {
                     "subs",
                     "this.opDefEvaluator",
                     "this.invVec",
-                    "this.invNameVec",
-                    "this.impliedActionVec",
-                    "this.impliedActNameVec"),
+                    "this.invNameVec"),
             // EXCEPT changes the wrong entry.
             body(VALUE + "FcnRcdValue.takeExcept(Ltlc2", FUNCTIONS + "except", "this", "ex"),
             // Random values.
@@ -172,7 +170,7 @@ public final class TlcPatches {
             before(SIMULATOR + "<init>(", RANDOMS + "beginSimulation", "seed"),
             before(WALKER + "randomNextStates(", SIMULATIONS + "settle", "state"),
             call(SIMULATOR + "simulate(", "tlc2/tool/ITool.getInitStates", SIMULATIONS + "initialStates"),
-            call(SIMULATOR + "printBehavior(", "tlc2/tool/ITool.getState", SIMULATIONS + "step"),
+            call(SIMULATOR + "printBehavior(", "tlc2/tool/ITool.getState", "tlc2/corrections/Counterexamples.step"),
             call(SIMULATOR + "printBehavior(", "tlc2/tool/TLCState.fingerPrint", SIMULATIONS + "fingerprint"),
             call(
                     SIMULATOR + "printBehavior(",

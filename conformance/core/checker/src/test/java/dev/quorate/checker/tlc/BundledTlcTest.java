@@ -280,7 +280,7 @@ public class BundledTlcTest {
         void quantifiedSafetyNeedsNoFairBehaviour(String part, Verdict expected) throws IOException {
             String spec = """
         EXTENDS Naturals  VARIABLE x  Next == x' = x + 1  Spec == x = 0 /\\ [][Next]_x /\\ WF_x(Next)
-        Low == x < 3  Never(k) == [][x' # k]_x  Safe == \\A i \\in {1} : %s""";
+        Low == x < 3  Never(k) == [](x # k)  Safe == \\A i \\in {1} : %s""";
             assertVerdict(expected, check(spec.formatted(part), "SPECIFICATION Spec CONSTRAINT Low PROPERTY Safe"));
         }
 
