@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.LevelConstants;
@@ -149,8 +150,7 @@ final class TlcReader implements Spec.Reader, Spec {
         module = chosen;
         evaluator.tool().getModelConfig().getOverrides().forEach((name, by) -> {
             OpDefNode old = module.getOpDef(name);
-            boolean readsState = usesVariable(evaluator.root().getOpDef(by))
-                    || varies(evaluator.root().getOpDef(by));
+            boolean readsState = usesVariable(evaluator.root().getOpDef(by));
             if (old != null && (readsState || usesVariable(old))) {
                 if (old.getBody() instanceof SubstInNode) {
                     throw new BadInputException(name + " <- " + by + ": " + name
@@ -170,18 +170,6 @@ final class TlcReader implements Spec.Reader, Spec {
         expander = new Expander(declared, hidden, replaced, body -> body.getToolObject(tool) instanceof OpValue);
     }
 
-    /** Whether TLC may give an operator different values for the same arguments. Without any, it draws a random value only once. */
-    private boolean varies(OpDefNode operator) {
-        return operator != null
-                && uses(
-                        operator,
-                        symbol -> {
-                            String name = Expr.withoutInstance(symbol.getName().toString());
-                            return CHANGING.contains(name) && (operator.getArity() > 0 || !name.startsWith("Random"));
-                        },
-                        new HashSet<>());
-    }
-
     private void refuseActionsInModules() {
         Map<?, ?> byModule = evaluator.tool().getModelConfig().getModOverrides();
         byModule.forEach((inner, changes) -> ((Map<?, ?>) changes).forEach((name, by) -> {
@@ -192,8 +180,7 @@ final class TlcReader implements Spec.Reader, Spec {
                     .getModuleNode(UniqueString.uniqueStringOf(inner.toString()));
             if (changed == null
                     || usesVariable(changed.getOpDef(name.toString()))
-                    || usesVariable(evaluator.root().getOpDef(by.toString()))
-                    || varies(evaluator.root().getOpDef(by.toString()))) {
+                    || usesVariable(evaluator.root().getOpDef(by.toString()))) {
                 throw new BadInputException(
                         "%s <- [%s] %s: the prover cannot replace a definition with variables inside a module"
                                 .formatted(name, inner, by));
@@ -365,7 +352,6 @@ final class TlcReader implements Spec.Reader, Spec {
                         : null;
                 if (definition == null
                         || definition.getLevel() != LevelConstants.ConstantLevel
-                        || varies(definition)
                         || usesVariable(definition)
                         || !evaluator.tool().getModelConfig().getModOverrides().isEmpty()
                         || !evaluator.tool().getModelConfig().getModConstants().isEmpty()
@@ -388,7 +374,9 @@ final class TlcReader implements Spec.Reader, Spec {
         return uses(
                 node,
                 symbol -> symbol.getKind() == ASTConstants.VariableDeclKind
-                        || ABOUT_STEPS.contains(symbol.getName().toString()),
+                        || ABOUT_STEPS.contains(symbol.getName().toString())
+                        || CHANGING.contains(
+                                Expr.withoutInstance(symbol.getName().toString())),
                 new HashSet<>());
     }
 
@@ -457,14 +445,28 @@ final class TlcReader implements Spec.Reader, Spec {
 
     /** The source of a formula, in one line. */
     private static String text(SemanticNode node) {
-        StringBuilder text = new StringBuilder();
+        return text(node.getTreeNode());
+    }
+
+    /** In one line, only parentheses show where an item of a bulleted list ends. */
+    private static String text(TreeNode node) {
+        if (node.getKind() == SyntaxTreeConstants.N_ConjList || node.getKind() == SyntaxTreeConstants.N_DisjList) {
+            return Stream.of(node.heirs())
+                    .map(item -> "(" + text(item.heirs()[1]) + ")")
+                    .collect(Collectors.joining(
+                            node.getKind() == SyntaxTreeConstants.N_ConjList ? " /\\ " : " \\/ ", "(", ")"));
+        }
+        StringBuilder text = new StringBuilder(node.heirs().length == 0 ? node.getImage() : "");
         Location before = null;
-        for (TreeNode token : tokens(node.getTreeNode()).toList()) {
-            Location place = token.getLocation();
-            boolean isApart = before != null
-                    && (before.endLine() != place.beginLine() || before.endColumn() + 1 != place.beginColumn());
-            text.append(isApart ? " " : "").append(token.getImage());
-            before = place;
+        for (TreeNode part : node.heirs()) {
+            List<Location> places = tokens(part).map(TreeNode::getLocation).toList();
+            if (!places.isEmpty()) {
+                boolean isApart = before != null
+                        && (before.endLine() != places.get(0).beginLine()
+                                || before.endColumn() + 1 != places.get(0).beginColumn());
+                text.append(isApart ? " " : "").append(text(part));
+                before = places.get(places.size() - 1);
+            }
         }
         return text.toString();
     }

@@ -53,7 +53,7 @@ public final class Structure {
         return hasGuessed;
     }
 
-    /** Interprets a function. It is false, or has the first value of its sort, wherever {@link #put} says nothing. */
+    /** Interprets a function. It is false or 0, or has the first value of its sort, wherever {@link #put} says nothing. */
     public void know(Symbol symbol) {
         tables.putIfAbsent(symbol, new HashMap<>());
     }
@@ -269,7 +269,7 @@ public final class Structure {
         }
         for (Term open : term.operands()) {
             if (!open.isLiteral()) {
-                Term cases = open.sort() == Sort.INT ? range(term.sort()).get(0) : null;
+                Term cases = open.sort() == Sort.INT ? someValue(term.sort()) : null;
                 for (Term value : range(open.sort())) {
                     Term then = applied(term.map(each -> each.equals(open) ? value : each));
                     cases = cases == null ? then : open.isEqualTo(value).select(then, cases);
@@ -281,7 +281,12 @@ public final class Structure {
         Value result =
                 tables.get(term.symbol()).computeIfAbsent(arguments, computed.getOrDefault(term.symbol(), any -> null));
         hasGuessed |= result == null && computed.containsKey(term.symbol());
-        return result == null ? range(term.sort()).get(0) : Term.of(result, term.sort());
+        return result == null ? someValue(term.sort()) : Term.of(result, term.sort());
+    }
+
+    /** The value where a table says nothing. Unlike the least integer, 0 fits the usual type. */
+    private Term someValue(Sort sort) {
+        return sort == Sort.INT ? Term.of(0) : range(sort).get(0);
     }
 
     /** Gives a value of its range to a function that is applied to literals. The ranges stay as they are. */

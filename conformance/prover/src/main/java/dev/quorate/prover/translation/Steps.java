@@ -128,10 +128,8 @@ public final class Steps {
     private List<Step> branches(Expr expr, Scope scope, Step step, boolean isAbove) {
         return switch (expr.operator()) {
             case DEFINITION -> {
-                boolean isAction = isAbove && !isChoice(expr.body());
-                // A choice lends its name to those of its branches that have none.
-                Step inside = isAbove ? step.of(expr.name()) : step;
-                yield split(expr.operand(0), scope, isAction ? named(step, expr.name()) : inside, isAbove && !isAction);
+                boolean isAction = isAbove && !(isChoice(expr.body()) && namesAnAction(expr.body()));
+                yield split(expr.operand(0), scope, isAction ? named(step, expr.name()) : step, isAbove && !isAction);
             }
             case AND -> {
                 List<Step> steps = List.of(step);
@@ -209,6 +207,18 @@ public final class Steps {
                 || body.is(Operator.OR)
                 || (body.is(Operator.AND) && body.operands().size() == 1 && isChoice(body.operand(0)))
                 || (body.is(Operator.EXISTS) && (body.operand(2).is(Operator.DEFINITION) || isChoice(body.operand(2))));
+    }
+
+    /** Whether some branch of a formula begins with an action that has a name. */
+    private boolean namesAnAction(Expr formula) {
+        return formula.is(Operator.DEFINITION)
+                ? isAboutNext(formula)
+                : switch (formula.operator()) {
+                    case AND -> formula.operands().stream().limit(1).anyMatch(this::namesAnAction);
+                    case OR, IF, CASE, PROVIDED, EXISTS ->
+                        formula.operands().stream().anyMatch(this::namesAnAction);
+                    default -> false;
+                };
     }
 
     private boolean isAboutNext(Expr expr) {

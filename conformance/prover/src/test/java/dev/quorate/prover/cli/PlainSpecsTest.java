@@ -104,6 +104,14 @@ class PlainSpecsTest {
     }
 
     @Test
+    void aPrintedAssumptionKeepsTheMeaningOfItsBullets() throws IOException {
+        Files.writeString(
+                module,
+                Files.readString(module).replace("====", "\nASSUME /\\ 1 > 2 => 1 > 5\n       /\\ 1 > 0\n===="));
+        prove("--invariant", "Inv").assertEnds(0, "(1 > 2 => 1 > 5) /\\ (1 > 0)");
+    }
+
+    @Test
     void aRefusedModelDoesNotHideTheOthers() throws IOException {
         Files.writeString(module.resolveSibling("ClockA.cfg"), "INIT Init NEXT Next");
         Files.writeString(module.resolveSibling("ClockB.cfg"), "INIT Init NEXT Next INVARIANT Inv");
