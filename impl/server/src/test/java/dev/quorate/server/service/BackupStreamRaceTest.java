@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.quorate.etcd.State;
 import dev.quorate.server.Races;
 import dev.quorate.server.etcd.EtcdMachine;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
 import org.junit.jupiter.api.Tag;
@@ -49,9 +51,16 @@ public class BackupStreamRaceTest {
 
     /** With the real thread that writes. */
     public static final class WithWriter {
+        private static final AtomicReference<BackupStream> LAST = new AtomicReference<>();
+
         private final BackupStream stream =
                 BackupStream.of(new Backup<>("c", new EtcdMachine(), State.INITIAL), () -> true);
         private boolean isAnswered = true;
+
+        /** Lincheck drops some instances without a validation. As at a server, a new backup ends the one before. */
+        public WithWriter() {
+            Optional.ofNullable(LAST.getAndSet(stream)).ifPresent(BackupStream::close);
+        }
 
         @Operation(nonParallelGroup = "receiver")
         public void fetch() {
