@@ -2,6 +2,8 @@ package tlc2.corrections;
 
 import dev.quorate.checker.isolated.SpecActions;
 import dev.quorate.checker.isolated.engine.Definitions;
+import java.util.IdentityHashMap;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tla2sany.semantic.ASTConstants;
@@ -26,8 +28,8 @@ import tlc2.value.impl.BoolValue;
  * none. Here such parts of a property are checked as safety, too.
  */
 public final class SafetyProperties {
-    /** The last definition that TLC has entered. It names a conjunct only by its place. */
-    private static String property;
+    /** The definition of each conjunct that TLC will come to. It would name one only by its place. */
+    private static final IdentityHashMap<SemanticNode, String> OWNERS = new IdentityHashMap<>();
 
     private SafetyProperties() {}
 
@@ -39,7 +41,10 @@ public final class SafetyProperties {
             OpDefEvaluator spec,
             Vect<Action> invariants,
             Vect<String> invariantNames) {
-        property = name.startsWith("line ") ? property : name;
+        String property = Objects.requireNonNullElse(OWNERS.remove(formula), name);
+        if (is(formula, "$ConjList") || is(formula, "\\land")) {
+            Stream.of(((OpApplNode) formula).getArgs()).forEach(part -> OWNERS.put(part, property));
+        }
         boolean isOpaque = formula instanceof LetInNode
                 || (formula instanceof OpApplNode outer
                         && (is(outer, "$BoundedForall")

@@ -19,6 +19,8 @@ import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 import tlc2.tool.impl.Tool;
 import tlc2.util.FP64;
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.SubsetValue;
 import util.Assert;
 import util.ToolIO;
 import util.UniqueString;
@@ -86,10 +88,10 @@ public final class Simulations {
     public static void settle(TLCState state) {
         state.getVals().forEach((name, value) -> {
             try {
-                if (!TOO_LARGE.contains(name)) {
+                if (!(TOO_LARGE.contains(name) || value instanceof IntervalValue || value instanceof SubsetValue)) {
                     value.fingerPrint(0);
                 }
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | OutOfMemoryError e) {
                 TOO_LARGE.add(name);
             }
         });

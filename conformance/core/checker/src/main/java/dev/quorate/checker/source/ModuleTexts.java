@@ -54,6 +54,8 @@ public final class ModuleTexts {
     /** The modules that follow the first one in their file. */
     private final Map<String, ModuleText> following = new HashMap<>();
 
+    private final Set<String> followingTwice = new HashSet<>();
+
     /** The text that takes the place of each missing library of theorems. */
     private final Map<String, String> empty = new TreeMap<>();
 
@@ -70,11 +72,14 @@ public final class ModuleTexts {
         files = new ModuleFiles(root, library);
         add(files.rootName());
         following.forEach((name, module) -> {
-            if (seen.contains(name)
-                    && (files.find(name).isPresent()
+            boolean isDraft = module.file.endsWith(name + ".tla");
+            if (!isDraft
+                    && seen.contains(name)
+                    && (followingTwice.contains(name)
+                            || files.find(name).isPresent()
                             || ModuleFiles.bundled(name).isPresent())) {
                 throw new BadInputException(
-                        "%s: after its end follows a module %s, but TLC would take another one of that name; rename it"
+                        "%s: after its end follows a module %s, and there is another one of that name; rename it"
                                 .formatted(module.file.getFileName(), name));
             }
         });
@@ -109,7 +114,11 @@ public final class ModuleTexts {
         Optional<Path> file = files.find(name);
         if (file.isPresent()) {
             List<ModuleText> inFile = ModuleText.in(file.get());
-            inFile.stream().skip(1).forEach(module -> following.putIfAbsent(module.name, module));
+            inFile.stream().skip(1).forEach(module -> {
+                if (following.putIfAbsent(module.name, module) != null) {
+                    followingTwice.add(module.name);
+                }
+            });
             inFile.stream().limit(1).forEach(module -> add(name, module));
         } else if (ModuleFiles.bundled(name).isEmpty()) {
             addWithoutFile(name);

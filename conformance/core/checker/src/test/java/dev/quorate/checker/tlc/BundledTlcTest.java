@@ -274,7 +274,7 @@ public class BundledTlcTest {
         @CsvSource({
             "[](x # i), VIOLATED",
             "i > 0 => Never(i), VIOLATED",
-            "i > 1 => Never(i), VERIFIED",
+            "IF i > 1 THEN Never(i) ELSE Never(9), VERIFIED",
             "Never(i + 5), VERIFIED"
         })
         void quantifiedSafetyNeedsNoFairBehaviour(String part, Verdict expected) throws IOException {
