@@ -96,8 +96,10 @@ record Examples(Proof proof, Solver solver) {
                         + "Is a majority no subset? Or does TLC fail on a quantifier over an infinite set?\n"
                         + report(obligation, found))
                 .or(() -> seemingly(obligation, proof.signature()::anyStructure).map(found -> {
-                    List<String> lines = new ArrayList<>(List.of("It seems false that " + obligation
-                            + ", with other constants than the model's. Is an ASSUME missing?"));
+                    List<String> lines = new ArrayList<>(
+                            List.of(
+                                    "It seems false that " + obligation
+                                            + ", with other constants than the model's. Is the model too small? Is an ASSUME missing?"));
                     values(proof.signature().constants(), found)
                             .forEach((name, value) -> show(name, value, Optional.empty(), lines));
                     return String.join("\n", lines) + "\n" + report(obligation, found);

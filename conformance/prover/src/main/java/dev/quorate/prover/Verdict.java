@@ -65,7 +65,8 @@ record Verdict(Status status, List<String> problems, List<String> notes) {
                                 .distinct(),
                         Stream.of(
                                 isModel
-                                        ? suspicion.orElse("A lemma or a hint may help.")
+                                        ? suspicion.orElse(
+                                                "A lemma or a hint may help. For a plain file, so may --effort.")
                                         : "No counterexample was sought, because an ASSUME cannot be checked in the model."))
                 .toList());
     }
