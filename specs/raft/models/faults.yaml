@@ -1091,7 +1091,7 @@ raft-complete/rules-change-at-once:
   with: Chosen = {}  Surprised = {"Start"}  IsEstablished <- AtOnce  INVARIANT KeepsRules
   size: medium
   violates: KeepsRules
-  distinct: 39
+  distinct: 40
 
 raft-complete/rules-learners-count:
   about: >-
@@ -1184,7 +1184,7 @@ raft-complete/rules-joined-round:
   with: Chosen = {"ReadsMembership"}  Surprised = {"ReadsMembership"}  ReadIndex <- JoinRound  INVARIANT KeepsRules
   size: medium
   violates: KeepsRules
-  distinct: 105
+  distinct: 107
 
 raft-log-rules/term-goes-back:
   about: >-
