@@ -1,5 +1,6 @@
 package tlc2.corrections;
 
+import dev.quorate.checker.isolated.SpecActions;
 import dev.quorate.checker.tlc.TlcMessages;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
@@ -17,9 +19,13 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
 import tlc2.tool.impl.ModelConfig;
 import tlc2.tool.impl.OpDefEvaluator;
+import tlc2.tool.impl.SymbolNodeValueLookupProvider;
+import tlc2.tool.impl.Tool;
 import tlc2.tool.impl.WorkerValue;
+import tlc2.util.Context;
 import tlc2.util.Vect;
 import util.ToolIO;
 
@@ -106,5 +112,20 @@ public final class Instances {
             }
         }
         return seen;
+    }
+
+    /** The variable that an expression is, or null. TLC does not look into an instance or a LET. */
+    public static SymbolNode variable(
+            SymbolNode found,
+            SymbolNodeValueLookupProvider spec,
+            SemanticNode expression,
+            Context context,
+            boolean isPrimed) {
+        if (expression instanceof SubstInNode instance && spec instanceof Tool tool) {
+            return tool.getVar(instance.getBody(), SpecActions.inside(tool, instance, context), isPrimed, tool.getId());
+        }
+        return expression instanceof LetInNode let && spec instanceof Tool tool
+                ? tool.getVar(let.getBody(), context, isPrimed, tool.getId())
+                : found;
     }
 }

@@ -2,111 +2,180 @@ package tlc2.corrections;
 
 import dev.quorate.checker.isolated.SpecActions;
 import dev.quorate.checker.isolated.engine.Definitions;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.Optional;
 import java.util.stream.Stream;
-import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SubstInNode;
 import tlc2.tool.Action;
+import tlc2.tool.Specs;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.OpDefEvaluator;
+import tlc2.tool.impl.SpecProcessor;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.util.Vect;
 import tlc2.value.IValue;
 import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.LazyValue;
 
 /**
  * TLC takes {@code \A i \in S : []P(i)} for liveness, and so looks only at fair behaviours. With a CONSTRAINT there may be
- * none. Here such parts of a property are checked as safety, too.
+ * none. It refuses {@code \A i \in S : Register(i)!Spec}. Here such a property is split into its conjuncts.
  */
 public final class SafetyProperties {
     /** The definition of each conjunct that TLC will come to. It would name one only by its place. */
     private static final IdentityHashMap<SemanticNode, String> OWNERS = new IdentityHashMap<>();
 
-    private SafetyProperties() {}
+    private static String owner = "";
 
-    /** Called for each conjunct of a property. It adds to TLC's list of invariants. */
-    public static void add(
-            String name,
-            ExprNode formula,
-            tlc2.util.List instances,
-            OpDefEvaluator spec,
-            Vect<Action> invariants,
-            Vect<String> invariantNames) {
-        String property = Objects.requireNonNullElse(OWNERS.remove(formula), name);
+    /** TLC keeps the formulas of each kind in one list, and their names in another. */
+    private enum Kind {
+        INITIAL("impliedInitVec", "impliedInitNameVec"),
+        STATE("invVec", "invNameVec"),
+        STEP("impliedActionVec", "impliedActNameVec"),
+        LIVENESS("impliedTemporalVec", "impliedTemporalNameVec");
+
+        private final String formulas;
+        private final String names;
+
+        Kind(String formulas, String names) {
+            this.formulas = formulas;
+            this.names = names;
+        }
+    }
+
+    private record Conjunct(Kind kind, SemanticNode formula, Context context) {}
+
+    private final Tool tool;
+
+    private SafetyProperties(Tool tool) {
+        this.tool = tool;
+    }
+
+    /** Called before TLC looks at a part of a property. */
+    public static void begin(String name, ExprNode formula) {
+        owner = Objects.requireNonNullElse(OWNERS.remove(formula), name);
         if (is(formula, "$ConjList") || is(formula, "\\land")) {
-            Stream.of(((OpApplNode) formula).getArgs()).forEach(part -> OWNERS.put(part, property));
-        }
-        boolean isOpaque = formula instanceof LetInNode
-                || (formula instanceof OpApplNode outer
-                        && (is(outer, "$BoundedForall")
-                                || is(outer, "=>")
-                                || is(outer, "$IfThenElse")
-                                || (outer.getArgs().length > 0
-                                        && outer.getOperator().getKind() == ASTConstants.UserDefinedOpKind)));
-        if (isOpaque && instances.isEmpty()) {
-            always((Tool) spec, formula, Context.Empty, part -> {
-                invariants.addElement(part);
-                invariantNames.addElement(property);
-            });
+            Stream.of(((OpApplNode) formula).getArgs()).forEach(part -> OWNERS.put(part, owner));
         }
     }
 
-    /** Finds each P of a conjunct {@code []P}, where P is about a state. With a step, TLC refuses the property. */
-    private static void always(Tool tool, SemanticNode formula, Context context, Consumer<Action> found) {
-        if (formula instanceof LetInNode let) {
-            always(tool, let.getBody(), context, found);
-        } else if (formula instanceof OpApplNode application
-                && application.getLevel() == LevelConstants.TemporalLevel) {
-            try {
-                parts(tool, application, context, found);
-            } catch (RuntimeException notConstant) {
-                // The check of liveness still has this part.
+    /** Called afterwards. Splits what TLC has last taken for liveness, unless all of it is liveness. */
+    public static void split(SpecProcessor processor, OpDefEvaluator spec) {
+        Vect<Action> temporal = list(processor, Kind.LIVENESS.formulas);
+        if (temporal.size() == 0) {
+            return;
+        }
+        Action whole = (Action) temporal.lastElement();
+        List<Conjunct> conjuncts = new SafetyProperties((Tool) spec).conjuncts(whole.pred, whole.con);
+        if (conjuncts.stream().anyMatch(each -> each.kind != Kind.LIVENESS)) {
+            temporal.pop();
+            list(processor, Kind.LIVENESS.names).pop();
+            for (Conjunct each : conjuncts) {
+                list(processor, each.kind.formulas).addElement(new Action(each.formula, each.context));
+                list(processor, each.kind.names).addElement(owner);
             }
         }
     }
 
-    private static void parts(Tool tool, OpApplNode formula, Context context, Consumer<Action> found) {
+    @SuppressWarnings("unchecked")
+    private static <T> Vect<T> list(SpecProcessor processor, String name) {
+        try {
+            Field field = SpecProcessor.class.getDeclaredField(name);
+            field.setAccessible(true);
+            return (Vect<T>) field.get(processor);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("unsupported version of TLC: cannot read its properties", e);
+        }
+    }
+
+    private List<Conjunct> conjuncts(SemanticNode formula, Context context) {
+        if (formula instanceof SubstInNode instance) {
+            return conjuncts(instance.getBody(), SpecActions.inside(tool, instance, context));
+        } else if (formula instanceof LetInNode let) {
+            return conjuncts(let.getBody(), context);
+        } else if (formula instanceof LabelNode label) {
+            return conjuncts(label.getBody(), context);
+        } else if (isAboutOneState(formula, context)) {
+            return List.of(new Conjunct(Kind.INITIAL, formula, context));
+        }
+        List<Conjunct> whole = List.of(new Conjunct(Kind.LIVENESS, formula, context));
+        try {
+            return formula instanceof OpApplNode application
+                    ? parts(application, context).orElse(whole)
+                    : whole;
+        } catch (RuntimeException notConstant) {
+            // The check of liveness either understands this formula or refuses it.
+            return whole;
+        }
+    }
+
+    private Optional<List<Conjunct>> parts(OpApplNode formula, Context context) {
         ExprOrOpArgNode[] parts = formula.getArgs();
-        if (is(formula, "[]")) {
-            if (tool.getLevelBound(parts[0], context, tool.getId()) < LevelConstants.ActionLevel) {
-                found.accept(new Action(parts[0], context));
-            }
+        Object meaning = tool.lookup(formula.getOperator(), context, false);
+        List<Conjunct> found = new ArrayList<>();
+        if (is(formula, "[]") && is(parts[0], "$SquareAct")) {
+            found.add(new Conjunct(Kind.STEP, parts[0], context));
+        } else if (is(formula, "[]") && isAboutOneState(parts[0], context)) {
+            found.add(new Conjunct(Kind.STATE, parts[0], context));
         } else if (is(formula, "$ConjList") || is(formula, "\\land")) {
-            Stream.of(parts).forEach(part -> always(tool, part, context, found));
-        } else if (is(formula, "=>") || is(formula, "$IfThenElse")) {
-            int chosen = ((BoolValue) constant(tool, parts[0], context)).val ? 1 : 2;
+            Stream.of(parts).forEach(part -> found.addAll(conjuncts(part, context)));
+        } else if ((is(formula, "=>") || is(formula, "$IfThenElse")) && isConstant(parts[0], context)) {
+            int chosen = ((BoolValue) value(parts[0], context)).val ? 1 : 2;
             if (chosen < parts.length) {
-                always(tool, parts[chosen], context, found);
+                found.addAll(conjuncts(parts[chosen], context));
             }
-        } else if (is(formula, "$BoundedForall")) {
+        } else if (is(formula, "$BoundedForall")
+                && Stream.of(formula.getBdedQuantBounds()).allMatch(bound -> isConstant(bound, context))) {
             SpecActions.contexts(tool, formula, context, TLCState.Empty)
-                    .forEach(each -> always(tool, parts[0], each, found));
-        } else if (tool.lookup(formula.getOperator(), context, false) instanceof OpDefNode definition
-                && definition.getBody() != null
-                && !definition.getInRecursive()) {
-            Context inside = context;
-            for (int i = 0; i < parts.length; i++) {
-
-                inside = inside.cons(definition.getParams()[i], constant(tool, parts[i], context));
-            }
-            always(tool, definition.getBody(), inside, found);
+                    .forEach(each -> found.addAll(conjuncts(parts[0], each)));
+        } else if (meaning instanceof LazyValue argument) {
+            found.addAll(conjuncts(argument.expr, argument.con));
+        } else if (meaning instanceof OpDefNode called && called.getBody() != null && !called.getInRecursive()) {
+            found.addAll(conjuncts(called.getBody(), inside(called, parts, context)));
+        } else {
+            return Optional.empty();
         }
+        return Optional.of(found);
     }
 
-    private static IValue constant(Tool tool, SemanticNode expression, Context context) {
-        if (Definitions.dependsOnState(tool, expression, context)) {
-            throw new IllegalArgumentException("this depends on the state");
+    private Context inside(OpDefNode called, ExprOrOpArgNode[] arguments, Context context) {
+        Context inside = context;
+        for (int i = 0; i < arguments.length; i++) {
+            inside = inside.cons(
+                    called.getParams()[i],
+                    isConstant(arguments[i], context)
+                            ? value(arguments[i], context)
+                            : tool.getVal(arguments[i], context, false));
         }
-        IValue value = tool.eval(expression, context, TLCState.Empty);
+        return inside;
+    }
+
+    /** Either estimate of the level may be too low. */
+    private boolean isAboutOneState(SemanticNode formula, Context context) {
+        return formula instanceof ExprNode expression
+                && Specs.getLevel(expression, context) < LevelConstants.ActionLevel
+                && tool.getLevelBound(formula, context, tool.getId()) < LevelConstants.ActionLevel;
+    }
+
+    private boolean isConstant(SemanticNode expression, Context context) {
+        return isAboutOneState(expression, context) && !Definitions.dependsOnState(tool, expression, context);
+    }
+
+    private IValue value(SemanticNode constant, Context context) {
+        IValue value = tool.eval(constant, context, TLCState.Empty);
         try {
             return value.initialize();
         } catch (RuntimeException infinite) {

@@ -105,17 +105,24 @@ public final class TlcPatches {
                     "tlc2/corrections/Instances.evaluateOnce"),
             // Violations that go unseen.
             before("tlc2/tool/AbstractChecker.setErrState(", ERRORS + "keepFirstError", "this"),
-            before(
+            before(PROCESSOR + "processConfigProps(", "tlc2/corrections/SafetyProperties.begin", "name", "pred"),
+            result(
                     PROCESSOR + "processConfigProps(",
-                    "tlc2/corrections/SafetyProperties.add",
-                    "name",
-                    "pred",
-                    "subs",
-                    "this.opDefEvaluator",
-                    "this.invVec",
-                    "this.invNameVec"),
-            // EXCEPT changes the wrong entry.
+                    "tlc2/corrections/SafetyProperties.split",
+                    "this",
+                    "this.opDefEvaluator"),
+            // EXCEPT changes or reads the wrong entry.
             body(VALUE + "FcnRcdValue.takeExcept(Ltlc2", FUNCTIONS + "except", "this", "ex"),
+            call(TOOL + "evalApplImpl(", "tlc2/util/Context.cons", "tlc2/corrections/OldValues.bind", "expr"),
+            call(EVERY_EVALUATION, "tlc2/util/Context.lookup", "tlc2/corrections/OldValues.lookUp", "expr"),
+            // Another name of a variable cannot be assigned.
+            result(
+                    "tlc2/tool/impl/SymbolNodeValueLookupProvider.getVar(",
+                    "tlc2/corrections/Instances.variable",
+                    "this",
+                    "expr",
+                    "c",
+                    "cutoff"),
             // Random values.
             before("tlc2/tool/impl/WorkerValue.demux(", RANDOMS + "watch"),
             call("tlc2/tool/impl/WorkerValue.demux(", "tlc2/value/IValue.mutates", RANDOMS + "needsCopies"),

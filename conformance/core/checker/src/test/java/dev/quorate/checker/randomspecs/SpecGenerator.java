@@ -343,7 +343,12 @@ final class SpecGenerator {
 
     private String stepProperty() {
         return choices.oneOf(
-                () -> "Rule", () -> "[][%s]_vars".formatted(stepCondition()), () -> "Abs!Step", () -> "Abs!Rule");
+                () -> "Rule",
+                () -> "[][%s]_vars".formatted(stepCondition()),
+                () -> "Abs!Step",
+                () -> "Abs!Rule",
+                () -> "\\A each \\in Node : " + choices.any("Abs!Step", "Abs!Rule"),
+                () -> "%s(%s, vars)".formatted(module.defineNew("(act, sub)", "[][act]_sub"), stepCondition()));
     }
 
     /** Mostly with the right domains, and with ranges that a later state may leave. */

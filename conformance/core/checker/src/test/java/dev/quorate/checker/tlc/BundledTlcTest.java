@@ -275,13 +275,41 @@ public class BundledTlcTest {
             "[](x # i), VIOLATED",
             "i > 0 => Never(i), VIOLATED",
             "IF i > 1 THEN Never(i) ELSE Never(9), VERIFIED",
-            "Never(i + 5), VERIFIED"
+            "Never(i + 5), VERIFIED",
+            "[][x' # i]_x, VIOLATED",
+            "[][x' = x + i]_x, VERIFIED",
+            "x = i /\\ <>(x = 2), VIOLATED",
+            "Rises(x + i), VERIFIED",
+            "Rises(9 - x), VIOLATED",
+            "Also(Never(i)), VIOLATED",
+            "Counter(x + i)!Spec, VERIFIED",
+            "Counter(x * 2)!Spec, VIOLATED"
         })
         void quantifiedSafetyNeedsNoFairBehaviour(String part, Verdict expected) throws IOException {
+            Files.writeString(
+                    folder.resolve("Part.tla"),
+                    "---- MODULE Part ----\nEXTENDS Naturals  VARIABLE c  Spec == c < 2 /\\ [][c' = c + 1]_c\n====");
             String spec = """
         EXTENDS Naturals  VARIABLE x  Next == x' = x + 1  Spec == x = 0 /\\ [][Next]_x /\\ WF_x(Next)
-        Low == x < 3  Never(k) == [](x # k)  Safe == \\A i \\in {1} : %s""";
+        Counter(v) == INSTANCE Part WITH c <- v  Rises(v) == [][v' > v]_v  Also(P) == P /\\ <>(x = 1)
+                    Low == x < 3  Never(k) == [](x # k)  Safe == \\A i \\in {1} : %s""";
             assertVerdict(expected, check(spec.formatted(part), "SPECIFICATION Spec CONSTRAINT Low PROPERTY Safe"));
+        }
+
+        @Test
+        void aSplitPropertyKeepsItsLiveness() throws IOException {
+            assertVerdict(Verdict.VIOLATED, temporal("\\A i \\in {0, 1} : [](x # 2) /\\ <>(x = i)"));
+            assertVerdict(Verdict.VERIFIED, temporal("\\A i \\in {0} : [](x # 2) /\\ <>(x = i)"));
+        }
+
+        @Test
+        void anOldValueBelongsToTheExceptAroundIt() throws IOException {
+            assertFacts("[<<1>> EXCEPT ![1] = LET F(k) == @ + k IN [<<7>> EXCEPT ![1] = F(@ + x)]] = << <<8>> >>");
+        }
+
+        @Test
+        void aVariableBelowALetCanBeAssigned() throws IOException {
+            assertStates(2, "x = 0 /\\ y = 0", "(LET v == x IN v)' = 1 /\\ y' = y");
         }
 
         @Test

@@ -133,6 +133,7 @@ class NewerTlcTest {
             Two == Up \\cdot Up Even == n # 1  | CONSTANT Next <- Two INVARIANT Even CHECK_DEADLOCK FALSE | 0 | 2 states
             Two == (Up \\cdot Up) /\\ n' = 1   | CONSTANT Next <- Two                      | 2 | action composition
             Stop == TLCSet("exit", n = 1)      | INVARIANT Stop                            | 3 | ended the search early
+            Stop == TLCSet("exit", n = 1) Yes == TRUE | INVARIANT Stop POSTCONDITION Yes   | 0 | tested
             Never == FALSE                     | POSTCONDITION Never                       | 1 | violates Never
             Always == TRUE                     | POSTCONDITION Always                      | 0 | 4 states
             Always == TRUE                     | POSTCONDITION Always INVARAINT Always     | 2 | INVARAINT

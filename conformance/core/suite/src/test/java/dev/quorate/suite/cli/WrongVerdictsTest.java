@@ -54,6 +54,8 @@ class WrongVerdictsTest {
             FilterLet    | 0 | verified
             HookDeadlock | 1 | violates deadlock
             BigForall    | 1 | violates Inv
+            PerSlot      | 1 | violates Refines
+            ParamAlways  | 1 | violates Prop
             BoxInSpec    | 3 | BoxInSpec.tla:4:47: TLC ignores this conjunct
             Capture      | 2 | a macro has the parameter id
             """)
@@ -74,8 +76,6 @@ class WrongVerdictsTest {
             ViewFair    | 3 | in a model without VIEW and SYMMETRY
             ViewOperator| 1 | violates Inv
             JavaInLive  | 1 | violates Prop
-            PerSlot     | 2 | --tla2tools
-            ParamAlways | 2 | --tla2tools
             SubsetNext  | 2 | --tla2tools
             """)
     void tlcGetsWhatTheEngineCannotCheck(String name, int status, String message) {

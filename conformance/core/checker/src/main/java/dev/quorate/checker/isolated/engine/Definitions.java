@@ -72,6 +72,11 @@ public final class Definitions {
         Stream.of(tool.getModelConstraints(), tool.getActionConstraints(), tool.getAssumptions())
                 .forEach(expressions -> Collections.addAll(roots, expressions));
         Optional.ofNullable(tool.getNextStateSpec()).ifPresent(next -> roots.add(next.pred));
+        // A property that was split has left its arguments and substitutions in contexts.
+        names(tool.getModelConfig().getProperties()).stream()
+                .map(tool.getRootModule()::getOpDef)
+                .filter(Objects::nonNull)
+                .forEach(roots::add);
         return roots;
     }
 
@@ -100,7 +105,6 @@ public final class Definitions {
                                     model.getOverrides().values(),
                                     NewKeywords.postconditions(),
                                     names(model.getInvariants()),
-                                    names(model.getProperties()),
                                     names(model.getConstraints()))
                             .flatMap(Collection::stream)
                             .forEach(name -> roots.add(tool.getRootModule().getOpDef(name)));

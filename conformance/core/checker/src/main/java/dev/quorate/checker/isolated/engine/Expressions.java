@@ -29,6 +29,7 @@ import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
+import tlc2.value.impl.LazyValue;
 import tlc2.value.impl.Value;
 
 /** Analyses the expressions of a spec before they are evaluated on states. Thread-safe. */
@@ -177,10 +178,14 @@ final class Expressions {
         return null;
     }
 
-    /** Whether an instance gives a variable or a constant in some expressions another meaning. */
+    /** Whether an instance gives a variable or a constant in some expressions another meaning. One may be behind an argument. */
     boolean isSubstituted(List<? extends SemanticNode> expressions, Context context) {
-        return Definitions.usedBy(tool, expressions).stream()
-                .anyMatch(symbol -> symbol instanceof OpDeclNode && context.lookup(symbol) != null);
+        return Definitions.usedBy(tool, expressions).stream().anyMatch(symbol -> {
+            Object meaning = context.lookup(symbol);
+            return (symbol instanceof OpDeclNode && meaning != null)
+                    || meaning instanceof LazyValue
+                    || meaning instanceof SymbolNode;
+        });
     }
 
     List<Context> contexts(OpApplNode quantifier, Context context, TLCState state) {
