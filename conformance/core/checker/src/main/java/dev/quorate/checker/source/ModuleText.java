@@ -143,7 +143,7 @@ public final class ModuleText {
         Optional<Matcher> old = PlusCal.find(PlusCal.TRANSLATION, written);
         if (Unicode.isIn(code)
                 || algorithm.filter(found -> hasUnicode(found.start())).isPresent()) {
-            text = Unicode.toAscii(text);
+            text = Unicode.toAscii(withoutTabs());
             isWidened = true;
         }
         if (algorithm.isEmpty() || old.map(Matcher::start).orElse(0) > code.length()) {
@@ -223,10 +223,18 @@ public final class ModuleText {
         return Syntax.with(syntax -> syntax.units(text)).orElse(List.of());
     }
 
+    /** Spaces in place of a tab would make another string. */
+    private String withoutTabs() {
+        if (Unicode.hasTabInString(algorithm().isPresent() ? text : ModelFile.withoutComments(text))) {
+            throw new BadInputException(file + ": a string contains a tab; write \\t for it");
+        }
+        return Unicode.withoutTabs(text);
+    }
+
     /** Replaces some of its units by spaces. */
     void remove(List<Syntax.Unit> units) {
         List<StringBuilder> lines =
-                Unicode.withoutTabs(text).lines().map(StringBuilder::new).toList();
+                withoutTabs().lines().map(StringBuilder::new).toList();
         for (Syntax.Unit unit : units) {
             for (int line = unit.line(); line <= unit.lastLine(); line++) {
                 StringBuilder chars = lines.get(line - 1);

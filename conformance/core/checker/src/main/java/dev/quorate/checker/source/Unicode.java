@@ -40,10 +40,10 @@ final class Unicode {
                 && masked(text).chars().anyMatch(c -> ASCII.containsKey((char) c));
     }
 
-    /** The text in ASCII, with the same lines. Strings stay as they are. */
+    /** A text without tabs in ASCII, with the same lines. Strings stay as they are. */
     static String toAscii(String text) {
-        List<String> lines = withoutTabs(text).lines().toList();
-        List<String> code = maskedInParts(withoutTabs(text)).lines().toList();
+        List<String> lines = text.lines().toList();
+        List<String> code = maskedInParts(text).lines().toList();
         int[] starts = starts(code);
         return IntStream.range(0, lines.size())
                 .mapToObj(i -> widened(lines.get(i), code.get(i), starts) + "\n")
@@ -105,6 +105,11 @@ final class Unicode {
     private static String masked(String text) {
         return STRING.matcher(text)
                 .replaceAll(string -> "s".repeat(string.group().length()));
+    }
+
+    static boolean hasTabInString(String text) {
+        String code = maskedInParts(text);
+        return IntStream.range(0, text.length()).anyMatch(i -> text.charAt(i) == '\t' && code.charAt(i) != '\t');
     }
 
     /** The text with spaces for tabs. Everything stays in the column in which TLC's parser sees it. */

@@ -225,6 +225,12 @@ class PublishedSpecsTest {
     }
 
     @Test
+    void aTabInAStringIsNotTurnedIntoSpaces() throws IOException {
+        module("specs/Dial", "VARIABLE n  Spec ≜ n = \"a\tb\" ∧ □[n′ = n]_n");
+        check("specs").assertEnds(2, "a string contains a tab");
+    }
+
+    @Test
     void anAlgorithmIsTranslatedInMemory() throws IOException {
         write("oven/Oven.cfg", "SPECIFICATION Spec INVARIANT Mild");
         write("oven/Oven.tla", OVEN);
