@@ -68,7 +68,7 @@ final class ElectionService implements FrontEnd.Listener {
         });
     }
 
-    /** A client hears of each leader, and of each value that a leader proclaims. */
+    /** A client hears of the leader and its value. Of changes in quick succession, it may hear only the last. */
     private final class Observer implements Receiver<LeaderRequest> {
         private final Call call;
         private Optional<String> name = Optional.empty();
@@ -81,10 +81,18 @@ final class ElectionService implements FrontEnd.Listener {
 
         @Override
         public void received(LeaderRequest received) {
+            if (!observers.add(this)) {
+                throw new StatusException(Code.INVALID_ARGUMENT, "election: a call observes only one name");
+            }
             call.holdForWatches(received.getName().size());
-            name = Optional.of(Messages.text(received.getName()));
-            observers.add(this);
-            look();
+            String asked = Messages.text(received.getName());
+            // Otherwise the first answer could be a leader that had resigned before this call.
+            frontEnd.read(call, new RequestCost(asked.length(), 0, 0), state -> {
+                if (observers.contains(this)) {
+                    name = Optional.of(asked);
+                    look();
+                }
+            });
         }
 
         private void look() {

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The methods that clients can call. */
 public final class Methods {
@@ -101,6 +102,11 @@ public final class Methods {
     @SuppressWarnings("unchecked")
     public Receiver<Message> begin(String path, Call call) {
         return (Receiver<Message>) find(path).orElseThrow().begin().apply(call);
+    }
+
+    /** An empty request for each method, by its path. */
+    public Map<String, Message> requests() {
+        return byPath.values().stream().collect(Collectors.toMap(Method::path, Method::request));
     }
 
     Optional<PageSource> page(String path) {

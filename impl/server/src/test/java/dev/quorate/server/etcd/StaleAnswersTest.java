@@ -1,0 +1,124 @@
+package dev.quorate.server.etcd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.MessageLite;
+import dev.quorate.etcd.Answer;
+import dev.quorate.etcd.Request;
+import dev.quorate.etcd.State;
+import dev.quorate.etcd.StateMachine;
+import dev.quorate.etcd.Submission;
+import dev.quorate.server.grpc.Call;
+import dev.quorate.server.grpc.Methods;
+import dev.quorate.server.grpc.StatusException;
+import dev.quorate.server.service.FrontEndHost;
+import dev.quorate.server.service.OneServer;
+import dev.quorate.server.service.ReplicatedService;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Calls every method at a server that is cut off, and has not noticed yet. Whatever it answers may be stale. */
+class StaleAnswersTest {
+    private final Set<String> answered = new TreeSet<>();
+    private final List<Runnable> reads = new ArrayList<>();
+
+    private final class CutOff implements ReplicatedService<Submission, Answer, State> {
+        @Override
+        public void listen(Listener<Submission, Answer, State> listener) {
+            State state = StateMachine.initial();
+            for (Request each : List.of(new Request.Grant(1, 60), new Request.Put("a/1", "", 1, false, false, false))) {
+                state = StateMachine.apply(state, new Submission(0, 0, each)).state();
+            }
+            listener.serving(state);
+        }
+
+        @Override
+        public void submit(Submission submission, Consumer<Answer> done) {
+            // The server has begun to serve before it was cut off.
+            if (submission.request() instanceof Request.Open) {
+                done.accept(
+                        StateMachine.apply(StateMachine.initial(), submission).answer());
+            }
+        }
+
+        @Override
+        public void sync(Runnable caughtUp) {
+            reads.add(caughtUp);
+        }
+
+        @Override
+        public void touch(long session) {}
+
+        @Override
+        public void ask(long session) {}
+
+        @Override
+        public boolean isFull() {
+            return false;
+        }
+    }
+
+    private record NotingCall(String path, Set<String> answered) implements Call {
+        @Override
+        public void send(MessageLite message) {
+            answered.add(path.substring(path.indexOf('/') + 1));
+        }
+
+        @Override
+        public void end() {}
+
+        @Override
+        public void fail(StatusException why) {}
+
+        @Override
+        public boolean isReady() {
+            return true;
+        }
+    }
+
+    @Test
+    void onlyQuestionsAboutTheServerItselfNeedNoMajority() {
+        EmbeddedChannel thread = new EmbeddedChannel();
+        Methods methods = new Methods();
+        EtcdPort.serve(methods, new CutOff(), new OneServer(), FrontEndHost.of(thread.eventLoop()), Runnable::run);
+        thread.runPendingTasks();
+        methods.requests().forEach((path, empty) -> {
+            Call call = new NotingCall(path, answered);
+            call.attempt(() -> methods.begin(path, call).received(filled(empty)));
+            thread.runPendingTasks();
+        });
+        // A client can ask for a linearizable list of members, as with etcd.
+        assertEquals(
+                Set.of("Alarm", "AuthDisable", "AuthStatus", "Defragment", "Hash", "HashKV", "MemberList", "Status"),
+                answered);
+
+        answered.clear();
+        List.copyOf(reads).forEach(Runnable::run);
+        thread.runPendingTasks();
+        assertTrue(
+                answered.containsAll(Set.of("Range", "Leader", "Observe", "LeaseLeases", "LeaseKeepAlive")),
+                answered::toString);
+    }
+
+    /** A request about the name and the lease that the server has. */
+    private static Message filled(Message empty) {
+        Message.Builder request = empty.toBuilder();
+        for (FieldDescriptor field : empty.getDescriptorForType().getFields()) {
+            if (field.getType() == FieldDescriptor.Type.BYTES) {
+                request.setField(field, ByteString.copyFromUtf8("a"));
+            } else if (field.getType() == FieldDescriptor.Type.INT64) {
+                request.setField(field, 1L);
+            }
+        }
+        return request.build();
+    }
+}
