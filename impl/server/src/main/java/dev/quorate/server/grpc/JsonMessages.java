@@ -33,6 +33,13 @@ record JsonMessages(MethodDescriptor method) {
     /** Base 64 has none of these. The parser takes a semicolon for a comma. */
     private static final CharMatcher BEFORE_VALUE = CharMatcher.anyOf("{[,;");
 
+    /** These take up to six characters when a value is printed for the parser. A value needs a few, and base 64 none. */
+    private static final CharMatcher ESCAPED =
+            CharMatcher.inRange(' ', '~').negate().or(CharMatcher.is('"'));
+
+    /** The messages of a body are served in one step, while all other clients wait. */
+    private static final int MAX_MESSAGES = 1_000;
+
     /** The parser computes all digits of a number before it looks at the range. For these, that can take hours. */
     private static final Pattern HUGE = Pattern.compile(".{65}|[eE][+-]?\\p{Nd}{3}", Pattern.DOTALL);
 
@@ -41,13 +48,16 @@ record JsonMessages(MethodDescriptor method) {
 
     /** The requests in a body. Only a stream may have more than one. */
     <Q> List<Q> requests(String body, Parser<Q> parser) {
-        if (BEFORE_VALUE.countIn(body) > MAX_VALUES) {
-            throw new StatusException(Code.INVALID_ARGUMENT, "etcdserver: request is too large");
+        if (BEFORE_VALUE.countIn(body) > MAX_VALUES || ESCAPED.countIn(body) > 5 * MAX_VALUES) {
+            throw tooLarge();
         }
         List<Q> requests = new ArrayList<>();
         try {
             JsonStreamParser values = new JsonStreamParser(body.isBlank() ? "{}" : body);
             do {
+                if (requests.size() == MAX_MESSAGES) {
+                    throw tooLarge();
+                }
                 JsonElement value = values.next();
                 dropUnknown(value, method.getInputType(), 0);
                 DynamicMessage.Builder message = DynamicMessage.newBuilder(method.getInputType());
@@ -80,6 +90,10 @@ record JsonMessages(MethodDescriptor method) {
                 return field.isEmpty();
             });
         }
+    }
+
+    private static StatusException tooLarge() {
+        return new StatusException(Code.INVALID_ARGUMENT, "etcdserver: request is too large");
     }
 
     private static boolean isNumber(FieldDescriptor field) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.quorate.server.etcd.Schema;
 import io.etcd.jetcd.api.AlarmRequest;
+import io.etcd.jetcd.api.WatchRequest;
 import io.grpc.Status.Code;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,26 @@ class JsonMessagesTest {
     @Test
     void tooManyValuesAreRefusedBeforeTheyAreParsed() {
         assertThrows(StatusException.class, () -> member("1,\"unknown\":[" + "{},".repeat(100_000) + "{}]"));
+    }
+
+    @Test
+    void soIsAStringThatWouldGrowSixfold() {
+        assertThrows(StatusException.class, () -> member("1,\"unknown\":\"" + "\1".repeat(600_000) + "\""));
+    }
+
+    @Test
+    void anErrorDoesNotRepeatALongRequest() {
+        StatusException refusal = assertThrows(StatusException.class, () -> member("[" + "1,".repeat(5_000) + "1]"));
+        assertEquals(1_000, refusal.getMessage().length());
+    }
+
+    @Test
+    void aStreamHasALimitedNumberOfMessages() {
+        JsonMessages stream = new JsonMessages(Schema.method("etcdserverpb.Watch/Watch"));
+        assertEquals(
+                1_000,
+                stream.requests("{}".repeat(1_000), WatchRequest.parser()).size());
+        assertThrows(StatusException.class, () -> stream.requests("{}".repeat(1_001), WatchRequest.parser()));
     }
 
     @Test
