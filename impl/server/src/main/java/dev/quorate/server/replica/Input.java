@@ -37,7 +37,10 @@ public sealed interface Input {
         URGENT,
 
         /** Before the urgent ones, too. A renewal must not wait for thousands of ending leases. */
-        FIRST
+        FIRST,
+
+        /** Somebody waits for this urgent command, so it passes the others. If it is not among them, it is ignored. */
+        AWAITED
     }
 
     /** Clients at another server wait until it learns that the commands so far are committed. */

@@ -2,8 +2,10 @@ package dev.quorate.server.replica;
 
 import dev.quorate.core.Command;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
@@ -26,7 +28,8 @@ final class PendingCommands {
     private final Set<Command> all = new HashSet<>();
 
     private final Deque<Command> waiting = new ArrayDeque<>();
-    private final Deque<Command> hurrying = new ArrayDeque<>();
+    private final Set<Command> hurrying = new LinkedHashSet<>();
+    private final Deque<Command> foremost = new ArrayDeque<>();
     private final Set<Command> logged = new HashSet<>();
     private long loggedBytes;
 
@@ -40,13 +43,14 @@ final class PendingCommands {
     }
 
     void add(Command command, Input.Priority priority) {
-        if (!all.add(command)) {
+        if (priority == Input.Priority.AWAITED ? !hurrying.remove(command) : !all.add(command)) {
             return;
         }
         switch (priority) {
             case NORMAL -> waiting.addLast(command);
-            case URGENT -> hurrying.addLast(command);
-            case FIRST -> hurrying.addFirst(command);
+            case URGENT -> hurrying.add(command);
+            case FIRST -> foremost.addFirst(command);
+            case AWAITED -> foremost.addLast(command);
         }
     }
 
@@ -56,7 +60,7 @@ final class PendingCommands {
     }
 
     Command next() {
-        return queue().getFirst();
+        return queue().iterator().next();
     }
 
     void letMoreOvertake() {
@@ -65,17 +69,22 @@ final class PendingCommands {
 
     /** Whether the {@link #next} command is an urgent one. */
     boolean hurries() {
-        return !hurrying.isEmpty() && overtaking < MAX_OVERTAKING;
+        return !urgent().isEmpty() && overtaking < MAX_OVERTAKING;
     }
 
-    private Deque<Command> queue() {
-        return hurries() ? hurrying : waiting;
+    private Collection<Command> urgent() {
+        return foremost.isEmpty() ? hurrying : foremost;
+    }
+
+    private Collection<Command> queue() {
+        return hurries() ? urgent() : waiting;
     }
 
     /** The {@link #next} command is in the log now. */
     void logged() {
         boolean overtakes = hurries() && !waiting.isEmpty();
-        Command command = queue().removeFirst();
+        Command command = next();
+        queue().remove(command);
         overtaking = overtakes ? overtaking + 1 : 0;
         logged.add(command);
         loggedBytes += command.name().length();
@@ -109,5 +118,7 @@ final class PendingCommands {
     void forgetUrgent() {
         hurrying.forEach(all::remove);
         hurrying.clear();
+        foremost.forEach(all::remove);
+        foremost.clear();
     }
 }

@@ -550,7 +550,21 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
 
     // The messages of the core.
 
+    /** Suppose that 50,000 leases are ending, and a client renews the last. Its server would have no contact until then. */
+    private void hurryEnds(Message.Question question) {
+        for (long session : question.signs()) {
+            Node.Timer timer = node.duties().timers().get(session);
+            if (timer != null && timer.ending() && lookedFor.isPresent()) {
+                Decision end = new Decision.Expire(lookedFor.orElseThrow().number(), session, timer.stamp());
+                inputs.add(new Input.Submit(CommandFormat.DECISIONS.write(end), Priority.AWAITED));
+            }
+        }
+    }
+
     private void step(Event event) {
+        if (event instanceof Event.Receive received && received.message() instanceof Message.Question question) {
+            hurryEnds(question);
+        }
         Step<Node, Message> step = core.step(node, event);
         node = step.state();
         for (Message message : step.messages()) {

@@ -83,7 +83,10 @@ class ClientRequestsTest {
         commands.add(new Command("earlier"), Priority.URGENT);
         commands.add(new Command("renewal"), Priority.FIRST);
         commands.add(new Command("later"), Priority.URGENT);
-        for (String expected : List.of("renewal", "earlier", "later")) {
+        commands.add(new Command("awaited"), Priority.URGENT);
+        commands.add(new Command("awaited"), Priority.AWAITED);
+        commands.add(new Command("never decided"), Priority.AWAITED);
+        for (String expected : List.of("renewal", "awaited", "earlier", "later")) {
             assertEquals(expected, commands.next().name());
             commands.logged();
         }
