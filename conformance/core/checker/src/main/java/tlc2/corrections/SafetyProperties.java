@@ -26,7 +26,6 @@ import tlc2.tool.impl.SpecProcessor;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.util.Vect;
-import tlc2.value.IValue;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.LazyValue;
 
@@ -60,6 +59,9 @@ public final class SafetyProperties {
 
     private final Tool tool;
 
+    /** As in {@code LeadsTo(x = 0, x = 1)}, which TLC refuses. */
+    private boolean hasFormulaAsArgument;
+
     private SafetyProperties(Tool tool) {
         this.tool = tool;
     }
@@ -72,15 +74,16 @@ public final class SafetyProperties {
         }
     }
 
-    /** Called afterwards. Splits what TLC has last taken for liveness, unless all of it is liveness. */
+    /** Called afterwards. Splits what TLC has last taken for liveness, unless TLC can check it whole. */
     public static void split(SpecProcessor processor, OpDefEvaluator spec) {
         Vect<Action> temporal = list(processor, Kind.LIVENESS.formulas);
         if (temporal.size() == 0) {
             return;
         }
         Action whole = (Action) temporal.lastElement();
-        List<Conjunct> conjuncts = new SafetyProperties((Tool) spec).conjuncts(whole.pred, whole.con);
-        if (conjuncts.stream().anyMatch(each -> each.kind != Kind.LIVENESS)) {
+        SafetyProperties splitter = new SafetyProperties((Tool) spec);
+        List<Conjunct> conjuncts = splitter.conjuncts(whole.pred, whole.con);
+        if (splitter.hasFormulaAsArgument || conjuncts.stream().anyMatch(each -> each.kind != Kind.LIVENESS)) {
             temporal.pop();
             list(processor, Kind.LIVENESS.names).pop();
             for (Conjunct each : conjuncts) {
@@ -130,10 +133,10 @@ public final class SafetyProperties {
             found.add(new Conjunct(Kind.STEP, parts[0], context));
         } else if (is(formula, "[]") && isAboutOneState(parts[0], context)) {
             found.add(new Conjunct(Kind.STATE, parts[0], context));
-        } else if (is(formula, "$ConjList") || is(formula, "\\land")) {
+        } else if (is(formula, "$ConjList") || is(formula, "\\land") || is(formula, "$Nop")) {
             Stream.of(parts).forEach(part -> found.addAll(conjuncts(part, context)));
         } else if ((is(formula, "=>") || is(formula, "$IfThenElse")) && isConstant(parts[0], context)) {
-            int chosen = ((BoolValue) value(parts[0], context)).val ? 1 : 2;
+            int chosen = ((BoolValue) tool.eval(parts[0], context, TLCState.Empty)).val ? 1 : 2;
             if (chosen < parts.length) {
                 found.addAll(conjuncts(parts[chosen], context));
             }
@@ -144,23 +147,12 @@ public final class SafetyProperties {
         } else if (meaning instanceof LazyValue argument) {
             found.addAll(conjuncts(argument.expr, argument.con));
         } else if (meaning instanceof OpDefNode called && called.getBody() != null && !called.getInRecursive()) {
-            found.addAll(conjuncts(called.getBody(), inside(called, parts, context)));
+            hasFormulaAsArgument |= !Stream.of(parts).allMatch(argument -> isConstant(argument, context));
+            found.addAll(conjuncts(called.getBody(), tool.getOpContext(called, parts, context, false)));
         } else {
             return Optional.empty();
         }
         return Optional.of(found);
-    }
-
-    private Context inside(OpDefNode called, ExprOrOpArgNode[] arguments, Context context) {
-        Context inside = context;
-        for (int i = 0; i < arguments.length; i++) {
-            inside = inside.cons(
-                    called.getParams()[i],
-                    isConstant(arguments[i], context)
-                            ? value(arguments[i], context)
-                            : tool.getVal(arguments[i], context, false));
-        }
-        return inside;
     }
 
     /** Either estimate of the level may be too low. */
@@ -172,15 +164,6 @@ public final class SafetyProperties {
 
     private boolean isConstant(SemanticNode expression, Context context) {
         return isAboutOneState(expression, context) && !Definitions.dependsOnState(tool, expression, context);
-    }
-
-    private IValue value(SemanticNode constant, Context context) {
-        IValue value = tool.eval(constant, context, TLCState.Empty);
-        try {
-            return value.initialize();
-        } catch (RuntimeException infinite) {
-            return value;
-        }
     }
 
     private static boolean is(SemanticNode formula, String operator) {

@@ -303,6 +303,12 @@ public class BundledTlcTest {
         }
 
         @Test
+        void aTemporalOperatorTakesFormulas() throws IOException {
+            assertVerdict(Verdict.VIOLATED, temporal("LET Leads(p, q) == p ~> q IN Leads(x = 0, x = 1)"));
+            assertVerdict(Verdict.VERIFIED, temporal("LET Leads(p, q) == p ~> q IN Leads(x = 1, x # 0)"));
+        }
+
+        @Test
         void anOldValueBelongsToTheExceptAroundIt() throws IOException {
             assertFacts("[<<1>> EXCEPT ![1] = LET F(k) == @ + k IN [<<7>> EXCEPT ![1] = F(@ + x)]] = << <<8>> >>");
         }
