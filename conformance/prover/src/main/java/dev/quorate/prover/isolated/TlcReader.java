@@ -46,6 +46,7 @@ import tlc2.tool.impl.ModelConfig;
 import tlc2.util.Context;
 import tlc2.util.Vect;
 import tlc2.value.impl.OpValue;
+import tlc2.value.impl.StringValue;
 import util.UniqueString;
 
 /** Reads a module with TLC's parser, and asks TLC's evaluator about its model. */
@@ -455,6 +456,9 @@ final class TlcReader implements Spec.Reader, Spec {
                     .map(item -> "(" + text(item.heirs()[1]) + ")")
                     .collect(Collectors.joining(
                             node.getKind() == SyntaxTreeConstants.N_ConjList ? " /\\ " : " \\/ ", "(", ")"));
+        } else if (node.getKind() == SyntaxTreeConstants.N_String) {
+            // The parser has removed the escapes.
+            return new StringValue(node.getImage().substring(1, node.getImage().length() - 1)).toString();
         }
         StringBuilder text = new StringBuilder(node.heirs().length == 0 ? node.getImage() : "");
         Location before = null;

@@ -82,7 +82,7 @@ final class RandomTla {
             Bool: HasMax(`Set.U`, LAMBDA %x : `Int x=U`) | HasTop(`Set.Int`, LAMBDA %x : %x, LAMBDA %y : `Int y=Int`)
             Bool: Only(`Set.U`) = `U` | Max(`Set.Int`) = `Int` | Min(`Set.Int`) < `Int`
             Int: `Int` + `Int` | `Int` - `Int` | -`Int` | With(-, `Int`, `Int`) | Len(`Seq.U`) | Limit
-            Int: Gap(`Int`, `Node`) | `Rec.U`.b | `Msg`.i
+            Int: Gap(`Int`, `Node`) | `Rec.U`.b | `Msg`.i | Len(SubSeq(`Seq.U`, `Int`, `Int`))
             Str: `Msg`.type
             Node: `Msg`.by
             Msg: [`Msg` EXCEPT !.i = `Int @=Int`] | [`Msg` EXCEPT !.by = `Node`]
