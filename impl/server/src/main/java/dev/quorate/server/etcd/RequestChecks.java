@@ -18,7 +18,7 @@ final class RequestChecks {
     static final int MAX_DELETED = 500_000;
 
     /** Each level of a transaction visits all parts below it. */
-    private static final int MAX_VISITS = 400_000;
+    private static final int MAX_VISITS = 100_000;
 
     private RequestChecks() {}
 
