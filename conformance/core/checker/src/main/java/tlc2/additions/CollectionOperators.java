@@ -3,6 +3,7 @@ package tlc2.additions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import tlc2.TLCGlobals;
 import tlc2.tool.EvalControl;
 import tlc2.value.impl.Applicable;
 import tlc2.value.impl.BoolValue;
@@ -47,7 +48,15 @@ public final class CollectionOperators {
     @Replaces(operator = "FiniteSetsExt!kSubset", definition = "3678fb9c")
     public static Value subsets(IntValue size, Value set) {
         List<Value> found = new ArrayList<>();
-        addSubsets(List.of(), size.val, elements(set), found);
+        List<Value> elements = elements(set);
+        double count = 1;
+        for (int i = 0; i < Math.min(size.val, elements.size() - size.val); i++) {
+            count = count * (elements.size() - i) / (i + 1);
+        }
+        if (count > TLCGlobals.setBound) {
+            throw Overrides.unsupported("a kSubset with more than " + TLCGlobals.setBound + " elements");
+        }
+        addSubsets(List.of(), size.val, elements, found);
         return set(found);
     }
 

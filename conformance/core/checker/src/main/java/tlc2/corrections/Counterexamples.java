@@ -61,6 +61,7 @@ public final class Counterexamples {
 
     /** Whether a step with the right fingerprint may stand in a counterexample. An initial state comes from null. */
     public static boolean isAllowed(Tool tool, TLCState from, TLCState to) {
-        return tool.getViewSpec() == null || (tool.isInModel(to) && (from == null || tool.isInActions(from, to)));
+        return (tool.getViewSpec() == null && !tool.hasSymmetry())
+                || (tool.isInModel(to) && (from == null || tool.isInActions(from, to)));
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
@@ -27,6 +28,7 @@ import tlc2.tool.impl.Tool;
 import tlc2.tool.impl.WorkerValue;
 import tlc2.util.Context;
 import tlc2.util.Vect;
+import util.Assert;
 import util.ToolIO;
 
 /**
@@ -45,25 +47,55 @@ public final class Instances {
 
     /** Called before TLC evaluates the constant definitions. */
     public static void find(ModuleNode root, ModelConfig model) {
-        List<SubstInNode> all =
-                usedBy(Stream.concat(Stream.of(root.getOpDefs()), Stream.of(root.getAssumptions()))).stream()
-                        .filter(SubstInNode.class::isInstance)
-                        .map(SubstInNode.class::cast)
-                        .toList();
+        Set<SemanticNode> used = usedBy(Stream.concat(Stream.of(root.getOpDefs()), Stream.of(root.getAssumptions())));
+        List<SubstInNode> all = used.stream()
+                .filter(SubstInNode.class::isInstance)
+                .map(SubstInNode.class::cast)
+                .toList();
         inside = usedBy(all.stream().map(SubstInNode::getBody));
         changed = all.stream()
-                .flatMap(instance -> Stream.of(instance.getSubsts()))
+                .flatMap(Instances::changedBy)
+                .distinct()
+                .filter(List.of(root.getConstantDecls())::contains)
+                .toList();
+        all.forEach(instance ->
+                refuseCapture(root, instance, Stream.of(instance.getSubsts()).map(Subst::getExpr)));
+        for (SemanticNode node : used) {
+            if (node instanceof OpApplNode call
+                    && call.getOperator() instanceof OpDefNode called
+                    && called.getBody() instanceof SubstInNode instance) {
+                refuseCapture(root, instance, Stream.of(call.getArgs()));
+            }
+        }
+        if (model.getModOverrides().isEmpty() && model.getModConstants().isEmpty()) {
+            warnOfCopies(root, model);
+        }
+    }
+
+    private static Stream<OpDeclNode> changedBy(SubstInNode instance) {
+        return Stream.of(instance.getSubsts())
                 .filter(each -> !(each.getExpr() instanceof OpApplNode name
                         && name.getOperator().equals(each.getOp())))
                 .filter(each -> !(each.getExpr() instanceof OpArgNode same
                         && same.getOp().equals(each.getOp())))
-                .map(Subst::getOp)
-                .distinct()
-                .filter(List.of(root.getConstantDecls())::contains)
+                .map(Subst::getOp);
+    }
+
+    /** TLC evaluates an operator where it is called. One that is handed to an instance would see its substitutions. */
+    private static void refuseCapture(ModuleNode root, SubstInNode instance, Stream<ExprOrOpArgNode> arguments) {
+        List<OpDeclNode> shared = changedBy(instance)
+                .filter(name -> name.equals(root.getContext().getSymbol(name.getName())))
                 .toList();
-        if (model.getModOverrides().isEmpty() && model.getModConstants().isEmpty()) {
-            warnOfCopies(root, model);
-        }
+        arguments
+                .filter(each -> !shared.isEmpty()
+                        && each instanceof OpArgNode operator
+                        && operator.getOp() instanceof OpDefNode)
+                .forEach(operator -> shared.stream()
+                        .filter(usedBy(Stream.of(operator))::contains)
+                        .findFirst()
+                        .ifPresent(name -> Assert.fail(
+                                "The operator at %s uses %s, and is passed to an instance that replaces that name. TLC would confuse the two; pass a function instead."
+                                        .formatted(operator.getLocation(), name.getName()))));
     }
 
     /** After {@code INSTANCE M}, the root has copies of M's definitions. A model that changes one does not change M. */

@@ -225,7 +225,8 @@ public final class ModuleText {
 
     /** Spaces in place of a tab would make another string. */
     private String withoutTabs() {
-        if (Unicode.hasTabInString(algorithm().isPresent() ? text : ModelFile.withoutComments(text))) {
+        if (Unicode.hasTabInString(
+                algorithm().isPresent() ? text : ModelFile.withoutComments(written.substring(0, code.length())))) {
             throw new BadInputException(file + ": a string contains a tab; write \\t for it");
         }
         return Unicode.withoutTabs(text);

@@ -63,6 +63,7 @@ public final class TlcPatches {
             call(VALUE + "OpLambdaValue.apply(", EVAL, CLOSURES + "evaluate"),
             call(LAMBDA + ".apply(", EVAL, CLOSURES + "evaluate"),
             call(TOOL + "evalApplImpl(", "tlc2/util/Context.branch", CLOSURES + "enterEnabled"),
+            call(LIVE + "LNStateEnabled.eval(", "tlc2/util/Context.branch", CLOSURES + "enterEnabled"),
             call(
                     "tlc2/tool/impl/SymbolNodeValueLookupProvider.getVal(",
                     "tlc2/util/Context.lookup",

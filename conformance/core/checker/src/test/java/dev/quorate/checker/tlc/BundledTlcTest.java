@@ -309,6 +309,28 @@ public class BundledTlcTest {
         }
 
         @Test
+        void fairnessWithAnArgumentIsEnabledByTheVariablesOfItsInstance() throws IOException {
+            Files.writeString(
+                    folder.resolve("Part.tla"),
+                    "---- MODULE Part ----\nVARIABLE c  Fair(A) == WF_c(A)  Moves == Fair(c' = 1)\n====");
+            String spec =
+                    "VARIABLE x  Spec == x = 0 /\\ [][x' = x]_x  I == INSTANCE Part WITH c <- 0  Refines == I!Moves";
+            assertVerdict(Verdict.VIOLATED, check(spec, "SPECIFICATION Spec PROPERTY Refines"));
+        }
+
+        @Test
+        void anOperatorThatAnInstanceWouldCaptureIsRefused() throws IOException {
+            Files.writeString(folder.resolve("Shared.tla"), "---- MODULE Shared ----\nCONSTANT K\n====");
+            Files.writeString(
+                    folder.resolve("Part.tla"), "---- MODULE Part ----\nEXTENDS Shared  Use(F(_)) == F(K)\n====");
+            String spec = """
+                    EXTENDS Shared  VARIABLE x  Init == x = 0  Next == x' = x
+                    I == INSTANCE Part WITH K <- 7  Inv == x = 0 /\\ I!Use(LAMBDA k : k = K)""";
+            TlcResult result = check(spec, "INIT Init NEXT Next INVARIANT Inv CONSTANT K = 1");
+            assertNotEquals(Verdict.VERIFIED, result.verdict());
+        }
+
+        @Test
         void anOldValueBelongsToTheExceptAroundIt() throws IOException {
             assertFacts("[<<1>> EXCEPT ![1] = LET F(k) == @ + k IN [<<7>> EXCEPT ![1] = F(@ + x)]] = << <<8>> >>");
         }
