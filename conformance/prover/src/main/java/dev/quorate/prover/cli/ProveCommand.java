@@ -157,8 +157,7 @@ final class ProveCommand implements Callable<Integer>, ClaimDecider {
                             progress));
         } else if (plain.isGiven()) {
             throw new BadInputException(
-                    "--invariant, --lemma, --implies, --init, --next, --config and --effort are for a file, such as Spec.tla"
-                            + (selectors.size() > 1 ? ". Separate several names by commas" : ""));
+                    "--invariant, --lemma, --implies, --init, --next, --config and --effort are for a file, such as Spec.tla");
         }
         Catalog catalog = home.catalog();
         return new Proofs(models(catalog), new Prover(catalog, seed)::prove);

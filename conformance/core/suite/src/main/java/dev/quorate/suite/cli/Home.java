@@ -1,11 +1,14 @@
 package dev.quorate.suite.cli;
 
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Library;
 import dev.quorate.checker.trace.Traces;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The options that say where the specs, their libraries, the traces and the claims are. */
@@ -36,11 +39,17 @@ public final class Home {
 
     /** The files and folders that some arguments name; none if they name specs of the catalog. */
     public List<Path> files(List<String> selectors) {
-        boolean areFiles = !isGiven()
-                && selectors.stream()
-                        .allMatch(name -> name.matches(".*\\.(cfg|tla)")
-                                || (!name.isEmpty() && Files.isDirectory(Path.of(name))));
-        return areFiles ? selectors.stream().map(Path::of).toList() : List.of();
+        Map<Boolean, List<String>> areFiles = selectors.stream()
+                .collect(Collectors.partitioningBy(name -> !isGiven()
+                        && (name.matches(".*\\.(cfg|tla)") || (!name.isEmpty() && Files.isDirectory(Path.of(name))))));
+        if (!areFiles.get(true).isEmpty() && !areFiles.get(false).isEmpty()) {
+            throw new BadInputException(
+                    "%s is a file or a folder, but %s is none. Name either those, or specs of the catalog."
+                            .formatted(
+                                    areFiles.get(true).get(0),
+                                    areFiles.get(false).get(0)));
+        }
+        return areFiles.get(true).stream().map(Path::of).toList();
     }
 
     public Catalog catalog() {

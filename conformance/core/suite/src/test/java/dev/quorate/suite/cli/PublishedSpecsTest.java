@@ -225,6 +225,12 @@ class PublishedSpecsTest {
     }
 
     @Test
+    void aFolderIsNotMixedUpWithTheCatalog() throws IOException {
+        module("voting", "");
+        check("voting", "raft").assertEnds(2, "but raft is none");
+    }
+
+    @Test
     void aTabInAStringIsNotTurnedIntoSpaces() throws IOException {
         module("specs/Dial", "VARIABLE n  Spec ≜ n = \"a\tb\" ∧ □[n′ = n]_n");
         check("specs").assertEnds(2, "a string contains a tab");
