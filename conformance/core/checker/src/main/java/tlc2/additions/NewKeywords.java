@@ -15,6 +15,7 @@ import tlc2.tool.Defns;
 import tlc2.tool.EvalControl;
 import tlc2.tool.ModelChecker;
 import tlc2.tool.TLCState;
+import tlc2.tool.impl.ModelConfig;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.BoolValue;
@@ -68,7 +69,11 @@ public final class NewKeywords {
     }
 
     /** Refuses a misspelled postcondition before the search, as TLC does for an invariant. */
-    public static void checkNames(Defns definitions) {
+    public static void checkNames(Defns definitions, ModelConfig model) {
+        if (!(model.getType() + model.getTypeConstraint()).isEmpty()) {
+            Assert.fail(
+                    "TLC would ignore the obsolete keywords TYPE and TYPE_CONSTRAINT; write INVARIANT or CONSTRAINT.");
+        }
         for (String name : POSTCONDITIONS) {
             if (definitions.get(name) == null) {
                 Assert.fail(EC.TLC_CONFIG_SPECIFIED_NOT_DEFINED, new String[] {"postcondition", name});

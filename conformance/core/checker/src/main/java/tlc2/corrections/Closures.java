@@ -14,6 +14,7 @@ import tlc2.tool.impl.EngineMode;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
+import util.Assert;
 
 /**
  * Issue 725. Inside ENABLED, a primed variable is bound by the ENABLED, so the substitution of an INSTANCE does not apply
@@ -48,14 +49,17 @@ public final class Closures {
      * The context inside ENABLED. Arguments and LET definitions from outside bring their own contexts along, which must
      * be inside the ENABLED as well.
      */
-    public static Context enterEnabled(Context context) {
+    public static Context enterEnabled(Context context, TLCState now) {
+        if (now instanceof TLCStateFun && isInInstance(context)) {
+            Assert.fail(
+                    "In an instance, TLC cannot evaluate a primed ENABLED within another ENABLED or within fairness.");
+        }
         return enter(context, new IdentityHashMap<>());
     }
 
     private static Context enter(Context context, IdentityHashMap<LazyValue, LazyValue> moved) {
         Context inside = Context.branch(context);
-        if (context.lookupName(name -> name != null && isVariable(name)) == null) {
-            // No instance substitutes a variable.
+        if (!isInInstance(context)) {
             return inside;
         }
         // A context shows its names only to a search.
@@ -73,6 +77,11 @@ public final class Closures {
             }
         }
         return inside;
+    }
+
+    /** Whether an instance substitutes a variable. */
+    private static boolean isInInstance(Context context) {
+        return context.lookupName(name -> name != null && isVariable(name)) != null;
     }
 
     private static boolean isVariable(SymbolNode name) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
@@ -19,6 +20,7 @@ import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.util.FP64;
+import tlc2.value.impl.LazyValue;
 
 /** Finds an {@link IgnoredConjunct}, in a copy of TLC. */
 final class SpecConjuncts implements Function<IgnoredConjunct, Optional<String>> {
@@ -54,6 +56,11 @@ final class SpecConjuncts implements Function<IgnoredConjunct, Optional<String>>
             return isBroken(instance.getBody(), SpecActions.inside(tool, instance, context), isAlways);
         } else if (formula instanceof LetInNode let) {
             return isBroken(let.getBody(), context, isAlways);
+        } else if (formula instanceof LabelNode label) {
+            return isBroken(label.getBody(), context, isAlways);
+        } else if (formula instanceof OpApplNode name
+                && context.lookup(name.getOperator()) instanceof LazyValue argument) {
+            return isBroken(argument.expr, argument.con, isAlways);
         }
         return formula instanceof OpApplNode application
                 && isBroken(application, application.getArgs(), context, isAlways);
@@ -62,7 +69,13 @@ final class SpecConjuncts implements Function<IgnoredConjunct, Optional<String>>
     private boolean isBroken(OpApplNode formula, ExprOrOpArgNode[] parts, Context context, boolean isAlways) {
         return switch (formula.getOperator().getName().toString()) {
             case "[]" -> isBroken(parts[0], context, true);
-            case "$ConjList", "\\land" -> Arrays.stream(parts).anyMatch(part -> isBroken(part, context, isAlways));
+            case "=>", "$IfThenElse" -> {
+                boolean isKnown = tool.getLevelBound(parts[0], context, tool.getId()) < LevelConstants.ActionLevel;
+                int chosen = isKnown && isBroken(parts[0], context, false) ? 2 : 1;
+                yield isKnown && chosen < parts.length && isBroken(parts[chosen], context, false);
+            }
+            case "$ConjList", "\\land", "$Nop" ->
+                Arrays.stream(parts).anyMatch(part -> isBroken(part, context, isAlways));
             case "$BoundedForall" ->
                 SpecActions.contexts(tool, formula, context, TLCState.Empty).stream()
                         .anyMatch(each -> isBroken(parts[0], each, isAlways));

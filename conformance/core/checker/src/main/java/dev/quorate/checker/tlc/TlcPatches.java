@@ -62,8 +62,8 @@ public final class TlcPatches {
             // 725
             call(VALUE + "OpLambdaValue.apply(", EVAL, CLOSURES + "evaluate"),
             call(LAMBDA + ".apply(", EVAL, CLOSURES + "evaluate"),
-            call(TOOL + "evalApplImpl(", "tlc2/util/Context.branch", CLOSURES + "enterEnabled"),
-            call(LIVE + "LNStateEnabled.eval(", "tlc2/util/Context.branch", CLOSURES + "enterEnabled"),
+            call(TOOL + "evalApplImpl(", "tlc2/util/Context.branch", CLOSURES + "enterEnabled", "s0"),
+            call(LIVE + "LNStateEnabled.eval(", "tlc2/util/Context.branch", CLOSURES + "enterEnabled", "s1"),
             call(
                     "tlc2/tool/impl/SymbolNodeValueLookupProvider.getVal(",
                     "tlc2/util/Context.lookup",
@@ -212,7 +212,7 @@ public final class TlcPatches {
                     CONFIGURATION + "getNextToken(",
                     "tla2sany/parser/TLAplusParserTokenManager.getNextToken",
                     KEYWORDS + "nextToken"),
-            before(PROCESSOR + "processConfig(", KEYWORDS + "checkNames", "this.defns"),
+            before(PROCESSOR + "processConfig(", KEYWORDS + "checkNames", "this.defns", "this.config"),
             result(SEARCH + "modelCheckImpl(", KEYWORDS + "checkPostconditions", "this"),
             call(
                     "tlc2/tool/impl/FastTool.getNextStatesAppl(",

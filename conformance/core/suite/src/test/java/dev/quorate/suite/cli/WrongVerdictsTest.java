@@ -57,6 +57,7 @@ class WrongVerdictsTest {
             PerSlot      | 1 | violates Refines
             ParamAlways  | 1 | violates Prop
             BoxInSpec    | 3 | BoxInSpec.tla:4:47: TLC ignores this conjunct
+            BoxIf        | 3 | TLC ignores this conjunct
             Capture      | 2 | a macro has the parameter id
             """)
     void theVerdictIsRight(String name, int status, String message) {
