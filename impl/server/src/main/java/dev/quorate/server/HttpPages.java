@@ -9,6 +9,7 @@ import com.google.common.io.Resources;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.quorate.server.grpc.Page;
+import dev.quorate.server.peers.Port;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,6 +54,7 @@ final class HttpPages implements AutoCloseable {
 
     static {
         System.setProperty("sun.net.httpserver.maxReqTime", REQUEST_SECONDS);
+        System.setProperty("jdk.httpserver.maxConnections", Integer.toString(Port.MAX_CLIENTS));
     }
 
     /** Listens on an address; port 0 picks a free one. */

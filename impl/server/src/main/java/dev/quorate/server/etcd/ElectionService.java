@@ -58,8 +58,8 @@ final class ElectionService implements FrontEnd.Listener {
                     request.getLease(),
                     request.getValue(),
                     call,
-                    own -> call.reply(CampaignResponse.newBuilder()
-                            .setHeader(frontEnd.header())
+                    (own, header) -> call.reply(CampaignResponse.newBuilder()
+                            .setHeader(header)
                             .setLeader(LeaderKey.newBuilder()
                                     .setName(name)
                                     .setKey(Messages.bytes(own.key()))
@@ -115,9 +115,10 @@ final class ElectionService implements FrontEnd.Listener {
             isLooking = false;
             last = Optional.empty();
             if (name.isPresent() && call.isReady() && frontEnd.hasRecentState()) {
-                Optional<KeyValue> owner = LockRecipe.owner(frontEnd.state(), name.orElseThrow());
+                State state = frontEnd.state();
+                Optional<KeyValue> owner = LockRecipe.owner(state, name.orElseThrow());
                 last = owner.map(KeyValue::withoutValue);
-                owner.ifPresent(leader -> call.send(response(leader)));
+                owner.ifPresent(leader -> call.send(response(state, leader)));
             }
         }
 
@@ -141,9 +142,10 @@ final class ElectionService implements FrontEnd.Listener {
         List.copyOf(observers).forEach(observer -> observer.look(keys));
     }
 
-    private LeaderResponse response(KeyValue leader) {
+    /** A client may watch from the revision in the header, so that must be one in which this leader led. */
+    private LeaderResponse response(State state, KeyValue leader) {
         return LeaderResponse.newBuilder()
-                .setHeader(frontEnd.header())
+                .setHeader(frontEnd.header(state.revision()))
                 .setKv(Messages.message(leader))
                 .build();
     }
@@ -156,8 +158,10 @@ final class ElectionService implements FrontEnd.Listener {
                 state -> frontEnd.answer(
                         call,
                         state.store().keys(LockRecipe.queue(name)).size(),
-                        () -> response(LockRecipe.owner(state, name)
-                                .orElseThrow(() -> new StatusException(Code.UNKNOWN, "election: no leader")))));
+                        () -> response(
+                                state,
+                                LockRecipe.owner(state, name)
+                                        .orElseThrow(() -> new StatusException(Code.UNKNOWN, "election: no leader")))));
     }
 
     private void proclaim(ProclaimRequest request, Call call) {

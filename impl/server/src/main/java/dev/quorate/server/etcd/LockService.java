@@ -25,8 +25,8 @@ record LockService(FrontEnd frontEnd, NameClaims claims) {
                 request.getLease(),
                 ByteString.EMPTY,
                 call,
-                own -> call.reply(
-                        LockResponse.newBuilder().setHeader(frontEnd.header()).setKey(Messages.bytes(own.key())))));
+                (own, header) ->
+                        call.reply(LockResponse.newBuilder().setHeader(header).setKey(Messages.bytes(own.key())))));
     }
 
     private void unlock(UnlockRequest request, Call call) {

@@ -10,6 +10,7 @@ import dev.quorate.etcd.State;
 import dev.quorate.server.grpc.Call;
 import dev.quorate.server.grpc.Receiver;
 import dev.quorate.server.grpc.StatusException;
+import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.Status.Code;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -17,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -42,12 +44,12 @@ final class NameClaims implements FrontEnd.Listener {
     final class Claim {
         private final LockRecipe recipe;
         private final Call call;
-        private final Consumer<KeyValue> owned;
+        private final BiConsumer<KeyValue, ResponseHeader> owned;
         private long written;
         private boolean isLooking;
         private Optional<KeyValue> predecessor = Optional.empty();
 
-        private Claim(LockRecipe recipe, Call call, Consumer<KeyValue> owned) {
+        private Claim(LockRecipe recipe, Call call, BiConsumer<KeyValue, ResponseHeader> owned) {
             this.recipe = recipe;
             this.call = call;
             this.owned = owned;
@@ -85,7 +87,7 @@ final class NameClaims implements FrontEnd.Listener {
                 throw new StatusException(Code.UNKNOWN, "the lease has ended, or somebody has deleted the key");
             } else if (predecessor.isEmpty()) {
                 waiting.remove(this);
-                owned.accept(state.store().get(recipe.key()));
+                owned.accept(state.store().get(recipe.key()), frontEnd.header(state.revision()));
             }
         }
 
@@ -152,7 +154,7 @@ final class NameClaims implements FrontEnd.Listener {
      * @param lease the claim ends with it
      * @param owned receives the client's key when it owns the name
      */
-    Claim claim(ByteString name, long lease, ByteString value, Call call, Consumer<KeyValue> owned) {
+    Claim claim(ByteString name, long lease, ByteString value, Call call, BiConsumer<KeyValue, ResponseHeader> owned) {
         if (lease == 0) {
             throw Errors.of(Code.INVALID_ARGUMENT, "a lease is needed");
         }

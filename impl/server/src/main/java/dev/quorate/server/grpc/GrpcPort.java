@@ -22,7 +22,6 @@ import java.util.function.Predicate;
 /** A port for clients that speak gRPC, or JSON over HTTP 1. One thread serves all of them. */
 public final class GrpcPort implements AutoCloseable {
     private static final Duration HANDSHAKE = Duration.ofSeconds(10);
-    private static final int MAX_CONNECTIONS = 10_000;
 
     /** A connection waits five seconds for a port that is held. Then its client should try another one. */
     private static final int HELD_LOOKS = 250;
@@ -76,8 +75,8 @@ public final class GrpcPort implements AutoCloseable {
     }
 
     private void accept(Channel channel, Optional<TlsContext> tls, Predicate<Set<String>> wasRemoved) {
-        if (port.connections() >= MAX_CONNECTIONS) {
-            grpc.log.warn("connections", "refused a connection, because there are " + MAX_CONNECTIONS + " already");
+        if (port.connections() >= Port.MAX_CLIENTS) {
+            grpc.log.warn("connections", "refused a connection, because there are " + Port.MAX_CLIENTS + " already");
             NettyChannels.close(channel);
             return;
         }

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.quorate.server.grpc.Methods.Method;
 import dev.quorate.server.peers.CertificateIdentity;
 import dev.quorate.server.peers.NettyChannels;
+import dev.quorate.server.peers.Port;
 import dev.quorate.server.peers.ProtocolDetection;
 import dev.quorate.server.peers.RateLimitedLog;
 import dev.quorate.server.peers.RefusedException;
@@ -53,7 +54,6 @@ import org.slf4j.LoggerFactory;
 /** Serves gRPC on connections that a port has accepted. They keep their thread and their TLS. */
 public final class GrpcServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcServer.class);
-    private static final int MAX_CONNECTIONS = 10_000;
 
     /** For each connection. Even a refused call takes up to 12 kB, until its client reads the refusal. */
     private static final int MAX_CALLS =
@@ -199,8 +199,8 @@ public final class GrpcServer implements AutoCloseable {
 
     /** Takes a connection from {@link ProtocolDetection}, on the connection's thread. */
     public void adopt(Channel channel) {
-        if (connections.size() >= MAX_CONNECTIONS) {
-            log.warn("connections", "refused a connection, because there are " + MAX_CONNECTIONS + " already");
+        if (connections.size() >= Port.MAX_CLIENTS) {
+            log.warn("connections", "refused a connection, because there are " + Port.MAX_CLIENTS + " already");
             NettyChannels.close(channel);
             return;
         }

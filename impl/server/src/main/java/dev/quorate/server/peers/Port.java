@@ -1,5 +1,6 @@
 package dev.quorate.server.peers;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -10,6 +11,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +23,9 @@ import org.slf4j.LoggerFactory;
 public final class Port implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Port.class);
 
+    /** For each of a server's three ports. Suppose that clients took all file descriptors. Then it could write no log. */
+    public static final int MAX_CLIENTS = (int) Math.min(10_000, fileDescriptors() / 4);
+
     private final EventLoopGroup group;
     private final ChannelGroup connections;
     private Optional<Channel> server = Optional.empty();
@@ -29,6 +34,13 @@ public final class Port implements AutoCloseable {
     public Port(int threads, String name) {
         group = NettyChannels.threads(threads, name);
         connections = new DefaultChannelGroup(group.next(), true);
+    }
+
+    private static long fileDescriptors() {
+        long most = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount()
+                : 0;
+        return most > 0 ? most : Long.MAX_VALUE;
     }
 
     /** One of the threads. */

@@ -36,7 +36,7 @@ public final class ClientPort implements AutoCloseable {
     private static final Duration HANDSHAKE = Duration.ofSeconds(10);
     private static final long PUBLISH_MILLIS = 50;
 
-    /** How many connections there may be. */
+    /** The highest limit on the connections from one address. */
     public static final int MAX_CONNECTIONS = 10_000;
 
     /** How many replies and events may wait for clients that do not read them. They take up to 50 MB. */
@@ -161,7 +161,7 @@ public final class ClientPort implements AutoCloseable {
         long others = connections.stream()
                 .filter(connection -> connection.address().getAddress().equals(address))
                 .count();
-        if (others >= config.connectionsPerAddress() || connections.size() >= MAX_CONNECTIONS) {
+        if (others >= config.connectionsPerAddress() || connections.size() >= Port.MAX_CLIENTS) {
             log.warn("connections", "refused a connection from " + address + ", which has " + others + " already");
             NettyChannels.close(channel);
             return;
