@@ -83,8 +83,15 @@ record Examples(Proof proof, Solver solver) {
                 .filter(found -> spec().overrides().isEmpty()
                         || (holdsWithoutBounds(obligation.goal().not(), found)
                                 && against(obligation).stream().allMatch(each -> holdsAsFarAsKnown(each, found))))
-                .map(found -> "It is false that " + obligation + ", and TLC's evaluator confirms it.\n"
-                        + report(obligation, found));
+                .map(found -> headline(obligation, found) + "\n" + report(obligation, found));
+    }
+
+    /** TLC is asked about all actions at once, and the example knows a guard only for small integers. */
+    private String headline(Obligation obligation, Structure found) {
+        return obligation.step().stream().allMatch(step -> holdsAsFarAsKnown(step.guard(), found))
+                ? "It is false that " + obligation + ", and TLC's evaluator confirms it."
+                : "It seems false that " + obligation
+                        + ". TLC's evaluator confirms this step, but another action may take it.";
     }
 
     /** The report on a state that seems to refute an obligation, although TLC does not confirm it. It may have other constants. */

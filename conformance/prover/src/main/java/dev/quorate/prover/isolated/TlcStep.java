@@ -14,16 +14,19 @@ import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.IBoolValue;
+import tlc2.value.impl.LazyValue;
 
 /** Asks TLC about one step, or about a first state. TLC evaluates no temporal formula, so one is taken apart here. */
 record TlcStep(Tool tool, TLCState from, TLCState to, boolean isFirst) {
     /** @throws RuntimeException if TLC cannot evaluate it */
     boolean isAllowedBy(ExprNode formula) {
-        return isTemporal(formula) ? conjunctsHold(formula, Context.Empty) : holds(formula, Context.Empty);
+        return isTemporal(formula, Context.Empty)
+                ? conjunctsHold(formula, Context.Empty)
+                : holds(formula, Context.Empty);
     }
 
     private boolean conjunctsHold(ExprNode formula, Context context) {
-        if (!isTemporal(formula)) {
+        if (!isTemporal(formula, context)) {
             return !isFirst || holds(formula, context);
         } else if (formula instanceof SubstInNode instance) {
             Context inner = context;
@@ -33,6 +36,9 @@ record TlcStep(Tool tool, TLCState from, TLCState to, boolean isFirst) {
             return conjunctsHold(instance.getBody(), inner);
         }
         OpApplNode node = (OpApplNode) formula;
+        if (context.lookup(node.getOperator()) instanceof LazyValue argument) {
+            return conjunctsHold((ExprNode) argument.expr, argument.con);
+        }
         List<ExprNode> operands =
                 Arrays.stream(node.getArgs()).map(ExprNode.class::cast).toList();
         return switch (node.getOperator().getName().toString()) {
@@ -46,21 +52,21 @@ record TlcStep(Tool tool, TLCState from, TLCState to, boolean isFirst) {
                 (tool.lookup(node.getOperator(), context, false) instanceof OpDefNode definition
                                 && definition.getBody() != null)
                         ? conjunctsHold(definition.getBody(), withArguments(definition, operands, context))
-                        : (isFairness(node) || holds(node, context));
+                        : (isFairness(node, context) || holds(node, context));
         };
     }
 
     /** Fairness forbids no step. Any other temporal formula might, and TLC cannot evaluate it. */
-    private static boolean isFairness(SemanticNode formula) {
+    private boolean isFairness(SemanticNode formula, Context context) {
         return formula instanceof OpApplNode node
                 && switch (node.getOperator().getName().toString()) {
                     case "$WF", "$SF" -> true;
                     case "$BoundedForall", "$ConjList", "\\land" ->
-                        Arrays.stream(node.getArgs()).allMatch(TlcStep::isFairness);
+                        Arrays.stream(node.getArgs()).allMatch(part -> isFairness(part, context));
                     default ->
-                        node.getOperator() instanceof OpDefNode definition
+                        tool.lookup(node.getOperator(), context, false) instanceof OpDefNode definition
                                 && !definition.getInRecursive()
-                                && isFairness(Expander.withoutInstances(definition.getBody()));
+                                && isFairness(Expander.withoutInstances(definition.getBody()), context);
                 };
     }
 
@@ -72,8 +78,10 @@ record TlcStep(Tool tool, TLCState from, TLCState to, boolean isFirst) {
         return inner;
     }
 
-    private static boolean isTemporal(ExprNode formula) {
-        return formula.getLevel() == LevelConstants.TemporalLevel;
+    /** The parser knows neither arguments nor what the model replaces. */
+    private boolean isTemporal(ExprNode formula, Context context) {
+        return Math.max(formula.getLevel(), tool.getLevelBound(formula, context, tool.getId()))
+                == LevelConstants.TemporalLevel;
     }
 
     private boolean holds(ExprNode formula, Context context) {

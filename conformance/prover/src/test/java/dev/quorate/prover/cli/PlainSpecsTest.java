@@ -90,6 +90,17 @@ class PlainSpecsTest {
     }
 
     @Test
+    void aStepThatAnArgumentOfTheSpecForbidsIsNotConfirmed() throws IOException {
+        Files.writeString(module, """
+        ---- MODULE Clock ----
+        EXTENDS Naturals  VARIABLE x  Inv == x \\in 0..1
+        Under(Env) == x = 0 /\\ [][x' = x + 1]_x /\\ Env  Spec == Under([][x' <= 1]_x)
+        ====""");
+        Files.writeString(module.resolveSibling("Clock.cfg"), "SPECIFICATION Spec INVARIANT Inv");
+        prove().assertEnds(3, "does not confirm");
+    }
+
+    @Test
     void anAssumptionAboutStringsIsTestedWithoutTheModelsBound() throws IOException {
         Files.writeString(module, """
         ---- MODULE Clock ----
