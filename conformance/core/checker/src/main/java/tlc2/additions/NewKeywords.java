@@ -68,7 +68,7 @@ public final class NewKeywords {
         return new ConfigFileException(EC.CFG_EXPECTED_SYMBOL, new String[] {Integer.toString(at.beginLine), what});
     }
 
-    /** Refuses a misspelled postcondition before the search, as TLC does for an invariant. */
+    /** Refuses obsolete keywords and a misspelled postcondition, before the search. */
     public static void checkNames(Defns definitions, ModelConfig model) {
         if (!(model.getType() + model.getTypeConstraint()).isEmpty()) {
             Assert.fail(

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
@@ -28,7 +27,6 @@ import tlc2.tool.impl.Tool;
 import tlc2.tool.impl.WorkerValue;
 import tlc2.util.Context;
 import tlc2.util.Vect;
-import util.Assert;
 import util.ToolIO;
 
 /**
@@ -58,44 +56,19 @@ public final class Instances {
                 .distinct()
                 .filter(List.of(root.getConstantDecls())::contains)
                 .toList();
-        all.forEach(instance ->
-                refuseCapture(root, instance, Stream.of(instance.getSubsts()).map(Subst::getExpr)));
-        for (SemanticNode node : used) {
-            if (node instanceof OpApplNode call
-                    && call.getOperator() instanceof OpDefNode called
-                    && called.getBody() instanceof SubstInNode instance) {
-                refuseCapture(root, instance, Stream.of(call.getArgs()));
-            }
-        }
+        new Captures(root, model, used).refuse();
         if (model.getModOverrides().isEmpty() && model.getModConstants().isEmpty()) {
             warnOfCopies(root, model);
         }
     }
 
-    private static Stream<OpDeclNode> changedBy(SubstInNode instance) {
+    static Stream<OpDeclNode> changedBy(SubstInNode instance) {
         return Stream.of(instance.getSubsts())
                 .filter(each -> !(each.getExpr() instanceof OpApplNode name
                         && name.getOperator().equals(each.getOp())))
                 .filter(each -> !(each.getExpr() instanceof OpArgNode same
                         && same.getOp().equals(each.getOp())))
                 .map(Subst::getOp);
-    }
-
-    /** TLC evaluates an operator where it is called. One that is handed to an instance would see its substitutions. */
-    private static void refuseCapture(ModuleNode root, SubstInNode instance, Stream<ExprOrOpArgNode> arguments) {
-        List<OpDeclNode> shared = changedBy(instance)
-                .filter(name -> name.equals(root.getContext().getSymbol(name.getName())))
-                .toList();
-        arguments
-                .filter(each -> !shared.isEmpty()
-                        && each instanceof OpArgNode operator
-                        && operator.getOp() instanceof OpDefNode)
-                .forEach(operator -> shared.stream()
-                        .filter(usedBy(Stream.of(operator))::contains)
-                        .findFirst()
-                        .ifPresent(name -> Assert.fail(
-                                "The operator at %s uses %s, and is passed to an instance that replaces that name. TLC would confuse the two; pass a function instead."
-                                        .formatted(operator.getLocation(), name.getName()))));
     }
 
     /** After {@code INSTANCE M}, the root has copies of M's definitions. A model that changes one does not change M. */
@@ -131,11 +104,18 @@ public final class Instances {
     }
 
     private static Set<SemanticNode> usedBy(Stream<SemanticNode> roots) {
+        return usedBy(roots, true);
+    }
+
+    /** @param entersInstances if not, only the substitutions of an instance count */
+    static Set<SemanticNode> usedBy(Stream<SemanticNode> roots, boolean entersInstances) {
         Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         List<SemanticNode> todo = new ArrayList<>(roots.toList());
         while (!todo.isEmpty()) {
             SemanticNode node = todo.remove(todo.size() - 1);
-            if (node != null && seen.add(node)) {
+            if (node instanceof SubstInNode instance && !entersInstances) {
+                Stream.of(instance.getSubsts()).map(Subst::getExpr).forEach(todo::add);
+            } else if (node != null && seen.add(node)) {
                 todo.add(
                         node instanceof OpApplNode application
                                 ? application.getOperator()

@@ -148,11 +148,24 @@ public final class SafetyProperties {
             found.addAll(conjuncts(argument.expr, argument.con));
         } else if (meaning instanceof OpDefNode called && called.getBody() != null && !called.getInRecursive()) {
             hasFormulaAsArgument |= !Stream.of(parts).allMatch(argument -> isConstant(argument, context));
-            found.addAll(conjuncts(called.getBody(), tool.getOpContext(called, parts, context, false)));
+            found.addAll(conjuncts(called.getBody(), inside(called, parts, context)));
         } else {
             return Optional.empty();
         }
         return Optional.of(found);
+    }
+
+    /** Arguments stay lazy: they may be huge, or mean something else within ENABLED. But a random one is drawn only once. */
+    private Context inside(OpDefNode called, ExprOrOpArgNode[] arguments, Context context) {
+        Context inside = tool.getOpContext(called, arguments, context, false);
+        for (int i = 0; i < arguments.length; i++) {
+            if (isConstant(arguments[i], context) && Definitions.usesRandom(tool, List.of(arguments[i]))) {
+                inside = inside.cons(
+                        called.getParams()[i],
+                        tool.eval(arguments[i], context, TLCState.Empty).initialize());
+            }
+        }
+        return inside;
     }
 
     /** Either estimate of the level may be too low. */

@@ -458,4 +458,20 @@ public final class ModelFile {
     private String place() {
         return file + entry.map(each -> ": " + each.id()).orElse("");
     }
+
+    /** The strings of a text, with their quotes, but for those in comments. */
+    public static List<String> strings(String text) {
+        return STRING.matcher(withoutComments(text))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    /** @throws BadInputException if TLC would read on beyond the end of a string, from a backtick to the next apostrophe */
+    public static void checkStrings(Path file, String text) {
+        if (text.contains("`")
+                && strings(text).stream().anyMatch(string -> string.lastIndexOf('`') > string.lastIndexOf('\''))) {
+            throw new BadInputException(file + ": a string contains a backtick, and TLC would not see where it ends");
+        }
+    }
 }

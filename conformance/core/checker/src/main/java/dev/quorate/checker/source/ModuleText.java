@@ -72,6 +72,7 @@ public final class ModuleText {
             String code = ModelFile.code(all.substring(start));
             code = code.substring(0, endOf(code));
             requireUtf8(file, all, start, start + code.length());
+            ModelFile.checkStrings(file, all.substring(start, start + code.length()));
             hasMore = header.find(start + code.length());
             // Options of PlusCal, and even the algorithm, may stand before or after the module.
             String head = all.substring(0, start);
@@ -143,7 +144,12 @@ public final class ModuleText {
         Optional<Matcher> old = PlusCal.find(PlusCal.TRANSLATION, written);
         if (Unicode.isIn(code)
                 || algorithm.filter(found -> hasUnicode(found.start())).isPresent()) {
+            List<String> strings = strings();
             text = Unicode.toAscii(withoutTabs());
+            if (!strings().equals(strings)) {
+                throw new BadInputException(
+                        file + ": reading its Unicode would change a string; look for a stray (* before the module");
+            }
             isWidened = true;
         }
         if (algorithm.isEmpty() || old.map(Matcher::start).orElse(0) > code.length()) {
@@ -164,7 +170,11 @@ public final class ModuleText {
             return Syntax.with(
                     syntax -> PlusCal.compare(syntax, text, fresh.text().get()));
         } else {
+            requireNoTabInString();
             String translated = fresh.text().get();
+            if (PlusCal.ALGORITHM.matcher(written).results().count() > 1) {
+                throw new BadInputException(file + ": it has several PlusCal algorithms, and no translation; keep one");
+            }
             int marker = lineOf(
                     translated,
                     PlusCal.find(PlusCal.TRANSLATION, translated).orElseThrow().start());
@@ -172,6 +182,7 @@ public final class ModuleText {
             inserted = (int) (translated.stripTrailing().lines().count()
                     - text.stripTrailing().lines().count());
             text = translated;
+            ModelFile.checkStrings(file, module());
         }
         return Optional.empty();
     }
@@ -223,13 +234,34 @@ public final class ModuleText {
         return Syntax.with(syntax -> syntax.units(text)).orElse(List.of());
     }
 
-    /** Spaces in place of a tab would make another string. */
     private String withoutTabs() {
-        if (Unicode.hasTabInString(
-                algorithm().isPresent() ? text : ModelFile.withoutComments(written.substring(0, code.length())))) {
+        requireNoTabInString();
+        return Unicode.withoutTabs(text);
+    }
+
+    /** Spaces in place of a tab would make another string. */
+    private void requireNoTabInString() {
+        if (strings().stream().anyMatch(string -> string.contains("\t"))) {
             throw new BadInputException(file + ": a string contains a tab; write \\t for it");
         }
-        return Unicode.withoutTabs(text);
+    }
+
+    /** The present strings of the module and of its algorithm. */
+    private List<String> strings() {
+        List<String> strings = new ArrayList<>(ModelFile.strings(module()));
+        algorithm().flatMap(any -> PlusCal.find(PlusCal.ALGORITHM, text)).ifPresent(start -> {
+            String rest = text.substring(start.start());
+            int end = ModelFile.code(rest).indexOf("*)");
+            strings.addAll(ModelFile.strings(end < 0 ? rest : rest.substring(0, end)));
+        });
+        return strings;
+    }
+
+    /** The present text from the module's first line to its last. */
+    private String module() {
+        String rest =
+                text.substring(PlusCal.find(HEADER, text).map(Matcher::start).orElse(0));
+        return rest.substring(0, endOf(ModelFile.code(rest)));
     }
 
     /** Replaces some of its units by spaces. */

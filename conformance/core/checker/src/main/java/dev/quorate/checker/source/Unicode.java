@@ -107,11 +107,6 @@ final class Unicode {
                 .replaceAll(string -> "s".repeat(string.group().length()));
     }
 
-    static boolean hasTabInString(String text) {
-        String code = maskedInParts(text);
-        return IntStream.range(0, text.length()).anyMatch(i -> text.charAt(i) == '\t' && code.charAt(i) != '\t');
-    }
-
     /** The text with spaces for tabs. Everything stays in the column in which TLC's parser sees it. */
     static String withoutTabs(String text) {
         StringBuilder result = new StringBuilder();

@@ -318,16 +318,21 @@ public class BundledTlcTest {
             assertVerdict(Verdict.VIOLATED, check(spec, "SPECIFICATION Spec PROPERTY Refines"));
         }
 
-        @Test
-        void anOperatorThatAnInstanceWouldCaptureIsRefused() throws IOException {
+        @ParameterizedTest
+        @CsvSource({
+            "I!Use(LAMBDA k : k = K), true",
+            "Via(LAMBDA k : k = K), true",
+            "Via(LAMBDA k : I!Use(LAMBDA j : j = k)), false"
+        })
+        void anOperatorThatAnInstanceWouldCaptureIsRefused(String call, boolean isRefused) throws IOException {
             Files.writeString(folder.resolve("Shared.tla"), "---- MODULE Shared ----\nCONSTANT K\n====");
             Files.writeString(
                     folder.resolve("Part.tla"), "---- MODULE Part ----\nEXTENDS Shared  Use(F(_)) == F(K)\n====");
             String spec = """
                     EXTENDS Shared  VARIABLE x  Init == x = 0  Next == x' = x
-                    I == INSTANCE Part WITH K <- 7  Inv == x = 0 /\\ I!Use(LAMBDA k : k = K)""";
-            TlcResult result = check(spec, "INIT Init NEXT Next INVARIANT Inv CONSTANT K = 1");
-            assertNotEquals(Verdict.VERIFIED, result.verdict());
+                    I == INSTANCE Part WITH K <- 7  Via(F(_)) == I!Use(F)  Inv == x = 0 /\\ %s""";
+            TlcResult result = check(spec.formatted(call), "INIT Init NEXT Next INVARIANT Inv CONSTANT K = 1");
+            assertEquals(isRefused, result.verdict() != Verdict.VERIFIED, result.message());
         }
 
         @Test

@@ -231,6 +231,12 @@ class PublishedSpecsTest {
     }
 
     @Test
+    void aStringThatTlcWouldNotEndIsRefused() throws IOException {
+        module("specs/Dial", "VARIABLE n  Spec == n \\in {\"`\", \"'\"} /\\ [][n' = n]_n");
+        check("specs").assertEnds(2, "a string contains a backtick");
+    }
+
+    @Test
     void aTabInAStringIsNotTurnedIntoSpaces() throws IOException {
         module("specs/Dial", "VARIABLE n  Spec ≜ n = \"a\tb\" ∧ □[n′ = n]_n");
         check("specs").assertEnds(2, "a string contains a tab");

@@ -110,9 +110,7 @@ public final class Definitions {
                             .forEach(name -> roots.add(tool.getRootModule().getOpDef(name)));
                     roots.add(tool.getViewSpec());
                     roots.removeIf(Objects::isNull);
-                    return usedBy(tool, roots).stream()
-                            .anyMatch(symbol -> tool.lookup(symbol, Context.Empty, false) instanceof MethodValue java
-                                    && isRandom(methodOf(java)));
+                    return usesRandom(tool, roots);
                 })
                 .isPresent();
     }
@@ -137,6 +135,13 @@ public final class Definitions {
 
     private static boolean isPure(Method method) {
         return TRANSPARENT.contains(method.getDeclaringClass().getName()) && !IMPURE.contains(method.getName());
+    }
+
+    /** Whether some expressions draw random values, directly or not. */
+    public static boolean usesRandom(Tool tool, List<SemanticNode> expressions) {
+        return usedBy(tool, expressions).stream()
+                .anyMatch(symbol -> tool.lookup(symbol, Context.Empty, false) instanceof MethodValue java
+                        && isRandom(methodOf(java)));
     }
 
     private static boolean isRandom(Method method) {
