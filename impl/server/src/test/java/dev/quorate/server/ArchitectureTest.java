@@ -47,7 +47,14 @@ class ArchitectureTest {
             .resideInAPackage("dev.quorate.server.peers..")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("dev.quorate.server.peers..", CORE, "java..", "javax..", "io.netty..", "org.slf4j..");
+            .resideInAnyPackage(
+                    "dev.quorate.server.peers..",
+                    CORE,
+                    "java..",
+                    "javax..",
+                    "com.sun.management",
+                    "io.netty..",
+                    "org.slf4j..");
 
     @ArchTest
     static final ArchRule DEPENDENCIES_POINT_ONE_WAY =

@@ -435,8 +435,13 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         service.sync(() -> replica.afterTurn(() -> together.forEach(Runnable::run)));
     }
 
+    /** Whether another request would be one too many. */
+    boolean isBusy() {
+        return waiting.size() + postponed.size() >= MAX_WAITING;
+    }
+
     private void whenServing(Call call, RequestCost cost, Runnable request) {
-        if (waiting.size() + postponed.size() >= MAX_WAITING) {
+        if (isBusy()) {
             throw Errors.tooManyRequests();
         } else if (connection.isPresent()) {
             request.run();

@@ -69,6 +69,9 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         private int unanswered;
         private boolean isFinished;
 
+        /** The call fails when the earlier renewals have their answers. Without these, the client would send them all again. */
+        private boolean hasTooMany;
+
         KeepAlive(Call call) {
             this.call = call;
         }
@@ -77,8 +80,10 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         public void received(LeaseKeepAliveRequest request) {
             // Not the whole request, which may be long, and would outlive its call.
             long id = request.getID();
-            if (unanswered >= MAX_RENEWALS) {
-                throw Errors.tooManyRequests();
+            hasTooMany |= unanswered >= MAX_RENEWALS || frontEnd.isBusy();
+            if (hasTooMany) {
+                endIfDone();
+                return;
             }
             unanswered++;
             renewals.renew(id, call, ttl -> {
@@ -104,7 +109,9 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         }
 
         private void endIfDone() {
-            if (isFinished && unanswered == 0) {
+            if (hasTooMany && unanswered == 0) {
+                call.fail(Errors.tooManyRequests());
+            } else if (isFinished && unanswered == 0) {
                 call.end();
             }
         }

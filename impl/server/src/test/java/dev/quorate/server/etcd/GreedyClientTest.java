@@ -17,11 +17,13 @@ import dev.quorate.etcd.Submission;
 import dev.quorate.etcd.Transaction;
 import dev.quorate.forwarding.Decision;
 import dev.quorate.server.grpc.Call;
+import dev.quorate.server.grpc.Methods;
 import dev.quorate.server.grpc.StatusException;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
 import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.testing.Await;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -86,7 +88,7 @@ class GreedyClientTest {
 
         @Override
         public void fail(StatusException why) {
-            throw new AssertionError(why);
+            answered.accept(why);
         }
 
         @Override
@@ -126,6 +128,23 @@ class GreedyClientTest {
         new Renewals(frontEnd).renew(1, new NotingCall("busy", 1, any -> {}), seconds::add);
         thread.runPendingTasks();
         assertEquals(List.of(60L), seconds);
+    }
+
+    @Test
+    void ofTooManyRenewalsTheFirstAreAnswered() {
+        apply(new Request.Grant(1, 60));
+        frontEnd.serving(state);
+        thread.runPendingTasks();
+        Methods methods = new Methods();
+        new LeaseService(frontEnd, new Renewals(frontEnd)).addTo(methods);
+        List<Object> answers = new ArrayList<>();
+        var stream = methods.begin("etcdserverpb.Lease/LeaseKeepAlive", new NotingCall("large", 1, answers::add));
+        for (int i = 0; i < 30_000; i++) {
+            stream.received(LeaseKeepAliveRequest.newBuilder().setID(1).build());
+        }
+        thread.runPendingTasks();
+        assertEquals(25_001, answers.size());
+        assertTrue(answers.get(25_000) instanceof StatusException);
     }
 
     @Test
