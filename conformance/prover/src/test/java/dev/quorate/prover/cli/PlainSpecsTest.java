@@ -96,7 +96,7 @@ class PlainSpecsTest {
         EXTENDS Naturals  VARIABLE x  Inv == x \\in 0..1
         Under(Env) == x = 0 /\\ [][x' = x + 1]_x /\\ Env  Spec == Under([][x' <= 1]_x)
         ====""");
-        Files.writeString(module.resolveSibling("Clock.cfg"), "SPECIFICATION Spec INVARIANT Inv");
+        Files.writeString(module.resolveSibling("Clock.cfg"), "INVARIANT Inv");
         prove().assertEnds(3, "does not confirm");
     }
 
