@@ -436,12 +436,12 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     }
 
     /** Whether another request would be one too many. */
-    boolean isBusy() {
+    boolean hasTooManyRequests() {
         return waiting.size() + postponed.size() >= MAX_WAITING;
     }
 
     private void whenServing(Call call, RequestCost cost, Runnable request) {
-        if (isBusy()) {
+        if (hasTooManyRequests()) {
             throw Errors.tooManyRequests();
         } else if (connection.isPresent()) {
             request.run();

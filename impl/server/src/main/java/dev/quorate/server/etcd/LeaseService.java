@@ -18,7 +18,9 @@ import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.LeaseRevokeResponse;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** Grants leases and keeps them alive. */
 record LeaseService(FrontEnd frontEnd, Renewals renewals) {
@@ -26,7 +28,10 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
     private static final long MIN_TTL = 2;
 
     /** How many renewals of one stream may wait for the leader. That leaves room for the requests of others. */
-    private static final int MAX_RENEWALS = 25_000;
+    private static final int MAX_RENEWALS = 5_000;
+
+    /** The memory of a further one. */
+    private static final int QUEUED_BYTES = 80;
 
     void addTo(Methods methods) {
         methods.add("etcdserverpb.Lease/LeaseGrant", LeaseGrantRequest.getDefaultInstance(), this::grant)
@@ -69,8 +74,8 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         private int unanswered;
         private boolean isFinished;
 
-        /** The call fails when the earlier renewals have their answers. Without these, the client would send them all again. */
-        private boolean hasTooMany;
+        /** Suppose that the call failed for too many renewals. Its client would send them all again, until the leases end. */
+        private final Set<Long> queued = new LinkedHashSet<>();
 
         KeepAlive(Call call) {
             this.call = call;
@@ -80,11 +85,19 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         public void received(LeaseKeepAliveRequest request) {
             // Not the whole request, which may be long, and would outlive its call.
             long id = request.getID();
-            hasTooMany |= unanswered >= MAX_RENEWALS || frontEnd.isBusy();
-            if (hasTooMany) {
-                endIfDone();
-                return;
+            if (hasRoom()) {
+                renew(id);
+            } else if (queued.add(id)) {
+                call.hold(QUEUED_BYTES);
             }
+        }
+
+        /** Only an answer moves the queue, so the first renewal never waits there. */
+        private boolean hasRoom() {
+            return unanswered == 0 || (unanswered < MAX_RENEWALS && !frontEnd.hasTooManyRequests());
+        }
+
+        private void renew(long id) {
             unanswered++;
             renewals.renew(id, call, ttl -> {
                 unanswered--;
@@ -93,6 +106,12 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
                         .setID(id)
                         .setTTL(ttl)
                         .build());
+                while (!queued.isEmpty() && !call.hasEnded() && hasRoom()) {
+                    long next = queued.iterator().next();
+                    queued.remove(next);
+                    call.hold(-QUEUED_BYTES);
+                    renew(next);
+                }
                 endIfDone();
             });
         }
@@ -109,9 +128,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         }
 
         private void endIfDone() {
-            if (hasTooMany && unanswered == 0) {
-                call.fail(Errors.tooManyRequests());
-            } else if (isFinished && unanswered == 0) {
+            if (isFinished && unanswered == 0) {
                 call.end();
             }
         }

@@ -88,7 +88,7 @@ class GreedyClientTest {
 
         @Override
         public void fail(StatusException why) {
-            answered.accept(why);
+            throw new AssertionError(why);
         }
 
         @Override
@@ -131,8 +131,7 @@ class GreedyClientTest {
     }
 
     @Test
-    void ofTooManyRenewalsTheFirstAreAnswered() {
-        apply(new Request.Grant(1, 60));
+    void aBurstOfRenewalsIsAnswered() {
         frontEnd.serving(state);
         thread.runPendingTasks();
         Methods methods = new Methods();
@@ -140,11 +139,10 @@ class GreedyClientTest {
         List<Object> answers = new ArrayList<>();
         var stream = methods.begin("etcdserverpb.Lease/LeaseKeepAlive", new NotingCall("large", 1, answers::add));
         for (int i = 0; i < 30_000; i++) {
-            stream.received(LeaseKeepAliveRequest.newBuilder().setID(1).build());
+            stream.received(LeaseKeepAliveRequest.newBuilder().setID(i).build());
         }
         thread.runPendingTasks();
-        assertEquals(25_001, answers.size());
-        assertTrue(answers.get(25_000) instanceof StatusException);
+        assertEquals(30_000, answers.size());
     }
 
     @Test
