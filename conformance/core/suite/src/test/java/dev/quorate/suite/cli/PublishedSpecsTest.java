@@ -226,7 +226,7 @@ class PublishedSpecsTest {
 
     @Test
     void aFolderIsNotMixedUpWithTheCatalog() throws IOException {
-        module("voting", "");
+        module("voting/Dial", "");
         check("voting", "raft").assertEnds(2, "but raft is none");
     }
 
