@@ -86,9 +86,13 @@ record Examples(Proof proof, Solver solver) {
                 .map(found -> headline(obligation, found) + "\n" + report(obligation, found));
     }
 
-    /** TLC is asked about all actions at once, and the example knows a guard only for small integers. */
+    /** TLC is asked about all actions at once, and the example knows an action only for small integers. */
     private String headline(Obligation obligation, Structure found) {
-        return obligation.step().stream().allMatch(step -> holdsAsFarAsKnown(step.guard(), found))
+        // Init counts as an action.
+        return proof.actions().size() <= 2
+                        || obligation.step().stream()
+                                .allMatch(step -> holdsAsFarAsKnown(step.guard(), found)
+                                        && holdsAsFarAsKnown(obligation.goal().not(), found))
                 ? "It is false that " + obligation + ", and TLC's evaluator confirms it."
                 : "It seems false that " + obligation
                         + ". TLC's evaluator confirms this step, but another action may take it.";

@@ -411,7 +411,10 @@ final class Proof {
         List<String> trusted = new ArrayList<>();
         spec.assumptions().forEach(assumption -> trusted.add("ASSUME " + assumption.text()));
         spec.base().ifPresent(base -> trusted.add("what " + base.module() + " trusts, but for its ASSUMEs"));
-        signature().counted().forEach(set -> trusted.add("any two majorities of " + set + " share an element"));
+        signature()
+                .counted()
+                .forEach(set -> trusted.add(
+                        "any two majorities of " + set + " share an element, and one exists unless it is empty"));
         if (obligations.stream()
                 .anyMatch(
                         each -> each.goal().counts() || each.allFacts().stream().anyMatch(Term::counts))) {

@@ -54,7 +54,7 @@ class ProverTest {
         assertEquals(Status.OK, result.status(), result.problems().toString());
         assertEquals("proved Claim", result.fact("found"));
         assertEquals(
-                "[ASSUME IsFiniteSet(Node) /\\ Limit \\in Nat, any two majorities of Node share an element]",
+                "[ASSUME IsFiniteSet(Node) /\\ Limit \\in Nat, any two majorities of Node share an element, and one exists unless it is empty]",
                 result.fact("trusted"));
     }
 

@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -88,7 +89,17 @@ class StepsTest {
         Model small = ModelFile.readPlain(file, model.spec(), model.module(), model.expectation());
         int states = model.spec().equals("raft-rules") ? MOST_STATES_OF_RAFT : Integer.MAX_VALUE;
         Search search = search(small, Translator::new, states, true);
-        assertEquals(search.proof.actions().stream().map(Proof.Action::name).collect(Collectors.toSet()), search.taken);
+        Set<String> missing =
+                search.proof.actions().stream().map(Proof.Action::name).collect(Collectors.toSet());
+        missing.removeAll(search.taken);
+        // Some actions need a third node, or more steps.
+        Search deeper = search(
+                model,
+                Translator::new,
+                each -> !each.taken.containsAll(missing) && each.steps < 100 * MOST_STEPS,
+                false);
+        missing.removeAll(deeper.taken);
+        assertEquals(Set.of(), missing);
     }
 
     @Tag("long")
@@ -105,6 +116,11 @@ class StepsTest {
     }
 
     private static Search search(Model model, Function<Spec, Translator> translator, int states, boolean isThorough) {
+        return search(model, translator, each -> each.done.size() < states && each.steps < MOST_STEPS, isThorough);
+    }
+
+    private static Search search(
+            Model model, Function<Spec, Translator> translator, Predicate<Search> goesOn, boolean isThorough) {
         return Spec.with(model, CATALOG.library(), Map.of(), spec -> {
             Search search = new Search(spec, Theorem.ofProofModule(spec, model), translator.apply(spec), isThorough);
             search.run(
@@ -114,7 +130,7 @@ class StepsTest {
                             .flatMap(line -> Stream.of(line.split(" ")))
                             .filter(name -> !name.isEmpty())
                             .toList(),
-                    states);
+                    goesOn);
             return search;
         });
     }
@@ -173,11 +189,11 @@ class StepsTest {
         }
 
         /** It prefers the latest states and the rarest actions, so that a few states reach far. */
-        void run(List<String> constraints, int most) {
+        void run(List<String> constraints, Predicate<Search> goesOn) {
             List<Map<String, Value>> initial = spec.initialStates().orElseThrow();
             assertEquals(Set.copyOf(initial), successors(true, initial.get(0)), "the initial states");
             Map<String, Integer> turns = new HashMap<>();
-            while (!open.isEmpty() && done.size() < most && steps < MOST_STEPS) {
+            while (!open.isEmpty() && goesOn.test(this)) {
                 String action =
                         Collections.min(open.keySet(), Comparator.comparing(each -> turns.getOrDefault(each, 0)));
                 Map<String, Value> state =

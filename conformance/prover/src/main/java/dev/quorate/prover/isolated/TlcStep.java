@@ -14,7 +14,6 @@ import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.IBoolValue;
-import tlc2.value.impl.LazyValue;
 
 /** Asks TLC about one step, or about a first state. TLC evaluates no temporal formula, so one is taken apart here. */
 record TlcStep(Tool tool, TLCState from, TLCState to, boolean isFirst) {
@@ -36,9 +35,7 @@ record TlcStep(Tool tool, TLCState from, TLCState to, boolean isFirst) {
             return conjunctsHold(instance.getBody(), inner);
         }
         OpApplNode node = (OpApplNode) formula;
-        if (context.lookup(node.getOperator()) instanceof LazyValue argument) {
-            return conjunctsHold((ExprNode) argument.expr, argument.con);
-        }
+
         List<ExprNode> operands =
                 Arrays.stream(node.getArgs()).map(ExprNode.class::cast).toList();
         return switch (node.getOperator().getName().toString()) {
@@ -73,12 +70,15 @@ record TlcStep(Tool tool, TLCState from, TLCState to, boolean isFirst) {
     private Context withArguments(OpDefNode definition, List<ExprNode> arguments, Context outer) {
         Context inner = outer;
         for (int i = 0; i < arguments.size(); i++) {
+            if (isTemporal(arguments.get(i), outer)) {
+                throw new UnsupportedOperationException("its uses could be taken for an initial predicate");
+            }
             inner = inner.cons(definition.getParams()[i], tool.getVal(arguments.get(i), outer, false));
         }
         return inner;
     }
 
-    /** The parser knows neither arguments nor what the model replaces. */
+    /** The parser does not know what the model replaces. */
     private boolean isTemporal(ExprNode formula, Context context) {
         return Math.max(formula.getLevel(), tool.getLevelBound(formula, context, tool.getId()))
                 == LevelConstants.TemporalLevel;
