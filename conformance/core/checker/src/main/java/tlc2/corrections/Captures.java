@@ -1,6 +1,8 @@
 package tlc2.corrections;
 
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -11,6 +13,7 @@ import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
 import tlc2.tool.impl.ModelConfig;
 import util.Assert;
 
@@ -21,17 +24,23 @@ import util.Assert;
 final class Captures {
     private final Set<SemanticNode> used;
 
-    /** What each operator uses that is an argument somewhere, or replaces another one. */
-    private final Map<OpDefNode, Set<SemanticNode>> passed = new LinkedHashMap<>();
+    private final Set<String> replaced;
+
+    /** All that may be behind a parameter: each operator that is an argument somewhere, and each that the model puts in. */
+    private final List<SemanticNode> passed = new ArrayList<>();
+
+    private final Map<SemanticNode, Set<SemanticNode>> uses = new HashMap<>();
 
     Captures(ModuleNode root, ModelConfig model, Set<SemanticNode> used) {
         this.used = used;
-        Stream.concat(
-                        used.stream().filter(OpArgNode.class::isInstance).map(each -> ((OpArgNode) each).getOp()),
-                        model.getOverrides().values().stream().map(root::getOpDef))
-                .filter(each -> each instanceof OpDefNode && each.getArity() > 0)
-                .distinct()
-                .forEach(each -> passed.put((OpDefNode) each, Instances.usedBy(Stream.of(each), false)));
+        replaced = model.getOverrides().keySet();
+        used.stream()
+                .filter(each -> each instanceof OpArgNode given && given.getOp() instanceof OpDefNode)
+                .forEach(passed::add);
+        model.getOverrides().values().stream()
+                .map(root::getOpDef)
+                .filter(each -> each != null && each.getArity() > 0)
+                .forEach(passed::add);
     }
 
     void refuse() {
@@ -46,24 +55,40 @@ final class Captures {
 
     private void refuse(SemanticNode body, ExprOrOpArgNode argument) {
         if (body instanceof SubstInNode instance && argument instanceof OpArgNode given) {
-            // A parameter or a constant may stand for any operator from outside.
-            passed.keySet().stream()
-                    .filter(each ->
-                            given.getOp() instanceof OpDefNode known ? known.equals(each) : !isPartOf(instance, each))
-                    .forEach(operator -> refuseUses(instance, operator));
+            if (given.getOp() instanceof OpDefNode) {
+                refuseUses(instance, given);
+            }
+            if (usedBy(given).stream().anyMatch(this::standsForAnother)) {
+                passed.stream()
+                        .filter(each -> !isPassedWithin(instance, each))
+                        .forEach(each -> refuseUses(instance, each));
+            }
             refuse(instance.getBody(), argument);
         }
     }
 
-    private static boolean isPartOf(SubstInNode instance, OpDefNode operator) {
-        ModuleNode module = instance.getInstantiatedModule();
-        ModuleNode home = operator.getOriginallyDefinedInModuleNode();
-        return module.equals(home) || module.getExtendedModuleSet().contains(home);
+    private Set<SemanticNode> usedBy(SemanticNode operator) {
+        return uses.computeIfAbsent(operator, each -> Instances.usedBy(Stream.of(each), false));
     }
 
-    private void refuseUses(SubstInNode instance, OpDefNode operator) {
+    private boolean standsForAnother(SemanticNode node) {
+        return node instanceof SymbolNode name
+                && name.getArity() > 0
+                && (!(name instanceof OpDefNode)
+                        || replaced.contains(name.getName().toString()));
+    }
+
+    /** The modules of an instance do not know it, so they hand nothing to it. */
+    private static boolean isPassedWithin(SubstInNode instance, SemanticNode operator) {
+        ModuleNode module = instance.getInstantiatedModule();
+        return operator instanceof OpArgNode given
+                && (module.equals(given.getModule())
+                        || module.getExtendedModuleSet().contains(given.getModule()));
+    }
+
+    private void refuseUses(SubstInNode instance, SemanticNode operator) {
         Instances.changedBy(instance)
-                .filter(passed.get(operator)::contains)
+                .filter(usedBy(operator)::contains)
                 .findFirst()
                 .ifPresent(name -> Assert.fail(
                         ("The operator at %s uses %s, and may be passed to an instance that replaces that name."

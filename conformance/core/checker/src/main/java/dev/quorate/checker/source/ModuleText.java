@@ -172,7 +172,11 @@ public final class ModuleText {
         } else {
             requireNoTabInString();
             String translated = fresh.text().get();
-            if (PlusCal.ALGORITHM.matcher(written).results().count() > 1) {
+            if (PlusCal.ALGORITHM
+                    .matcher(written)
+                    .results()
+                    .skip(1)
+                    .anyMatch(later -> isInBlockComment(code.indexOf("----"), later.start()))) {
                 throw new BadInputException(file + ": it has several PlusCal algorithms, and no translation; keep one");
             }
             int marker = lineOf(

@@ -322,6 +322,7 @@ public class BundledTlcTest {
         @CsvSource({
             "I!Use(LAMBDA k : k = K), true",
             "Via(LAMBDA k : k = K), true",
+            "LET On(G(_)) == I!Use(LAMBDA j : G(j)) IN On(LAMBDA k : k = K), true",
             "Via(LAMBDA k : I!Use(LAMBDA j : j = k)), false"
         })
         void anOperatorThatAnInstanceWouldCaptureIsRefused(String call, boolean isRefused) throws IOException {
