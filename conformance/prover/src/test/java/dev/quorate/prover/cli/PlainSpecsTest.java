@@ -94,7 +94,8 @@ class PlainSpecsTest {
         Files.writeString(module, """
         ---- MODULE Clock ----
         EXTENDS Naturals  VARIABLE x  Inv == x \\in 0..1
-        Under(Env) == x = 0 /\\ [][x' = x + 1]_x /\\ Env  Spec == Under([][x' <= 1]_x)
+        Init == x = 0  Next == x' = x + 1
+        Under(Env) == Init /\\ [][Next]_x /\\ Env  Spec == Under([][x' <= 1]_x)
         ====""");
         Files.writeString(module.resolveSibling("Clock.cfg"), "INVARIANT Inv");
         prove().assertEnds(3, "does not confirm");
