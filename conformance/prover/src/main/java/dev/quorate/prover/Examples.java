@@ -89,13 +89,17 @@ record Examples(Proof proof, Solver solver) {
     /** TLC is asked about all actions at once, and the example knows an action only for small integers. */
     private String headline(Obligation obligation, Structure found) {
         // Init counts as an action.
-        return proof.actions().size() <= 2
-                        || obligation.step().stream()
-                                .allMatch(step -> holdsAsFarAsKnown(step.guard(), found)
-                                        && holdsAsFarAsKnown(obligation.goal().not(), found))
+        boolean isActionKnown = proof.actions().size() <= 2
+                || obligation.step().stream()
+                        .allMatch(step -> holdsAsFarAsKnown(step.guard(), found)
+                                && holdsAsFarAsKnown(obligation.goal().not(), found));
+        String claim = isActionKnown
                 ? "It is false that " + obligation + ", and TLC's evaluator confirms it."
                 : "It seems false that " + obligation
                         + ". TLC's evaluator confirms this step, but another action may take it.";
+        return spec().overrides().isEmpty()
+                ? claim
+                : claim + "\nTLC has used the model's " + String.join(", ", spec().overrides()) + ".";
     }
 
     /** The report on a state that seems to refute an obligation, although TLC does not confirm it. It may have other constants. */

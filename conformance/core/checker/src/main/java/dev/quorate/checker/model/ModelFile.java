@@ -467,7 +467,7 @@ public final class ModelFile {
                 .toList();
     }
 
-    /** Refuses a string beyond whose end TLC would read on, from a backtick to the next apostrophe */
+    /** Refuses a string beyond whose end TLC would read on, from a backtick to the next apostrophe. */
     public static void checkStrings(Path file, String text) {
         if (text.contains("`")
                 && strings(text).stream().anyMatch(string -> string.lastIndexOf('`') > string.lastIndexOf('\''))) {

@@ -44,7 +44,7 @@ public final class Home {
                         && (name.matches(".*\\.(cfg|tla)") || (!name.isEmpty() && Files.isDirectory(Path.of(name))))));
         if (!areFiles.get(true).isEmpty() && !areFiles.get(false).isEmpty()) {
             throw new BadInputException(
-                    "%s is a file or a folder, but %s is none. With --home, both name specs of the catalog. The values of an option are separated by commas."
+                    "%s is a file or a folder, but %s is not. With --home, both name specs of the catalog. The values of an option are separated by commas."
                             .formatted(
                                     areFiles.get(true).get(0),
                                     areFiles.get(false).get(0)));

@@ -227,7 +227,7 @@ class PublishedSpecsTest {
     @Test
     void aFolderIsNotMixedUpWithTheCatalog() throws IOException {
         module("voting/Dial", "");
-        check("voting", "raft").assertEnds(2, "but raft is none");
+        check("voting", "raft").assertEnds(2, "but raft is not");
     }
 
     @Test
