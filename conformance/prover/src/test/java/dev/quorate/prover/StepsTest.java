@@ -38,7 +38,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -89,17 +88,7 @@ class StepsTest {
         Model small = ModelFile.readPlain(file, model.spec(), model.module(), model.expectation());
         int states = model.spec().equals("raft-rules") ? MOST_STATES_OF_RAFT : Integer.MAX_VALUE;
         Search search = search(small, Translator::new, states, true);
-        Set<String> missing =
-                search.proof.actions().stream().map(Proof.Action::name).collect(Collectors.toSet());
-        missing.removeAll(search.taken);
-        // Some actions need a third node, or more steps.
-        Search deeper = search(
-                model,
-                Translator::new,
-                each -> !each.taken.containsAll(missing) && each.steps < 100 * MOST_STEPS,
-                false);
-        missing.removeAll(deeper.taken);
-        assertEquals(Set.of(), missing);
+        assertEquals(search.proof.actions().stream().map(Proof.Action::name).collect(Collectors.toSet()), search.taken);
     }
 
     @Tag("long")
@@ -116,11 +105,6 @@ class StepsTest {
     }
 
     private static Search search(Model model, Function<Spec, Translator> translator, int states, boolean isThorough) {
-        return search(model, translator, each -> each.done.size() < states && each.steps < MOST_STEPS, isThorough);
-    }
-
-    private static Search search(
-            Model model, Function<Spec, Translator> translator, Predicate<Search> goesOn, boolean isThorough) {
         return Spec.with(model, CATALOG.library(), Map.of(), spec -> {
             Search search = new Search(spec, Theorem.ofProofModule(spec, model), translator.apply(spec), isThorough);
             search.run(
@@ -130,7 +114,10 @@ class StepsTest {
                             .flatMap(line -> Stream.of(line.split(" ")))
                             .filter(name -> !name.isEmpty())
                             .toList(),
-                    goesOn);
+                    states);
+            if (isThorough) {
+                search.takeTheOtherActions();
+            }
             return search;
         });
     }
@@ -189,11 +176,11 @@ class StepsTest {
         }
 
         /** It prefers the latest states and the rarest actions, so that a few states reach far. */
-        void run(List<String> constraints, Predicate<Search> goesOn) {
+        void run(List<String> constraints, int most) {
             List<Map<String, Value>> initial = spec.initialStates().orElseThrow();
             assertEquals(Set.copyOf(initial), successors(true, initial.get(0)), "the initial states");
             Map<String, Integer> turns = new HashMap<>();
-            while (!open.isEmpty() && goesOn.test(this)) {
+            while (!open.isEmpty() && done.size() < most && steps < MOST_STEPS) {
                 String action =
                         Collections.min(open.keySet(), Comparator.comparing(each -> turns.getOrDefault(each, 0)));
                 Map<String, Value> state =
@@ -211,6 +198,43 @@ class StepsTest {
             }
         }
 
+        /** The model's bounds exclude some actions. A mix of its states may allow them. */
+        void takeTheOtherActions() {
+            List<Map<String, Value>> states = new ArrayList<>(seen);
+            for (int i = 0; i < MOST_STEPS && taken.size() < proof.actions().size(); i++) {
+                Map<String, Value> mix = new TreeMap<>(states.get(0));
+                mix.replaceAll((name, value) ->
+                        states.get(random.nextInt(states.size())).get(name));
+                Structure structure = structure(mix);
+                List<String> enabled = moves.stream()
+                        .filter(move -> !taken.contains(move.step().action())
+                                && !move.choices().in(structure, 1).isEmpty())
+                        .map(move -> move.step().action())
+                        .toList();
+                if (!enabled.isEmpty()) {
+                    spec.successors(mix).ifPresent(expected -> {
+                        assertEquals(Set.copyOf(expected), allSuccessors(structure), () -> "the successors of " + mix);
+                        taken.addAll(enabled);
+                        states.addAll(expected);
+                    });
+                }
+            }
+        }
+
+        private Set<Map<String, Value>> allSuccessors(Structure structure) {
+            return moves.stream()
+                    .filter(move -> !move.step().action().equals("Init"))
+                    .flatMap(move -> move.choices().in(structure, Integer.MAX_VALUE).stream()
+                            .map(choice -> next(move, structure, choice)))
+                    .collect(Collectors.toSet());
+        }
+
+        private static Map<String, Value> next(Move move, Structure structure, Map<Term, Term> choice) {
+            Map<String, Value> after = new TreeMap<>();
+            move.step().next().forEach((name, value) -> after.put(name, value.in(structure, choice)));
+            return after;
+        }
+
         private Set<Map<String, Value>> successors(boolean isInit, Map<String, Value> state) {
             Structure structure = structure(state);
             compare(claims, structure, Map.of(), state);
@@ -222,8 +246,7 @@ class StepsTest {
                 }
                 boolean isFirst = true;
                 for (Map<Term, Term> choice : move.choices().in(structure, Integer.MAX_VALUE)) {
-                    Map<String, Value> next = new TreeMap<>();
-                    move.step().next().forEach((name, value) -> next.put(name, value.in(structure, choice)));
+                    Map<String, Value> next = next(move, structure, choice);
                     taken.add(action);
                     steps++;
                     boolean isNew = seen.add(next);
