@@ -255,7 +255,7 @@ class TlcHabitsTest {
         box.model(spec, "SPECIFICATION Spec VIEW Split CONSTRAINT Short PROPERTY Seven")
                 .check()
                 .assertEnds(3, "split states");
-        box.model(spec, "SPECIFICATION Spec PROPERTY Shallow").check().assertEnds(2, "cannot handle");
+        box.model(spec, "SPECIFICATION Spec PROPERTY Shallow").check().assertEnds(1, "violates Shallow");
         box.model(spec, "SPECIFICATION Spec VIEW Blind INVARIANT Low")
                 .check("--simulate")
                 .assertEnds(1, "Low, after 2 steps");
