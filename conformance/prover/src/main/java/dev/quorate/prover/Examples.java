@@ -76,14 +76,26 @@ record Examples(Proof proof, Solver solver) {
         return Optional.empty();
     }
 
-    /** With {@code Ballot <- Few}, TLC would confirm that there is a last ballot. */
     private Optional<String> refute(Obligation obligation, Size size) {
         return find(against(obligation), size, proof.signature().structure())
                 .filter(found -> holds(obligation.given(), found) && isRefuted(obligation, found))
-                .filter(found -> spec().overrides().isEmpty()
-                        || (holdsWithoutBounds(obligation.goal().not(), found)
-                                && against(obligation).stream().allMatch(each -> holdsAsFarAsKnown(each, found))))
+                .filter(found -> spec().overrides().isEmpty() || isRefutedAsWritten(obligation, found))
                 .map(found -> headline(obligation, found) + "\n" + report(obligation, found));
+    }
+
+    /**
+     * With {@code Ballot <- Few}, TLC would confirm that there is a last ballot. So the translation has to confirm it, too. That
+     * knows a CHOOSE by its axiom, and nothing of a spec's further conjuncts.
+     */
+    private boolean isRefutedAsWritten(Obligation obligation, Structure found) {
+        List<Term> formulas = against(obligation);
+
+        return (obligation.step().isEmpty() || proof.isCanonical())
+                && holdsWithoutBounds(obligation.goal().not(), found)
+                && formulas.stream().allMatch(each -> holdsAsFarAsKnown(each, found))
+                && proof.signature().structure().unknowns(formulas).stream()
+                        .flatMap(symbol -> symbol.axioms().stream())
+                        .allMatch(axiom -> solver.holdsForAllIntegers(axiom, found));
     }
 
     /** TLC is asked about all actions at once, and the example knows an action only for small integers. */
@@ -107,7 +119,7 @@ record Examples(Proof proof, Solver solver) {
         return seemingly(obligation, proof.signature()::structure)
                 .map(found -> "It seems false that " + obligation
                         + ", but TLC does not confirm it. Is a function applied outside its domain?\n"
-                        + "Does an Assert or a CASE fail?\n"
+                        + "Does an Assert or a CASE fail? Does another conjunct of the spec forbid the step?\n"
                         + "Is a majority no subset? Or does TLC fail on a quantifier over an infinite set?\n"
                         + report(obligation, found))
                 .or(() -> seemingly(obligation, proof.signature()::anyStructure).map(found -> {

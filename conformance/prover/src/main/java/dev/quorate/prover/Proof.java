@@ -110,6 +110,12 @@ final class Proof {
                                 .at(whole.place()));
     }
 
+    /** Whether the specification allows every step that the proof looks at. */
+    boolean isCanonical() {
+        return Stream.of(theorem.init(), theorem.next())
+                .allMatch(name -> Behaviour.of(claims.required(name)).isCanonical());
+    }
+
     private List<Map.Entry<String, Behaviour>> behaviours(Map<String, Expr> consequences) {
         Map<String, Expr> all = new LinkedHashMap<>(consequences);
         all.values().removeIf(claim -> !Behaviour.isTemporal(claim));

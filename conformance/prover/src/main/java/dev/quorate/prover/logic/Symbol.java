@@ -33,7 +33,8 @@ public final class Symbol {
         axioms.add(axiom);
     }
 
-    List<Term> axioms() {
+    /** The facts that were {@linkplain #assume added}. */
+    public List<Term> axioms() {
         return Collections.unmodifiableList(axioms);
     }
 

@@ -22,7 +22,19 @@ public record Behaviour(List<Expr> initial, List<Expr> steps, List<Expr> others)
 
     /** Whether a formula speaks of more than one step. */
     public static boolean isTemporal(Expr formula) {
-        return formula.uses(Operator.ALWAYS) || formula.uses(Operator.LIVENESS);
+        return Stream.of(Operator.ALWAYS, Operator.LIVENESS, Operator.FAIRNESS).anyMatch(formula::uses);
+    }
+
+    /** Whether it has at most one next-state relation, and no other temporal conjunct than fairness. */
+    public boolean isCanonical() {
+        return steps.size() <= 1 && others.stream().allMatch(Behaviour::isFairness);
+    }
+
+    private static boolean isFairness(Expr formula) {
+        Expr body = formula.body();
+        return body.is(Operator.FAIRNESS)
+                || (body.is(Operator.FORALL) && isFairness(body.operand(2)))
+                || (body.is(Operator.AND) && body.operands().stream().allMatch(Behaviour::isFairness));
     }
 
     private void add(Expr formula) {

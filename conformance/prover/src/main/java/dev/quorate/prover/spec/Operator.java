@@ -8,9 +8,10 @@ import java.util.Optional;
 public enum Operator {
     /** Anything else. It is refused when its value is needed. */
     UNKNOWN,
-    /** This and the next serve only to take a temporal formula apart; see {@link Behaviour}. */
+    /** This and the next two serve only to take a temporal formula apart; see {@link Behaviour}. */
     ALWAYS("[]"),
-    LIVENESS("<>", "~>", "$WF", "$SF"),
+    LIVENESS("<>", "~>"),
+    FAIRNESS("$WF", "$SF"),
     /** {@code [A]_v}. The operands are A, v and {@code UNCHANGED v}. */
     STUTTERING,
 

@@ -135,7 +135,7 @@ public class Translator {
 
             case PRIME -> value(expr.operand(0), scope.primed());
             case STUTTERING -> Symbolic.of(formula(expr.operand(2), scope).or(formula(expr.operand(0), scope)));
-            case UNKNOWN, ALWAYS, LIVENESS -> throw new Refusal("the prover does not know " + expr.name());
+            case UNKNOWN, ALWAYS, LIVENESS, FAIRNESS -> throw new Refusal("the prover does not know " + expr.name());
         };
     }
 

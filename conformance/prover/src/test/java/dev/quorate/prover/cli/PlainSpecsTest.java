@@ -191,6 +191,26 @@ class PlainSpecsTest {
         prove("--invariant", "Inv", "--implies", "OnlyNodes").assertEnds(3, "OnlyNodes");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        IF Count > 5 THEN 0 ELSE 2 | TRUE                    | Ballot <- Few | 3
+        2                          | Env                     | Env = TRUE    | 3
+        2                          | [][x' <= Max]_x         | Max = 3       | 3
+        2                          | \\A i \\in Few : WF_x(Next) | Max = 3   | 1
+        """)
+    void aStepThatOnlyTheModelAllowsIsNoCounterexample(String value, String more, String change, int status)
+            throws IOException {
+        Files.writeString(module, """
+        ---- MODULE Clock ----
+        EXTENDS Naturals, FiniteSets  VARIABLE x
+        Ballot == 0..9  Few == 0..2  Count == CHOOSE n \\in 0..20 : n = Cardinality(Ballot)
+        Max == 1  Env == [](x < 2)  Inv == x \\in 0..1
+        Init == x = 0  Next == x' = %s  Real == Init /\\ [][Next]_x /\\ %s
+        ====""".formatted(value, more));
+        Files.writeString(module.resolveSibling("Clock.cfg"), "INIT Init NEXT Next INVARIANT Inv CONSTANT " + change);
+        prove("--init", "Real", "--next", "Real").assertEnds(status, "Inv");
+    }
+
     /** The module Naturals says {@code Nat == {}}. */
     @Test
     void aReplacementIsNotReadFromItsStandIn() throws IOException {
