@@ -7,9 +7,12 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
@@ -41,6 +44,9 @@ public final class Instances {
     /** The spec's constants that have another value in some instance. */
     private static List<OpDeclNode> changed = List.of();
 
+    /** The constants that only an instance declares. A lazy set that uses one would forget its value. */
+    private static List<OpDeclNode> foreign = List.of();
+
     private Instances() {}
 
     /** Called before TLC evaluates the constant definitions. */
@@ -51,11 +57,13 @@ public final class Instances {
                 .map(SubstInNode.class::cast)
                 .toList();
         inside = usedBy(all.stream().map(SubstInNode::getBody));
-        changed = all.stream()
+        Map<Boolean, List<OpDeclNode>> byOwner = all.stream()
                 .flatMap(Instances::changedBy)
                 .distinct()
-                .filter(List.of(root.getConstantDecls())::contains)
-                .toList();
+                .filter(each -> each.getKind() == ASTConstants.ConstantDeclKind)
+                .collect(Collectors.partitioningBy(List.of(root.getConstantDecls())::contains));
+        changed = byOwner.get(true);
+        foreign = byOwner.get(false);
         new Captures(root, model, used).refuse();
         if (model.getModOverrides().isEmpty() && model.getModConstants().isEmpty()) {
             warnOfCopies(root, model);
@@ -95,12 +103,14 @@ public final class Instances {
 
     /** Replaces the evaluation of a definition. After an exception, TLC evaluates it at each use. */
     public static Object evaluateOnce(OpDefEvaluator spec, OpDefNode definition) {
-        if (!changed.isEmpty()
-                && inside.contains(definition)
-                && !Collections.disjoint(usedBy(Stream.of(definition)), changed)) {
+        if (inside.contains(definition) && (uses(definition, changed, true) || uses(definition, foreign, false))) {
             throw new UnsupportedOperationException("its value depends on the instance");
         }
         return WorkerValue.demux(spec, definition);
+    }
+
+    private static boolean uses(OpDefNode definition, List<OpDeclNode> constants, boolean entersInstances) {
+        return !constants.isEmpty() && !Collections.disjoint(usedBy(Stream.of(definition), entersInstances), constants);
     }
 
     private static Set<SemanticNode> usedBy(Stream<SemanticNode> roots) {

@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
@@ -76,6 +77,7 @@ public final class SafetyProperties {
 
     /** Called afterwards. Splits what TLC has last taken for liveness, unless TLC can check it whole. */
     public static void split(SpecProcessor processor, OpDefEvaluator spec) {
+        Stream.of(Kind.values()).forEach(kind -> replacePlace(list(processor, kind.names)));
         Vect<Action> temporal = list(processor, Kind.LIVENESS.formulas);
         if (temporal.size() == 0) {
             return;
@@ -83,7 +85,10 @@ public final class SafetyProperties {
         Action whole = (Action) temporal.lastElement();
         SafetyProperties splitter = new SafetyProperties((Tool) spec);
         List<Conjunct> conjuncts = splitter.conjuncts(whole.pred, whole.con);
-        if (splitter.hasFormulaAsArgument || conjuncts.stream().anyMatch(each -> each.kind != Kind.LIVENESS)) {
+        if (splitter.hasFormulaAsArgument
+                || conjuncts.stream().anyMatch(each -> each.kind == Kind.STEP)
+                || (conjuncts.stream().anyMatch(each -> each.kind != Kind.LIVENESS)
+                        && !splitter.needsWholeSpec(processor))) {
             temporal.pop();
             list(processor, Kind.LIVENESS.names).pop();
             for (Conjunct each : conjuncts) {
@@ -91,6 +96,22 @@ public final class SafetyProperties {
                 list(processor, each.kind.names).addElement(owner);
             }
         }
+    }
+
+    private static void replacePlace(Vect<String> names) {
+        if (names.size() > 0 && names.lastElement().toString().startsWith("line ")) {
+            names.setElementAt(owner, names.size() - 1);
+        }
+    }
+
+    /** Only the check of liveness obeys all conjuncts of a spec. Without a constraint, it misses no behaviour. */
+    private boolean needsWholeSpec(SpecProcessor processor) {
+        Vect<Action> others = list(processor, "temporalVec");
+        return tool.getModelConfig().getConstraints().size()
+                                + tool.getModelConfig().getActionConstraints().size()
+                        == 0
+                && IntStream.range(0, others.size())
+                        .anyMatch(i -> Definitions.isMoreThanFairness(tool, others.elementAt(i)));
     }
 
     @SuppressWarnings("unchecked")

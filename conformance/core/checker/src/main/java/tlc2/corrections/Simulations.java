@@ -4,7 +4,9 @@ import dev.quorate.checker.isolated.GraphState;
 import dev.quorate.checker.tlc.TlcMessages;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import tlc2.additions.NewKeywords;
@@ -45,9 +47,10 @@ public final class Simulations {
         }
         MP.printMessage(EC.TLC_COMPUTING_INIT);
         if (!tool.livenessIsTrue()) {
-            ToolIO.out.println(
-                    TlcMessages.WARNING + "a simulation tests only []P and [][A]_v, not liveness. It leaves out "
-                            + TlcMessages.whole(String.join(", ", ((Tool) tool).getImpliedTemporalNames())));
+            ToolIO.out.println(TlcMessages.WARNING
+                    + "a simulation tests only []P and [][A]_v, not liveness. It leaves out "
+                    + TlcMessages.whole(
+                            String.join(", ", new TreeSet<>(List.of(((Tool) tool).getImpliedTemporalNames())))));
         }
         StateVec states = tool.getInitStates();
         for (int i = 0; i < states.size(); i++) {

@@ -1,6 +1,5 @@
 package dev.quorate.checker.check;
 
-import dev.quorate.checker.model.Model;
 import dev.quorate.checker.tlc.TlcResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,14 +8,14 @@ import java.util.List;
 final class Disagreement {
     private Disagreement() {}
 
-    static List<String> between(Model model, TlcResult tlc, TlcResult engine) {
+    static List<String> between(TlcResult tlc, TlcResult engine) {
         List<String> differences = new ArrayList<>();
         if (tlc.loop().isEmpty() || engine.loop().isEmpty()) {
             // Neither says which of several temporal properties is violated. A graph may have many loops, and each
             // reports the first one that it finds.
             compare(
                     "the violated property",
-                    tlc.property().map(model::nameOf).orElse("none"),
+                    tlc.property().orElse("none"),
                     engine.property().orElse("none"),
                     differences);
             compare(

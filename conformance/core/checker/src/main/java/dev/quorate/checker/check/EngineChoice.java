@@ -151,7 +151,7 @@ final class EngineChoice {
         if (byEngine.verdict() == Verdict.UNDECIDED) {
             return new Search(byEngine, Optional.empty(), search.paths());
         }
-        List<String> differences = new ArrayList<>(Disagreement.between(model, search.result(), byEngine));
+        List<String> differences = new ArrayList<>(Disagreement.between(search.result(), byEngine));
         if (search.steps().isPresent()
                 && answer.steps().isPresent()
                 && criteria.accepts(search.steps().get())

@@ -33,13 +33,23 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
     @Override
     public ModelOutcome judge(ModelOutcome found, Search search) {
         TlcResult result = found.result();
-        Optional<String> ignored = new IgnoredConjunct(found.model(), checks.library(), result).find();
-        if (ignored.isPresent()) {
-            String why = ignored.get()
+        Optional<IgnoredConjunct.Found> ignored = new IgnoredConjunct(found.model(), checks.library(), result).find();
+        if (ignored.isPresent() && ignored.get().isBroken()) {
+            String why = ignored.get().place()
                     + ": TLC ignores this conjunct of the spec, and has found a counterexample that it rules out."
                     + " In place of []P, add P to the initial predicate and P' to the next-state relation";
             return ModelOutcome.of(found.model(), TlcResult.undecided(why, result.distinct(), result.time()));
-        } else if (isRecording && result.verdict() == Verdict.ERROR) {
+        }
+        ModelOutcome outcome = compareOrRecord(found);
+        return ignored.map(conjunct -> outcome.withNote(
+                        conjunct.place() + ": as in TLC, safety is checked without this conjunct of the spec,"
+                                + " which may rule out the counterexample"))
+                .orElse(outcome);
+    }
+
+    private ModelOutcome compareOrRecord(ModelOutcome found) {
+        TlcResult result = found.result();
+        if (isRecording && result.verdict() == Verdict.ERROR) {
             return found.with("not recorded: an error is never the expected result");
         } else if (found.status() != Status.OK) {
             return found;

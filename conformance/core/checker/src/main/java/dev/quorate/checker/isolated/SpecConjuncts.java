@@ -1,11 +1,13 @@
 package dev.quorate.checker.isolated;
 
+import dev.quorate.checker.isolated.engine.Definitions;
 import dev.quorate.checker.tlc.IgnoredConjunct;
 import dev.quorate.checker.tlc.TlcMessages;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
@@ -23,25 +25,30 @@ import tlc2.util.FP64;
 import tlc2.value.impl.LazyValue;
 
 /** Finds an {@link IgnoredConjunct}, in a copy of TLC. */
-final class SpecConjuncts implements Function<IgnoredConjunct, Optional<String>> {
+final class SpecConjuncts implements Function<IgnoredConjunct, Optional<IgnoredConjunct.Found>> {
     private Tool tool;
     private List<TLCState> states;
 
     @Override
-    public Optional<String> apply(IgnoredConjunct job) {
+    public Optional<IgnoredConjunct.Found> apply(IgnoredConjunct job) {
         try {
             FP64.Init(0);
             tool = Specs.read(job.model(), job.library());
             states = SpecAlias.states(job.result().trace());
-            return Arrays.stream(tool.getTemporals())
-                    .filter(conjunct -> isBroken(conjunct.pred, conjunct.con, false))
-                    .map(conjunct ->
-                            TlcMessages.whole(conjunct.pred.getLocation().toString()))
-                    .findFirst();
+            return first(conjunct -> isBroken(conjunct.pred, conjunct.con, false), true)
+                    .or(() -> first(conjunct -> Definitions.isMoreThanFairness(tool, conjunct), false));
         } catch (RuntimeException e) {
             // The spec needs a newer TLC, or a search. The counterexample stands, as it would with TLC.
             return Optional.empty();
         }
+    }
+
+    private Optional<IgnoredConjunct.Found> first(Predicate<Action> isWanted, boolean isBroken) {
+        return Arrays.stream(tool.getTemporals())
+                .filter(isWanted)
+                .findFirst()
+                .map(conjunct -> new IgnoredConjunct.Found(
+                        TlcMessages.whole(conjunct.pred.getLocation().toString()), isBroken));
     }
 
     /** Whether no behaviour that begins with these states satisfies a formula. If in doubt, it says no. */

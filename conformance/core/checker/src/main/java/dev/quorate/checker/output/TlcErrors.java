@@ -164,7 +164,8 @@ final class TlcErrors {
         Matcher named = NAMED.matcher(first.text);
         if (named.find()) {
             List<String> names = List.of(named.group(1).split(",? and |, ", -1));
-            return model.expectation().violates().filter(names::contains).orElse(names.get(0));
+            String name = model.expectation().violates().filter(names::contains).orElse(names.get(0));
+            return first.text.startsWith("Postcondition") ? name : model.nameOf(name);
         }
         List<String> properties = model.configuration().properties();
         return properties.size() == 1

@@ -12,8 +12,15 @@ import java.util.Optional;
  * @param result has the counterexample
  */
 public record IgnoredConjunct(Model model, List<Path> library, TlcResult result) {
-    /** The place of such a conjunct that rules out the counterexample. */
-    public Optional<String> find() {
+    /**
+     * A temporal conjunct of the spec, other than fairness.
+     *
+     * @param isBroken whether it is known to rule out the counterexample
+     */
+    public record Found(String place, boolean isBroken) {}
+
+    /** The conjunct that rules out the counterexample, or else one that might. */
+    public Optional<Found> find() {
         return result.trace().isEmpty()
                         || result.loop().isPresent()
                         || !ModelFile.sections(model).containsKey("SPECIFICATION")

@@ -57,7 +57,11 @@ class WrongVerdictsTest {
             PerSlot      | 1 | violates Refines
             ParamAlways  | 1 | violates Prop
             BoxInSpec    | 3 | BoxInSpec.tla:4:47: TLC ignores this conjunct
-            BoxIf        | 3 | TLC ignores this conjunct
+            BoxIf        | 0 | verified
+            BoxIfInv     | 3 | TLC ignores this conjunct
+            Unclosed     | 0 | verified
+            UnclosedInv  | 1 | safety is checked without this conjunct
+            LazySet      | 0 | verified
             Capture      | 2 | a macro has the parameter id
             """)
     void theVerdictIsRight(String name, int status, String message) {
@@ -215,6 +219,13 @@ class WrongVerdictsTest {
         Run.of("check", "dns-cache/forget-time", "--write-traces", "--home", folder.toString())
                 .assertEnds(1, "is kept");
         assertEquals(followed, Files.readString(folder.resolve(name)));
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"Unnamed, Fails", "NamedPart, Whole"})
+    void bothEnginesNameTheSameProperty(String name, String property) {
+        check(CASES, name, "--engine", "both").assertEnds(1, "violates " + property);
     }
 
     private Run check(Path specs, String name, String... options) {

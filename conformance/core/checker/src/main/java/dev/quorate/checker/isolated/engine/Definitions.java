@@ -28,6 +28,7 @@ import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tla2sany.semantic.ThmOrAssumpDefNode;
 import tlc2.additions.NewKeywords;
+import tlc2.tool.Action;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.Coverage;
 import tlc2.tool.impl.ModelConfig;
@@ -142,6 +143,13 @@ public final class Definitions {
         return usedBy(tool, expressions).stream()
                 .anyMatch(symbol -> tool.lookup(symbol, Context.Empty, false) instanceof MethodValue java
                         && isRandom(methodOf(java)));
+    }
+
+    /** Whether a temporal formula has other operators than WF and SF. In a spec, it may then rule out a finite behaviour. */
+    public static boolean isMoreThanFairness(Tool tool, Action formula) {
+        return usedBy(tool, List.of(formula.pred)).stream()
+                .map(symbol -> symbol.getName().toString())
+                .anyMatch(Set.of("[]", "<>", "~>")::contains);
     }
 
     private static boolean isRandom(Method method) {

@@ -1,0 +1,4 @@
+---- MODULE BoxIfInv ----
+EXTENDS BoxIf
+Inv == x < 3
+====

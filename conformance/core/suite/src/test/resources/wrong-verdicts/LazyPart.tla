@@ -1,0 +1,4 @@
+---- MODULE LazyPart ----
+EXTENDS LazyBase
+Has == {1, 2} \in Large
+====

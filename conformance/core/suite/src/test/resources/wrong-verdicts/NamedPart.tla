@@ -1,0 +1,3 @@
+---- MODULE NamedPart ----
+EXTENDS Unnamed
+====

@@ -1,0 +1,3 @@
+---- MODULE UnclosedInv ----
+EXTENDS Unclosed
+====
