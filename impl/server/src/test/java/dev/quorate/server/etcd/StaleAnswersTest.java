@@ -18,23 +18,30 @@ import dev.quorate.server.grpc.StatusException;
 import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
 import dev.quorate.server.service.ReplicatedService;
+import io.etcd.jetcd.api.LeaderResponse;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Calls every method at a server that is cut off, and has not noticed yet. Whatever it answers may be stale. */
 class StaleAnswersTest {
     private final Set<String> answered = new TreeSet<>();
     private final List<Runnable> reads = new ArrayList<>();
+    private final List<MessageLite> sent = new ArrayList<>();
+    private final EmbeddedChannel thread = new EmbeddedChannel();
+    private final Methods methods = new Methods();
+    private ReplicatedService.Listener<Submission, Answer, State> port;
+    private State state = StateMachine.initial();
 
     private final class CutOff implements ReplicatedService<Submission, Answer, State> {
         @Override
         public void listen(Listener<Submission, Answer, State> listener) {
-            State state = StateMachine.initial();
+            port = listener;
             for (Request each : List.of(new Request.Grant(1, 60), new Request.Put("a/1", "", 1, false, false, false))) {
                 state = StateMachine.apply(state, new Submission(0, 0, each)).state();
             }
@@ -67,10 +74,11 @@ class StaleAnswersTest {
         }
     }
 
-    private record NotingCall(String path, Set<String> answered) implements Call {
+    private record NotingCall(String path, Set<String> answered, List<MessageLite> sent) implements Call {
         @Override
         public void send(MessageLite message) {
             answered.add(path.substring(path.indexOf('/') + 1));
+            sent.add(message);
         }
 
         @Override
@@ -85,17 +93,35 @@ class StaleAnswersTest {
         }
     }
 
-    @Test
-    void onlyQuestionsAboutTheServerItselfNeedNoMajority() {
-        EmbeddedChannel thread = new EmbeddedChannel();
-        Methods methods = new Methods();
+    @BeforeEach
+    void callEveryMethod() {
         EtcdPort.serve(methods, new CutOff(), new OneServer(), FrontEndHost.of(thread.eventLoop()), Runnable::run);
         thread.runPendingTasks();
         methods.requests().forEach((path, empty) -> {
-            Call call = new NotingCall(path, answered);
+            Call call = new NotingCall(path, answered, sent);
             call.attempt(() -> methods.begin(path, call).received(filled(empty)));
             thread.runPendingTasks();
         });
+    }
+
+    /** A client that watches from the header's revision must see the resignation. */
+    @Test
+    void aLeaderComesWithARevisionInWhichItLed() {
+        List.copyOf(reads).forEach(Runnable::run);
+        Submission resignation = new Submission(0, 0, new Request.Revoke(1));
+        var later = StateMachine.apply(state, resignation);
+        port.applied(resignation, later.answer(), later.state());
+        thread.runPendingTasks();
+        assertEquals(
+                List.of(state.revision()),
+                sent.stream()
+                        .filter(LeaderResponse.class::isInstance)
+                        .map(each -> ((LeaderResponse) each).getHeader().getRevision())
+                        .toList());
+    }
+
+    @Test
+    void onlyQuestionsAboutTheServerItselfNeedNoMajority() {
         // A client can ask for a linearizable list of members, as with etcd.
         assertEquals(
                 Set.of("Alarm", "AuthDisable", "AuthStatus", "Defragment", "Hash", "HashKV", "MemberList", "Status"),

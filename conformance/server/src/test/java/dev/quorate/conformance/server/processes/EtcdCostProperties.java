@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.ByteString;
@@ -37,6 +38,7 @@ import io.grpc.protobuf.lite.ProtoLiteUtils;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -177,6 +179,34 @@ class EtcdCostProperties {
                 }
             }
         });
+    }
+
+    /** A hundred megabytes need new files, for the log and for a snapshot. */
+    @Tag("long")
+    @Example
+    void idleConnectionsLeaveFileDescriptorsForTheLog() throws IOException {
+        Path folder = Files.createTempDirectory("cost");
+        try (Processes servers = Processes.start(QuorateProgram.of("raft", "--etcd"), 1, folder);
+                EtcdClient client = EtcdClient.open(servers.endpoints(), Optional.empty(), PATIENCE);
+                Closer sockets = Closer.create()) {
+            servers.killAll();
+            servers.process(0)
+                    .startAs(command -> Stream.concat(
+                                    Stream.of("sh", "-c", "ulimit -n 400 && exec \"$@\"", "sh"), command.stream())
+                            .toList());
+            EtcdClient.await(client.get("connects"));
+            for (int i = 0; i < 500; i++) {
+                sockets.register(new Socket()).connect(servers.endpoints().get(0));
+            }
+            for (int i = 0; i < 100; i++) {
+                client.await(
+                        EtcdMethod.PUT,
+                        key(i).setValue(ByteString.copyFrom(new byte[1 << 20])).build());
+            }
+            assertEquals(List.of(), servers.failures());
+        } finally {
+            MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
     }
 
     @Tag("full")
