@@ -102,8 +102,11 @@ record WriteRequest(OpCode code, Operation operation, List<WriteRequest> parts) 
             List<Record> records = new ArrayList<>();
             for (int i = 0; i < parts.size(); i++) {
                 WriteRequest part = parts.get(i);
-                records.addAll(
-                        Multi.part(part.code, part.reply(answers.answers().get(i))));
+                // ZooKeeper's client knows no result with the other two codes.
+                boolean isCreate2 = part.code == OpCode.CREATE_CONTAINER || part.code == OpCode.CREATE_TTL;
+                records.addAll(Multi.part(
+                        isCreate2 ? OpCode.CREATE2 : part.code,
+                        part.reply(answers.answers().get(i))));
             }
             records.add(Multi.END);
             return ReplyBody.of(records);

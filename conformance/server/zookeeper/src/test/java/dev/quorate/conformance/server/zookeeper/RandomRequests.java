@@ -52,10 +52,6 @@ final class RandomRequests {
             acl(new ACL(Perms.ALL, new Id("digest", "nobody"))),
             acl(new ACL(Perms.ALL, new Id("unknown", "x"))));
     private static final List<byte[]> DATA = Arrays.asList(null, new byte[0], text("x"), text("long text"));
-    /** No containers, because the server deletes unused ones at a time of its choice. */
-    private static final List<CreateMode> MODES = Arrays.stream(CreateMode.values())
-            .filter(mode -> !mode.isContainer())
-            .toList();
 
     private static final long HOUR_MILLIS = 3_600_000;
 
@@ -81,6 +77,13 @@ final class RandomRequests {
         return values.get(random.nextInt(values.size()));
     }
 
+    /** The server deletes a container that has had children at a time of its choice. Nothing is created below {@code /g-}. */
+    private CreateMode mode(String path) {
+        return any(Arrays.stream(CreateMode.values())
+                .filter(mode -> !mode.isContainer() || path.equals("/g-"))
+                .toList());
+    }
+
     private int version() {
         return random.nextInt(3) == 0 ? random.nextInt(3) : -1;
     }
@@ -92,7 +95,7 @@ final class RandomRequests {
         String path = any(PATHS);
         boolean watch = random.nextInt(3) == 0;
         String suffix = " " + path + (watch ? " and watch" : "");
-        return switch (random.nextInt(24)) {
+        return switch (random.nextInt(26)) {
             case 0, 1, 2, 3, 4 -> create(path);
             case 5, 6 -> delete(path);
             case 7, 8 -> setData(path);
@@ -114,7 +117,7 @@ final class RandomRequests {
                     Stat stat = new Stat();
                     return List.of(client.zookeeper.getACL(path, stat), stat);
                 });
-            case 17, 18 -> multi();
+            case 17, 18, 23, 24 -> multi();
             case 19 -> new Named("getAllChildrenNumber " + path, client -> client.zookeeper.getAllChildrenNumber(path));
             case 20 ->
                 new Named("getEphemerals " + path, client -> new TreeSet<>(client.zookeeper.getEphemerals(path)));
@@ -157,7 +160,7 @@ final class RandomRequests {
     }
 
     private Named create(String path) {
-        CreateMode mode = any(MODES);
+        CreateMode mode = mode(path);
         byte[] data = any(DATA);
         List<ACL> acl = any(ACLS);
         return new Named("create " + path + " " + mode + " " + acl, client -> {
@@ -211,12 +214,10 @@ final class RandomRequests {
 
     private Op write(String path) {
         return switch (random.nextInt(4)) {
-            case 0 ->
-                Op.create(
-                        path,
-                        any(DATA),
-                        any(ACLS),
-                        any(List.of(CreateMode.PERSISTENT, CreateMode.EPHEMERAL, CreateMode.PERSISTENT_SEQUENTIAL)));
+            case 0 -> {
+                CreateMode mode = mode(path);
+                yield Op.create(path, any(DATA), any(ACLS), mode, mode.isTTL() ? HOUR_MILLIS : -1);
+            }
             case 1 -> Op.delete(path, version());
             case 2 -> Op.setData(path, any(DATA), version());
             default -> Op.check(path, version());
