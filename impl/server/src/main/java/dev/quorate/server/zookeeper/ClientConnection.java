@@ -265,7 +265,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
         reads = reads && (awaitedBytes == 0 || (isOpen() && port.inputMemory.admits(this, awaitedBytes)));
         channel.config().setAutoRead(reads);
-        if ((!packets.isEmpty() || awaitedBytes > 0) && !vouching && isOpen()) {
+        if ((!packets.isEmpty() || awaitedBytes > 0 || client.isMoving()) && !vouching && isOpen()) {
             vouching = true;
             var unused = channel.eventLoop().schedule(this::vouch, port.config.tickMillis() / 2, TimeUnit.MILLISECONDS);
         }
@@ -277,7 +277,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
      */
     private void vouch() {
         vouching = false;
-        if (!channel.config().isAutoRead()) {
+        if (!channel.config().isAutoRead() || client.isMoving()) {
             showLife();
         }
         boolean isSlow = (awaitedBytes > 0 && channel.config().isAutoRead()) || !unread.isEmpty();

@@ -14,6 +14,7 @@ import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -58,6 +59,10 @@ final class SessionClient {
 
     private List<Identity> identities = List.of();
     private Optional<Answer.Connected> session = Optional.empty();
+
+    /** The session that is on its way to this connection. */
+    private OptionalLong moving = OptionalLong.empty();
+
     private long writes;
     private boolean closing;
     private volatile long aliveUntil;
@@ -94,6 +99,7 @@ final class SessionClient {
 
     /** Keeps the session alive, if there is one. Throws if this server cannot do that. */
     void showLife() throws IOException {
+        moving.ifPresent(frontEnd::touch);
         if (session.isPresent()) {
             // A client takes each answer as a sign that its session lasts for two more thirds of its timeout.
             if (!frontEnd.hasContact(
@@ -103,6 +109,11 @@ final class SessionClient {
             frontEnd.touch(session());
             noteLife();
         }
+    }
+
+    /** Such a client sends no pings. The leader's timer runs all the same, while a server that is behind takes seconds to answer. */
+    boolean isMoving() {
+        return moving.isPresent();
     }
 
     private void noteLife() {
@@ -131,11 +142,12 @@ final class SessionClient {
         int timeout = Math.max(port.config.minTimeout(), Math.min(port.config.maxTimeout(), request.getTimeOut()));
         connection.pause();
         frontEnd.addConnecting(this);
+        long deadline = frontEnd.host().nanos() + TimeUnit.MILLISECONDS.toNanos(timeout) * 2 / 3;
         frontEnd.submit(
                 request.getSessionId() == 0
                         ? new Transaction.OpenSession(newPassword(), timeout)
                         : move(request, timeout),
-                this::connected);
+                answer -> connected(answer, deadline));
     }
 
     private Transaction move(ConnectRequest request, int timeout) {
@@ -144,7 +156,10 @@ final class SessionClient {
                 .filter(text -> text.length() == PASSWORD_BYTES)
                 .orElse("");
         // While commits are slow, the end of the session could overtake this transaction.
-        sessions().get(id).filter(open -> open.password().equals(password)).ifPresent(open -> frontEnd.touch(id));
+        if (sessions().get(id).filter(open -> open.password().equals(password)).isPresent()) {
+            moving = OptionalLong.of(id);
+            frontEnd.touch(id);
+        }
         return new Transaction.MoveSession(
                 id, password, timeout, frontEnd.host().random().nextLong());
     }
@@ -159,13 +174,20 @@ final class SessionClient {
         return Records.text(password);
     }
 
-    private void connected(Answer answer) {
+    /** @param deadline in nanoseconds. Later, a session that nobody has kept alive may end before the leader hears of its client */
+    private void connected(Answer answer, long deadline) {
         frontEnd.removeConnecting(this);
+        boolean isLate = moving.isEmpty() && frontEnd.host().nanos() - deadline > 0;
+        moving = OptionalLong.empty();
+        if (isLate && answer instanceof Answer.Connected) {
+            connection.fail(new IOException("this server took too long to open its session"));
+        }
         if (!connection.isOpen()) {
             return;
         }
         if (answer instanceof Answer.Connected connected) {
             session = Optional.of(connected);
+            frontEnd.touch(connected.session());
             noteLife();
             frontEnd.add(connected.session(), this);
             connection.closeAfterSilence(connected.timeout());

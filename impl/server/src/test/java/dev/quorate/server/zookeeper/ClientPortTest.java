@@ -99,6 +99,22 @@ class ClientPortTest {
     }
 
     @Test
+    @Timeout(30)
+    void aSessionIsKeptAliveWhileItsClientWaitsToReconnect() throws IOException, InterruptedException {
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        try (RawClient first = new RawClient(port.address());
+                RawClient second = new RawClient(port.address())) {
+            ConnectResponse open = first.connect(new ConnectRequest(0, 0, 2000, 0, new byte[16], false));
+            service.stallUntil(end);
+            second.packet(new ConnectRequest(0, 0, 2000, open.getSessionId(), open.getPasswd(), false));
+            // The first two come with the two requests.
+            service.touches.acquire(4);
+        } finally {
+            end.complete(null);
+        }
+    }
+
+    @Test
     void repliesComeInTheOrderOfRequestsAndReadsSeeEarlierWritesOnly() throws IOException {
         try (RawClient client = client()) {
             client.send(0, OpCode.CREATE, create("/a", 0));
@@ -321,8 +337,7 @@ class ClientPortTest {
     void aSilentClientLosesItsSession() throws IOException {
         try (RawClient silent = new RawClient(port.address());
                 RawClient other = client()) {
-            // The shortest possible timeout.
-            silent.connect(new ConnectRequest(0, 0, 0, 0, new byte[16], false));
+            silent.connect(new ConnectRequest(0, 0, 600, 0, new byte[16], false));
             silent.send(1, OpCode.CREATE, create("/a", 1));
             silent.header();
             other.send(1, OpCode.EXISTS, new ExistsRequest("/a", true));

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -24,6 +25,7 @@ import java.util.function.IntPredicate;
 final class LocalService implements ReplicatedService<Transaction, Outcome, State>, AutoCloseable {
     final Set<Long> signsOfLife = ConcurrentHashMap.newKeySet();
 
+    final Semaphore touches = new Semaphore(0);
     private volatile boolean isFull;
     private final AtomicBoolean losesNext = new AtomicBoolean();
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
@@ -125,6 +127,7 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
     @Override
     public void touch(long session) {
         signsOfLife.add(session);
+        touches.release();
         heard.put(session, System.currentTimeMillis());
     }
 
@@ -137,6 +140,11 @@ final class LocalService implements ReplicatedService<Transaction, Outcome, Stat
     @Override
     public boolean isFull() {
         return isFull;
+    }
+
+    /** Answers nothing until this completes. */
+    void stallUntil(CompletableFuture<Void> end) {
+        thread.execute(end::join);
     }
 
     /** Lets the state seem to have reached its quota. */
