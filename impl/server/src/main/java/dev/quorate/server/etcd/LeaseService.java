@@ -27,7 +27,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
     /** Shorter leases could end while the cluster elects a leader. */
     private static final long MIN_TTL = 2;
 
-    /** How many renewals of one stream may wait for the leader. That leaves room for the requests of others. */
+    /** How many renewals of one connection may wait for the leader. That leaves room for the requests of others. */
     private static final int MAX_RENEWALS = 5_000;
 
     /** The memory of a further one. */
@@ -94,7 +94,9 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
 
         /** Only an answer moves the queue, so the first renewal never waits there. */
         private boolean hasRoom() {
-            return unanswered == 0 || (unanswered < MAX_RENEWALS && !frontEnd.hasTooManyRequests());
+            return unanswered == 0
+                    || (Math.max(unanswered, renewals.openBeside(call)) < MAX_RENEWALS
+                            && !frontEnd.hasTooManyRequests());
         }
 
         private void renew(long id) {

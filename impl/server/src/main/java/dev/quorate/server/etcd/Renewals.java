@@ -1,5 +1,7 @@
 package dev.quorate.server.etcd;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import dev.quorate.etcd.Lease;
 import dev.quorate.server.grpc.Call;
 import java.util.ArrayList;
@@ -21,6 +23,9 @@ final class Renewals implements FrontEnd.Listener {
     /** For each lease, the calls that wait for its remaining time, with the seconds that the leader has named last. */
     private final Map<Long, List<AtomicLong>> asking = new HashMap<>();
 
+    /** The connection of each renewal that waits for the leader. */
+    private final Multiset<Object> renewing = HashMultiset.create();
+
     Renewals(FrontEnd frontEnd) {
         this.frontEnd = frontEnd;
     }
@@ -32,10 +37,20 @@ final class Renewals implements FrontEnd.Listener {
      */
     void renew(long lease, Call call, LongConsumer renewed) {
         frontEnd.readAfter(
-                service -> service.touch(lease),
+                service -> {
+                    renewing.add(call.connection());
+                    service.touch(lease);
+                },
                 call,
-                state ->
-                        renewed.accept(state.leases().get(lease).map(Lease::ttl).orElse(0L)));
+                state -> {
+                    renewing.remove(call.connection());
+                    renewed.accept(state.leases().get(lease).map(Lease::ttl).orElse(0L));
+                });
+    }
+
+    /** How many renewals of a call's connection the leader is being told, also for calls that have ended. */
+    int openBeside(Call call) {
+        return renewing.count(call.connection());
     }
 
     /**
@@ -70,5 +85,6 @@ final class Renewals implements FrontEnd.Listener {
     @Override
     public void interrupted() {
         asking.clear();
+        renewing.clear();
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.server.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -131,18 +132,22 @@ class GreedyClientTest {
     }
 
     @Test
-    void aBurstOfRenewalsIsAnswered() {
+    void aBurstOfRenewalsIsAnsweredAndLeavesRoomForOthers() {
         frontEnd.serving(state);
         thread.runPendingTasks();
         Methods methods = new Methods();
         new LeaseService(frontEnd, new Renewals(frontEnd)).addTo(methods);
         List<Object> answers = new ArrayList<>();
-        var stream = methods.begin("etcdserverpb.Lease/LeaseKeepAlive", new NotingCall("large", 1, answers::add));
-        for (int i = 0; i < 30_000; i++) {
-            stream.received(LeaseKeepAliveRequest.newBuilder().setID(i).build());
+        for (int number = 0; number < 12; number++) {
+            var stream =
+                    methods.begin("etcdserverpb.Lease/LeaseKeepAlive", new NotingCall("large", number, answers::add));
+            for (int i = 0; i < (number == 0 ? 30_000 : 5_000); i++) {
+                stream.received(LeaseKeepAliveRequest.newBuilder().setID(i).build());
+            }
         }
+        assertFalse(frontEnd.hasTooManyRequests());
         thread.runPendingTasks();
-        assertEquals(30_000, answers.size());
+        assertEquals(85_000, answers.size());
     }
 
     @Test
