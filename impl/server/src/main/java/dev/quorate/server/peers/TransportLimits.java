@@ -21,7 +21,12 @@ public record TransportLimits(
         Duration silence) {
     /** The limits for a cluster in one data centre. */
     public static final TransportLimits DEFAULT = new TransportLimits(
-            64 << 20, 64 << 20, 1_000, Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(5));
+            64 << 20,
+            64 << 20,
+            Math.min(1_000, Port.MAX_CLIENTS / 2),
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(1),
+            Duration.ofSeconds(5));
 
     /** A copy with another frame size. */
     public TransportLimits withFrames(int peerBytes) {
