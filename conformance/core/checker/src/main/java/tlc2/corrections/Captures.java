@@ -2,8 +2,10 @@ package tlc2.corrections;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tla2sany.semantic.ExprOrOpArgNode;
@@ -24,7 +26,10 @@ import util.Assert;
 final class Captures {
     private final Set<SemanticNode> used;
 
-    private final Set<String> replaced;
+    private final Map<SemanticNode, OpDefNode> replacements = new HashMap<>();
+
+    /** The spec's constants that no instance changes. Each means only what the model says. */
+    private final Set<SemanticNode> fixed;
 
     /** All that may be behind a parameter: each operator that is an argument somewhere, and each that the model puts in. */
     private final List<SemanticNode> passed = new ArrayList<>();
@@ -33,14 +38,20 @@ final class Captures {
 
     Captures(ModuleNode root, ModelConfig model, Set<SemanticNode> used) {
         this.used = used;
-        replaced = model.getOverrides().keySet();
+        fixed = new HashSet<>(List.of(root.getConstantDecls()));
+        used.stream()
+                .filter(SubstInNode.class::isInstance)
+                .flatMap(each -> Instances.changedBy((SubstInNode) each))
+                .forEach(fixed::remove);
+        Stream.<SymbolNode>concat(Stream.of(root.getConstantDecls()), Stream.of(root.getOpDefs()))
+                .forEach(name -> Optional.ofNullable(
+                                model.getOverrides().get(name.getName().toString()))
+                        .map(root::getOpDef)
+                        .ifPresent(by -> replacements.put(name, by)));
         used.stream()
                 .filter(each -> each instanceof OpArgNode given && given.getOp() instanceof OpDefNode)
                 .forEach(passed::add);
-        model.getOverrides().values().stream()
-                .map(root::getOpDef)
-                .filter(each -> each != null && each.getArity() > 0)
-                .forEach(passed::add);
+        replacements.values().stream().filter(each -> each.getArity() > 0).forEach(passed::add);
     }
 
     void refuse() {
@@ -55,7 +66,7 @@ final class Captures {
 
     private void refuse(SemanticNode body, ExprOrOpArgNode argument) {
         if (body instanceof SubstInNode instance && argument instanceof OpArgNode given) {
-            if (given.getOp() instanceof OpDefNode) {
+            if (given.getOp() instanceof OpDefNode || fixed.contains(given.getOp())) {
                 refuseUses(instance, given);
             }
             if (usedBy(given).stream().anyMatch(this::standsForAnother)) {
@@ -68,14 +79,24 @@ final class Captures {
     }
 
     private Set<SemanticNode> usedBy(SemanticNode operator) {
-        return uses.computeIfAbsent(operator, each -> Instances.usedBy(Stream.of(each), false));
+        return uses.computeIfAbsent(operator, each -> {
+            Set<SemanticNode> all = new HashSet<>();
+            for (List<SemanticNode> more = List.of(each); !more.isEmpty(); ) {
+                all.addAll(Instances.usedBy(more.stream(), false));
+                more = all.stream()
+                        .<SemanticNode>map(replacements::get)
+                        .filter(by -> by != null && !all.contains(by))
+                        .toList();
+            }
+            return all;
+        });
     }
 
     private boolean standsForAnother(SemanticNode node) {
         return node instanceof SymbolNode name
                 && name.getArity() > 0
-                && (!(name instanceof OpDefNode)
-                        || replaced.contains(name.getName().toString()));
+                && !(name instanceof OpDefNode)
+                && !fixed.contains(name);
     }
 
     /** The modules of an instance do not know it, so they hand nothing to it. */
@@ -92,7 +113,8 @@ final class Captures {
                 .findFirst()
                 .ifPresent(name -> Assert.fail(
                         ("The operator at %s uses %s, and may be passed to an instance that replaces that name."
-                                        + " TLC would confuse the two; pass a function instead.")
+                                        + " TLC would confuse the two; pass a function instead."
+                                        + " If you are sure that it is not, choose an official TLC with --tla2tools.")
                                 .formatted(operator.getLocation(), name.getName())));
     }
 }

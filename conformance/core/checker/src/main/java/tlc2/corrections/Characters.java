@@ -3,6 +3,7 @@ package tlc2.corrections;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import tla2sany.parser.SimpleCharStream;
 import tlc2.util.FP64;
 import util.IDataInputStream;
 import util.IDataOutputStream;
@@ -13,6 +14,12 @@ import util.IDataOutputStream;
  */
 public final class Characters {
     private Characters() {}
+
+    /** The lexer would read on from a backtick to the next apostrophe. So it sees another character; the token keeps its text. */
+    public static char nextOfToken(SimpleCharStream input) throws IOException {
+        char next = input.readChar();
+        return next == '`' ? '\u007f' : next;
+    }
 
     /** The encoding of a configuration. */
     public static Charset encoding() {

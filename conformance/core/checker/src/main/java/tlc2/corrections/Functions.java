@@ -14,6 +14,9 @@ import util.Assert;
 
 /** Issues 1145, 1302 and 726. A lazy function is a body with a list of EXCEPTs, which TLC ignores or damages. */
 public final class Functions {
+    /** Among fewer keys, a linear search is as fast as a binary one. */
+    private static final int MANY_KEYS = 32;
+
     private Functions() {}
 
     /** The function as a sequence, or null if its domain is not 1..n. TLC would evaluate only the body. */
@@ -84,6 +87,37 @@ public final class Functions {
             }
         }
         return function;
+    }
+
+    /** Replaces the look-up in a table, which goes through all keys. Returns null outside the domain. */
+    public static Value select(FcnRcdValue function, Value key) {
+        if (function.intv == null) {
+            int index = indexOf(function, key);
+            return index < 0 ? null : function.values[index];
+        } else if (!(key instanceof IntValue)) {
+            Assert.fail("Attempted to apply a function on integers to the non-integer argument " + key);
+        }
+        return function.intv.member(key) ? function.values[((IntValue) key).val - function.intv.low] : null;
+    }
+
+    private static int indexOf(FcnRcdValue function, Value key) {
+        Value[] keys = function.domain;
+        try {
+            int guess = keys.length >= MANY_KEYS && function.isNormalized()
+                    ? Arrays.binarySearch(keys, key, Value::compareTo)
+                    : -1;
+            if (guess >= 0 && keys[guess].equals(key)) {
+                return guess;
+            }
+        } catch (Assert.TLCRuntimeException incomparable) {
+            // Only the linear search knows whether TLC comes to that key.
+        }
+        for (int i = 0; i < keys.length; i++) {
+            if (keys[i].equals(key)) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     /** Whether a value is a lazy function whose body tells all. Only then may TLC replace {@code f[x]} by the body. */

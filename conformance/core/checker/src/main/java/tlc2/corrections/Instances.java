@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
@@ -105,6 +106,9 @@ public final class Instances {
     public static Object evaluateOnce(OpDefEvaluator spec, OpDefNode definition) {
         if (inside.contains(definition) && (uses(definition, changed, true) || uses(definition, foreign, false))) {
             throw new UnsupportedOperationException("its value depends on the instance");
+        } else if (definition.getLevel() == LevelConstants.VariableLevel
+                && usedBy(Stream.of(definition)).stream().anyMatch(OpArgNode.class::isInstance)) {
+            throw new UnsupportedOperationException("TLC overlooks a variable in an operator that is an argument");
         }
         return WorkerValue.demux(spec, definition);
     }

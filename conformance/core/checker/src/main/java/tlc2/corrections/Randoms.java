@@ -39,6 +39,11 @@ public final class Randoms {
         isDrawn = false;
     }
 
+    /** Whether that has drawn a value, outside a simulation. */
+    static boolean isDrawnForSearch() {
+        return isDrawn && !isSimulation;
+    }
+
     /** Whether each worker must evaluate a constant definition for itself. With a random one, they would disagree. */
     public static boolean needsCopies(IValue value) {
         if (isDrawn && TLCGlobals.getNumWorkers() > 1) {

@@ -59,11 +59,13 @@ public final class SafetyProperties {
     private record Conjunct(Kind kind, SemanticNode formula, Context context) {}
 
     private final Tool tool;
+    private final SpecProcessor processor;
 
     /** As in {@code LeadsTo(x = 0, x = 1)}, which TLC refuses. */
     private boolean hasFormulaAsArgument;
 
-    private SafetyProperties(Tool tool) {
+    private SafetyProperties(Tool tool, SpecProcessor processor) {
+        this.processor = processor;
         this.tool = tool;
     }
 
@@ -83,12 +85,9 @@ public final class SafetyProperties {
             return;
         }
         Action whole = (Action) temporal.lastElement();
-        SafetyProperties splitter = new SafetyProperties((Tool) spec);
+        SafetyProperties splitter = new SafetyProperties((Tool) spec, processor);
         List<Conjunct> conjuncts = splitter.conjuncts(whole.pred, whole.con);
-        if (splitter.hasFormulaAsArgument
-                || conjuncts.stream().anyMatch(each -> each.kind == Kind.STEP)
-                || (conjuncts.stream().anyMatch(each -> each.kind != Kind.LIVENESS)
-                        && !splitter.needsWholeSpec(processor))) {
+        if (splitter.hasFormulaAsArgument || conjuncts.stream().anyMatch(each -> each.kind != Kind.LIVENESS)) {
             temporal.pop();
             list(processor, Kind.LIVENESS.names).pop();
             for (Conjunct each : conjuncts) {
@@ -105,7 +104,7 @@ public final class SafetyProperties {
     }
 
     /** Only the check of liveness obeys all conjuncts of a spec. Without a constraint, it misses no behaviour. */
-    private boolean needsWholeSpec(SpecProcessor processor) {
+    private boolean needsWholeSpec() {
         Vect<Action> others = list(processor, "temporalVec");
         return tool.getModelConfig().getConstraints().size()
                                 + tool.getModelConfig().getActionConstraints().size()
@@ -160,6 +159,11 @@ public final class SafetyProperties {
             int chosen = ((BoolValue) tool.eval(parts[0], context, TLCState.Empty)).val ? 1 : 2;
             if (chosen < parts.length) {
                 found.addAll(conjuncts(parts[chosen], context));
+            }
+            // Every TLC takes such a formula for liveness.
+            List<Kind> kinds = found.stream().map(Conjunct::kind).toList();
+            if (kinds.contains(Kind.STATE) && !kinds.contains(Kind.STEP) && !hasFormulaAsArgument && needsWholeSpec()) {
+                return Optional.empty();
             }
         } else if (is(formula, "$BoundedForall")
                 && Stream.of(formula.getBdedQuantBounds()).allMatch(bound -> isConstant(bound, context))) {

@@ -4,29 +4,12 @@ import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpDeclNode;
-import tla2sany.semantic.OpDefNode;
-import tla2sany.semantic.SemanticNode;
 
 /** Spares TLC some work that has no effect on a result. */
 public final class Savings {
     private static final Map<Method, MethodHandle> SPREADERS = new ConcurrentHashMap<>();
 
     private Savings() {}
-
-    /**
-     * Called with the value of a definition that replaces a constant. TLC would evaluate it again at each use. A newer one does
-     * not if the author asks for that with {@code TLCEval}, and trace specs that take their servers from a long log rely on it.
-     */
-    public static Object keep(Object value, OpDefEvaluator spec, SemanticNode replaced, OpDefNode definition) {
-        if (replaced instanceof OpDeclNode
-                && definition.getBody() instanceof OpApplNode body
-                && body.getOperator().getName().equals("TLCEval")) {
-            replaced.setToolObject(((Spec) spec).getId(), value);
-        }
-        return value;
-    }
 
     /**
      * Replaces {@code MethodHandle.asSpreader} for an operator that is written in Java, such as {@code +}. TLC makes new

@@ -52,10 +52,16 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         Found found = withNamedProperty(search(model));
         TlcResult result = found.search.result();
         ModelOutcome outcome = criteria.judge(ModelOutcome.of(model, result).byTlc(found.whyTlc), found.search);
-        return outcome.status() == Status.FAILED
-                        && List.of(Verdict.VIOLATED, Verdict.ERROR).contains(result.verdict())
-                ? explained(outcome)
-                : outcome;
+        if (outcome.status() != Status.FAILED
+                || !List.of(Verdict.VIOLATED, Verdict.ERROR).contains(result.verdict())) {
+            return outcome;
+        }
+        // No list has all that a newer TLC can evaluate.
+        return result.verdict() == Verdict.ERROR
+                        && checks.usesBundledTlc()
+                        && !result.message().contains("--tla2tools")
+                ? explained(outcome).withNote("If this spec works with a newer TLC, choose that one with --tla2tools.")
+                : explained(outcome);
     }
 
     private Found search(Model searched) {

@@ -4,11 +4,13 @@ import dev.quorate.checker.engine.SpecGraph;
 import dev.quorate.checker.engine.SpecGraph.State;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Details;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.value.Value;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,9 @@ import java.util.stream.IntStream;
 
 /** Finds the action and the arguments of each step of a counterexample, for specs that have no variable for it. */
 final class NamedSteps {
+    /** Naming a step lists all others of its state, which a simulation has avoided. It may take this much longer than the search. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
     private NamedSteps() {}
 
     /** Adds the variable {@code event} to the states of a trace, unless the spec has it. */
@@ -28,7 +33,10 @@ final class NamedSteps {
         }
         List<Map<String, Value>> path = new ArrayList<>(trace);
         result.loop().ifPresent(start -> path.add(trace.get(start)));
-        List<String> names = names(path, model, library);
+        List<String> names = TimeLimit.within(
+                Optional.of(PATIENCE.plus(result.time())),
+                () -> names(path, model, library),
+                () -> new ArrayList<>(List.of("Init")));
         // TLC's own names may lack the arguments.
         List<String> others = result.details().actions();
         for (int i = names.size(); i < path.size(); i++) {

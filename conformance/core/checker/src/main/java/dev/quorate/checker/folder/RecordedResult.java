@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * @param isRecorded whether the configuration states a result
  */
 record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) implements Criteria {
+
     @Override
     public ModelOutcome judge(ModelOutcome found, Search search) {
         TlcResult result = found.result();
@@ -37,7 +38,8 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
         if (ignored.isPresent() && ignored.get().isBroken()) {
             String why = ignored.get().place()
                     + ": TLC ignores this conjunct of the spec, and has found a counterexample that it rules out."
-                    + " In place of []P, add P to the initial predicate and P' to the next-state relation";
+                    + " In place of []P, add P to the initial predicate and P' to the next-state relation."
+                    + " A newer TLC knows some more forms (--tla2tools)";
             return ModelOutcome.of(found.model(), TlcResult.undecided(why, result.distinct(), result.time()));
         }
         ModelOutcome outcome = compareOrRecord(found);

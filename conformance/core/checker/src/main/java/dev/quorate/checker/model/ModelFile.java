@@ -466,12 +466,4 @@ public final class ModelFile {
                 .map(MatchResult::group)
                 .toList();
     }
-
-    /** Refuses a string beyond whose end TLC would read on, from a backtick to the next apostrophe. */
-    public static void checkStrings(Path file, String text) {
-        if (text.contains("`")
-                && strings(text).stream().anyMatch(string -> string.lastIndexOf('`') > string.lastIndexOf('\''))) {
-            throw new BadInputException(file + ": a string contains a backtick, and TLC would not see where it ends");
-        }
-    }
 }

@@ -125,6 +125,7 @@ public final class ModuleFiles {
                 .map(entry -> Library.folderOf(entry).resolve(file))
                 .filter(Files::exists)
                 .findFirst()
+                .map(found -> isAbove(found.getParent()) ? trusted(found) : found)
                 .or(() -> isStandard
                         ? Optional.empty()
                         : onClassPath(file).map(entry -> Library.folderOf(entry).resolve(file)));
@@ -158,14 +159,21 @@ public final class ModuleFiles {
                 .flatMap(module -> isInTlc(module) ? Stream.of(module) : Stream.of(module, "tlc2/module/" + module))
                 .flatMap(type -> entriesWith(type + ".class"));
         List<Path> all = Stream.concat(indexes().stream(), byName).distinct().toList();
-        // Nobody has named the folder above `models`, and it may be /tmp.
-        Path above = Catalog.folderOf(root);
-        if (!above.equals(home()) && all.contains(above)) {
-            Catalog.list(above).stream()
-                    .filter(file -> file.toString().endsWith(".class") || file.endsWith("tlc2"))
-                    .forEach(file -> Project.trusted(file, home(), "Move the models elsewhere"));
-        }
+        all.stream()
+                .filter(this::isAbove)
+                .flatMap(above -> Catalog.list(above).stream())
+                .filter(file -> file.toString().endsWith(".class") || file.endsWith("tlc2"))
+                .forEach(this::trusted);
         return all;
+    }
+
+    /** Nobody has named the folder above {@code models}, and it may be open to all users. */
+    private boolean isAbove(Path folder) {
+        return !home().equals(folder) && Catalog.folderOf(root).equals(folder);
+    }
+
+    private Path trusted(Path file) {
+        return Project.trusted(file, home(), "Move the models elsewhere");
     }
 
     /** Those of them that list their overrides in a class {@code TLCOverrides}. TLC takes only the first such class. */

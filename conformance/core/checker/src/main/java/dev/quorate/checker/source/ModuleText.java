@@ -72,7 +72,6 @@ public final class ModuleText {
             String code = ModelFile.code(all.substring(start));
             code = code.substring(0, endOf(code));
             requireUtf8(file, all, start, start + code.length());
-            ModelFile.checkStrings(file, all.substring(start, start + code.length()));
             hasMore = header.find(start + code.length());
             // Options of PlusCal, and even the algorithm, may stand before or after the module.
             String head = all.substring(0, start);
@@ -186,7 +185,6 @@ public final class ModuleText {
             inserted = (int) (translated.stripTrailing().lines().count()
                     - text.stripTrailing().lines().count());
             text = translated;
-            ModelFile.checkStrings(file, module());
         }
         return Optional.empty();
     }

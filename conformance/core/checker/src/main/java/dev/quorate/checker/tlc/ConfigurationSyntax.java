@@ -1,7 +1,6 @@
 package dev.quorate.checker.tlc;
 
 import dev.quorate.checker.model.BadInputException;
-import dev.quorate.checker.model.ModelFile;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,7 +20,6 @@ public final class ConfigurationSyntax {
      * @throws BadInputException with the place in this file
      */
     public static synchronized void check(Path file, String text) {
-        ModelFile.checkStrings(file, text);
         @SuppressWarnings("unchecked")
         var lexer = (Function<String, Optional<String>>) COPY.create("dev.quorate.checker.isolated.ConfigurationLexer");
         Optional<String> place = lexer.apply(text);

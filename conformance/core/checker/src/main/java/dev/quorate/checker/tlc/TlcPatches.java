@@ -124,7 +124,18 @@ public final class TlcPatches {
                     "expr",
                     "c",
                     "cutoff"),
+            // A string with a backtick ends in the wrong place.
+            call(
+                    "tla2sany/parser/TLAplusParserTokenManager.jjMoveNfa_2(",
+                    "tla2sany/parser/SimpleCharStream.readChar",
+                    "tlc2/corrections/Characters.nextOfToken"),
             // Random values.
+            before(PROCESSOR + "processConstantDefns()", "tlc2/corrections/Replacements.begin", "this.rootModule"),
+            result(
+                    "tlc2/tool/impl/WorkerValue.demux(Ltlc2/tool/impl/OpDefEvaluator;Ltla2sany/semantic/SemanticNode;",
+                    "tlc2/corrections/Replacements.keep",
+                    "spec",
+                    "opDef"),
             before("tlc2/tool/impl/WorkerValue.demux(", RANDOMS + "watch"),
             call("tlc2/tool/impl/WorkerValue.demux(", "tlc2/value/IValue.mutates", RANDOMS + "needsCopies"),
             call(TOOL + "getActionsAppl(", TOOL + "eval", "tlc2/tool/impl/ActionSplitting.argument"),
@@ -262,12 +273,7 @@ public final class TlcPatches {
             before("util/InternTable.put(Ljava/lang/String;", TREES + "note", "str"),
             call(VALUE + "MethodValue.<init>(", "java/lang/invoke/MethodHandle.asSpreader", SAVINGS + "spreader", "md"),
             call(VALUE + "MethodValue.apply([", "java/lang/Throwable.getMessage", SAVINGS + "message"),
-            result(
-                    "tlc2/tool/impl/WorkerValue.demux(Ltlc2/tool/impl/OpDefEvaluator;Ltla2sany/semantic/SemanticNode;",
-                    SAVINGS + "keep",
-                    "spec",
-                    "sn",
-                    "opDef"),
+            body(VALUE + "FcnRcdValue.select(Ltlc2", FUNCTIONS + "select", "this", "arg"),
             body("util/TLAFlightRecorder.message(", SAVINGS + "unrecorded", "message"),
             body("util/TLAFlightRecorder.progress(", SAVINGS + "unrecordedProgress"),
             // No bug: the check of a log does not list the values of a quantifier.

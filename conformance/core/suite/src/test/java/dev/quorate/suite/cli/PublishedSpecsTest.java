@@ -231,9 +231,9 @@ class PublishedSpecsTest {
     }
 
     @Test
-    void aStringThatTlcWouldNotEndIsRefused() throws IOException {
+    void aStringMayContainABacktick() throws IOException {
         module("specs/Dial", "VARIABLE n  Spec == n \\in {\"`\", \"'\"} /\\ [][n' = n]_n");
-        check("specs").assertEnds(2, "a string contains a backtick");
+        check("specs").assertEnds(0, "2 states");
     }
 
     @Test

@@ -61,7 +61,12 @@ class WrongVerdictsTest {
             BoxIfInv     | 3 | TLC ignores this conjunct
             Unclosed     | 0 | verified
             UnclosedInv  | 1 | safety is checked without this conjunct
+            EachAlways   | 1 | safety is checked without this conjunct
             LazySet      | 0 | verified
+            LambdaSet    | 0 | verified
+            LongTable    | 0 | verified
+            Sampled      | 0 | tested
+            Limit        | 2 | may be passed to an instance
             Capture      | 2 | a macro has the parameter id
             """)
     void theVerdictIsRight(String name, int status, String message) {

@@ -35,6 +35,7 @@ import tlc2.tool.impl.ModelConfig;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.util.Vect;
+import tlc2.value.IValue;
 import tlc2.value.impl.EvaluatingValue;
 import tlc2.value.impl.LazyValue;
 import tlc2.value.impl.MethodValue;
@@ -236,6 +237,12 @@ public final class Definitions {
         } else if (symbol instanceof ThmOrAssumpDefNode theorem) {
             return Stream.of(theorem.getBody());
         }
-        return Stream.of(symbol instanceof OpDefNode definition ? definition.getBody() : null);
+        // The value of a replacement may have taken its place.
+        String replacement = meaning instanceof IValue
+                ? tool.getModelConfig().getOverrides().get(symbol.getName().toString())
+                : null;
+        return Stream.of(
+                symbol instanceof OpDefNode definition ? definition.getBody() : null,
+                replacement == null ? null : tool.getRootModule().getOpDef(replacement));
     }
 }

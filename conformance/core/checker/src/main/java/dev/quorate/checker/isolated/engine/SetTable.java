@@ -16,6 +16,9 @@ import tlc2.value.impl.Value;
  * a negative one, which is valid until the same worker changes a set of this table again.
  */
 class SetTable extends ValueTable {
+    /** To number more takes far longer than TLC needs. */
+    private static final int MOST_ELEMENTS = 100_000;
+
     /** In the order of TLC, which can compare all of them. */
     final ValueTable elements;
 
@@ -104,6 +107,9 @@ class SetTable extends ValueTable {
             throw new Relayout(variable, Trait.OPAQUE);
         }
         set.normalize();
+        if (set.elems.size() > MOST_ELEMENTS) {
+            throw new EngineRefusal("%s has more than %,d elements".formatted(variable, MOST_ELEMENTS));
+        }
         int[] members = new int[set.elems.size()];
         for (int i = 0; i < members.length; i++) {
             members[i] = elements.number(set.elems.elementAt(i));

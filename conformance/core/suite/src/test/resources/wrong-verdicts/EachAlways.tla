@@ -1,0 +1,4 @@
+---- MODULE EachAlways ----
+EXTENDS Unclosed
+Each == \A i \in {2} : [](x # i)
+====

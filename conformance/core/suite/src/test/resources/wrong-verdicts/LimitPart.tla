@@ -1,0 +1,5 @@
+---- MODULE LimitPart ----
+EXTENDS LazyBase
+CONSTANT Ok(_)
+Safe(v) == Ok(v)
+====
