@@ -33,19 +33,29 @@ final class Renewals implements FrontEnd.Listener {
     /**
      * Keeps a lease alive.
      *
-     * @param renewed receives its time to live in seconds, or 0 if it does not exist
+     * @param renewed receives the seconds that it will last, or 0 if it does not exist
      */
     void renew(long lease, Call call, LongConsumer renewed) {
+        AtomicLong told = new AtomicLong();
         frontEnd.readAfter(
                 service -> {
                     renewing.add(call.connection());
+                    told.set(frontEnd.nanos());
                     service.touch(lease);
                 },
                 call,
                 state -> {
                     renewing.remove(call.connection());
-                    renewed.accept(state.leases().get(lease).map(Lease::ttl).orElse(0L));
+                    renewed.accept(state.leases()
+                            .get(lease)
+                            .map(one -> Math.max(1, one.ttl() - secondsSince(told)))
+                            .orElse(0L));
                 });
+    }
+
+    /** A client counts from the answer. At a server that is behind, the leader has begun seconds earlier. */
+    private long secondsSince(AtomicLong nanos) {
+        return (frontEnd.nanos() - nanos.get()) / 1000 / SECOND;
     }
 
     /** How many renewals of a call's connection the leader is being told, also for calls that have ended. */
@@ -61,9 +71,11 @@ final class Renewals implements FrontEnd.Listener {
     void remaining(long lease, Call call, LongConsumer remaining) {
         // If the leader names no time, the lease was granted after the question.
         AtomicLong seconds = new AtomicLong(Long.MAX_VALUE);
+        AtomicLong asked = new AtomicLong();
         frontEnd.readAfter(
                 service -> {
                     asking.computeIfAbsent(lease, id -> new ArrayList<>(1)).add(seconds);
+                    asked.set(frontEnd.nanos());
                     service.ask(lease);
                 },
                 call,
@@ -71,7 +83,7 @@ final class Renewals implements FrontEnd.Listener {
                     long ttl = state.leases().get(lease).map(Lease::ttl).orElse(0L);
                     call.attemptInTurn(() -> {
                         asking.computeIfPresent(lease, (id, all) -> all.remove(seconds) && all.isEmpty() ? null : all);
-                        remaining.accept(Math.min(seconds.get(), ttl));
+                        remaining.accept(Math.max(0, Math.min(seconds.get(), ttl) - secondsSince(asked)));
                     });
                 });
     }

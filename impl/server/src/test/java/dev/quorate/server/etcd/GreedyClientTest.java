@@ -30,6 +30,7 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -123,12 +124,26 @@ class GreedyClientTest {
 
     @Test
     void norDoesTheRenewalOfALease() {
+        thread.freezeTime();
         apply(new Request.Grant(1, 60));
         List<Long> seconds = new ArrayList<>();
         frontEnd.serving(state);
         new Renewals(frontEnd).renew(1, new NotingCall("busy", 1, any -> {}), seconds::add);
         thread.runPendingTasks();
         assertEquals(List.of(60L), seconds);
+    }
+
+    @Test
+    void aLateAnswerToARenewalPromisesOnlyTheRestOfTheTime() {
+        thread.freezeTime();
+        apply(new Request.Grant(1, 10));
+        frontEnd.serving(state);
+        thread.runPendingTasks();
+        List<Long> seconds = new ArrayList<>();
+        new Renewals(frontEnd).renew(1, new NotingCall("slow", 1, any -> {}), seconds::add);
+        thread.advanceTimeBy(3, TimeUnit.SECONDS);
+        thread.runPendingTasks();
+        assertEquals(List.of(7L), seconds);
     }
 
     @Test
