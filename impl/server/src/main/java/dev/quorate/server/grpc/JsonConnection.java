@@ -291,7 +291,8 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         public void end() {
             if (!hasEnded) {
                 if (hasBegun) {
-                    var unused = context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
+                    var unused = context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
+                            .addListener(keepAlive ? written -> {} : ChannelFutureListener.CLOSE);
                 } else if (method.isStream()) {
                     respond(context, Page.json(200, ""), keepAlive);
                 }
