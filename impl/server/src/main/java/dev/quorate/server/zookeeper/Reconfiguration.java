@@ -104,8 +104,14 @@ final class Reconfiguration {
             leaving.removeAll(listed);
             joining.removeIf(id -> members.contains(id) && !learners.contains(id));
         }
-        boolean isEmpty = request.getNewMembers() == null && listed.isEmpty() && leaving.isEmpty();
-        check(!isEmpty && Collections.disjoint(listed, leaving), ErrorCode.BAD_ARGUMENTS);
+        // ZooKeeper's client sends an empty list of new members as an empty text.
+        boolean isEmpty = request.getNewMembers() == null
+                ? listed.isEmpty() && leaving.isEmpty()
+                : parts(request.getNewMembers()).isEmpty();
+        // The servers leave one by one, so the last step would be too late to refuse.
+        boolean keepsVoter =
+                !joining.isEmpty() || members.stream().anyMatch(id -> !leaving.contains(id) && !learners.contains(id));
+        check(!isEmpty && keepsVoter && Collections.disjoint(listed, leaving), ErrorCode.BAD_ARGUMENTS);
         long version = ServerAddresses.version(frontEnd.state().orElseThrow());
         check(List.of(ANY_VERSION, version).contains(request.getCurConfigId()), ErrorCode.BAD_VERSION);
         check(mayWrite(client), ErrorCode.NO_AUTH);

@@ -157,6 +157,8 @@ class ReconfigTest {
             assertThrows(KeeperException.NoAuthException.class, () -> reconfigure(client, line(4), null, null));
             client.addAuthInfo("digest", "super:test".getBytes(StandardCharsets.UTF_8));
             assertThrows(KeeperException.BadArgumentsException.class, () -> reconfigure(client, "4", null, null));
+            assertThrows(KeeperException.BadArgumentsException.class, () -> reconfigure(client, line(4), "", ""));
+            assertThrows(KeeperException.BadArgumentsException.class, () -> reconfigure(client, null, "1,2,3", null));
             assertThrows(
                     KeeperException.BadVersionException.class,
                     () -> client.reconfigure(line(4), null, null, Long.MAX_VALUE, new Stat()));
