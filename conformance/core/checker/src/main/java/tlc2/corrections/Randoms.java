@@ -12,9 +12,13 @@ import tlc2.value.impl.IntValue;
 import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.Value;
+import util.Assert;
 
 /** Random values that TLC draws badly, too often, or too seldom. */
 public final class Randoms {
+    /** A set of this size can be listed for each draw. */
+    private static final int LISTED = 2_000;
+
     /** Whether one was drawn since {@link #watch}. It matters only while TLC reads a spec, on one thread. */
     private static boolean isDrawn;
 
@@ -62,10 +66,30 @@ public final class Randoms {
         return value;
     }
 
-    /** Replaces a random subset of an interval or a listed set. TLC draws only the first element; the others follow from that. */
+    /** Replaces the listing of a set in {@code RandomElement(whole)}. Of a long interval, it lists only one random number. */
+    @SuppressWarnings("ReferenceEquality") // It also lists the domain of a set of functions.
+    public static Value candidates(Value set, Value whole) {
+        return set == whole && set instanceof IntervalValue numbers && (long) numbers.high - numbers.low >= LISTED
+                ? new SetEnumValue(
+                        new Value[] {
+                            IntValue.gen((int) RandomEnumerableValues.get().nextLong(numbers.low, numbers.high + 1L))
+                        },
+                        true)
+                : set.toSetEnum();
+    }
+
+    private static boolean isSmall(Value set) {
+        try {
+            return set.size() <= LISTED;
+        } catch (Assert.TLCRuntimeException overflow) {
+            return false;
+        }
+    }
+
+    /** Replaces a random subset of an interval, or of a listed or small set. TLC draws only the first element; the others follow from that. */
     public static Value subset(Value drawn, Value all) {
         if (!(all instanceof IntervalValue || all instanceof SetEnumValue)) {
-            return drawn;
+            return isSmall(all) ? subset(drawn, all.toSetEnum()) : drawn;
         }
         // R. Floyd's algorithm, from J. Bentley, "A Sample of Brilliance" (1987).
         Random random = RandomEnumerableValues.get();

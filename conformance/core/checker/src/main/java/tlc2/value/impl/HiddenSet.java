@@ -7,6 +7,9 @@ import java.util.Map;
  * contains a certain element, or how many it has, reveals only that.
  */
 public final class HiddenSet extends HiddenCollection implements Reducible {
+    /** Each change copies the earlier ones. */
+    private static final int MOST_CHANGES = 256;
+
     private static final long serialVersionUID = 1L;
 
     /** The function of which this set is the domain, or a subset of it; otherwise null. */
@@ -52,6 +55,9 @@ public final class HiddenSet extends HiddenCollection implements Reducible {
         ValueEnumeration each = ((Enumerable) other).elements();
         for (Value element = each.nextElement(); element != null; element = each.nextElement()) {
             result = new HiddenSet(result, element, isAdded);
+            if (result.changes.size() > MOST_CHANGES) {
+                throw part.touch();
+            }
         }
         return result;
     }

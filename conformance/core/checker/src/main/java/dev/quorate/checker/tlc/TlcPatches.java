@@ -139,6 +139,7 @@ public final class TlcPatches {
             before("tlc2/tool/impl/WorkerValue.demux(", RANDOMS + "watch"),
             call("tlc2/tool/impl/WorkerValue.demux(", "tlc2/value/IValue.mutates", RANDOMS + "needsCopies"),
             call(TOOL + "getActionsAppl(", TOOL + "eval", "tlc2/tool/impl/ActionSplitting.argument"),
+            call("tlc2/module/TLC.RandomElement(", VALUE + "Value.toSetEnum", RANDOMS + "candidates", "val"),
             result("tlc2/module/Randomization.RandomSubset(", RANDOMS + "subset", "v2"),
             // A counterexample lacks its last step, or takes one that a constraint excludes.
             call(

@@ -99,7 +99,7 @@ class TlcOutputTest {
     private TlcResult read(String text, int status) {
         TlcOutput output = new TlcOutput(progress -> {}, printed::add);
         text.lines().forEach(output::line);
-        Model model = BundledTlcTest.model(Path.of("src/test/resources/bundled-tlc"), "Bug1440Tlc");
+        Model model = BundledTlcTest.model(Path.of("src/test/resources/bundled-tlc"), "Bug1145");
         return output.result(
                 model, new ModuleTexts(model.module(), List.of()), TlcOptions.DEFAULT, status, Duration.ZERO);
     }

@@ -232,7 +232,7 @@ class PublishedSpecsTest {
 
     @Test
     void aStringMayContainABacktick() throws IOException {
-        module("specs/Dial", "VARIABLE n  Spec == n \\in {\"`\", \"'\"} /\\ [][n' = n]_n");
+        module("specs/Dial", "VARIABLE n  Init == n \\in {\"`\", \"'\"}  Next == n' = n");
         check("specs").assertEnds(0, "2 states");
     }
 

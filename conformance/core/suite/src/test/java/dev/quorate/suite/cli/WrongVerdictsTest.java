@@ -62,11 +62,14 @@ class WrongVerdictsTest {
             Unclosed     | 0 | verified
             UnclosedInv  | 1 | safety is checked without this conjunct
             EachAlways   | 1 | safety is checked without this conjunct
+            ManyStarts   | 1 | violates Inv
+            ManyPorts    | 0 | verified
+            Draws        | 0 | tested
             LazySet      | 0 | verified
             LambdaSet    | 0 | verified
             LongTable    | 0 | verified
             Sampled      | 0 | tested
-            Limit        | 2 | may be passed to an instance
+            Replaced     | 2 | may be passed to an instance
             Capture      | 2 | a macro has the parameter id
             """)
     void theVerdictIsRight(String name, int status, String message) {

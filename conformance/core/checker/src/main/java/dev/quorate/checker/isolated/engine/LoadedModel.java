@@ -1,8 +1,11 @@
 package dev.quorate.checker.isolated.engine;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.OpApplNode;
@@ -22,6 +25,8 @@ import tlc2.value.impl.TupleValue;
 
 /** A model that TLC has read, and that the engine accepts. */
 record LoadedModel(Tool tool, Symmetry symmetry, StateVec initial) {
+    private static final Duration LONG_LISTING = Duration.ofSeconds(3);
+
     /**
      * Reads a model, and finds its initial states. Turns {@link EngineMode} on for this thread.
      *
@@ -36,12 +41,31 @@ record LoadedModel(Tool tool, Symmetry symmetry, StateVec initial) {
         EngineMode.set(true);
         refuseWhatTlcMustCheck(tool);
         Symmetry symmetry = Symmetry.of(tool, isWide);
-        StateVec initial = tool.getInitStates();
+        // Wide fingerprints are for Spark, which cannot leave a model to TLC.
+        StateVec initial = isWide ? tool.getInitStates() : initialStates(tool);
         if (initial.size() == 0) {
             throw new EngineRefusal("it has no initial state");
         }
         output.beginSearch(tool);
         return new LoadedModel(tool, symmetry, initial);
+    }
+
+    /** TLC checks each as it comes. If listing them takes long, a violation must not wait for the end. */
+    private static StateVec initialStates(Tool tool) {
+        StateVec states = new StateVec(0);
+        long start = System.nanoTime();
+        AtomicInteger checked = new AtomicInteger();
+        tool.getInitStates(found -> {
+            states.addElement(found);
+            while (System.nanoTime() - start > LONG_LISTING.toNanos() && checked.get() < states.size()) {
+                TLCState state = states.elementAt(checked.getAndIncrement());
+                if (!Stream.of(tool.getInvariants()).allMatch(invariant -> tool.isValid(invariant, state))) {
+                    throw new EngineRefusal("one of its many initial states violates an invariant");
+                }
+            }
+            return states;
+        });
+        return states;
     }
 
     /** A layout with empty tables. The parameters are those of its constructor. */

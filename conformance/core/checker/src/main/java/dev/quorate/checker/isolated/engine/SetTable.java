@@ -16,8 +16,6 @@ import tlc2.value.impl.Value;
  * a negative one, which is valid until the same worker changes a set of this table again.
  */
 class SetTable extends ValueTable {
-    /** To number more takes far longer than TLC needs. */
-    private static final int MOST_ELEMENTS = 100_000;
 
     /** In the order of TLC, which can compare all of them. */
     final ValueTable elements;
@@ -42,6 +40,10 @@ class SetTable extends ValueTable {
         elements = new ValueTable(variable, symmetry, false) {
             @Override
             void admit(Value element) {
+                if (isFullyRanked()) {
+                    throw new Relayout(variable, Trait.OPAQUE);
+                }
+
                 // Sets compare their elements by number here. That would hide TLC's error for values of different
                 // types.
                 try {
@@ -107,8 +109,8 @@ class SetTable extends ValueTable {
             throw new Relayout(variable, Trait.OPAQUE);
         }
         set.normalize();
-        if (set.elems.size() > MOST_ELEMENTS) {
-            throw new EngineRefusal("%s has more than %,d elements".formatted(variable, MOST_ELEMENTS));
+        if (set.elems.size() > MOST_RANKED) {
+            throw new EngineRefusal("%s has more than %,d elements".formatted(variable, MOST_RANKED));
         }
         int[] members = new int[set.elems.size()];
         for (int i = 0; i < members.length; i++) {

@@ -19,6 +19,9 @@ import tlc2.value.impl.Value;
  * <p>Thread-safe. Everything about a value is stored before its number is handed out, so it is read without a lock.
  */
 class ValueTable {
+    /** A new rank takes time in proportion to the number of the others. */
+    static final int MOST_RANKED = 100_000;
+
     /** The distance between ranks, which leaves room for values in between. */
     private static final long DISTANCE = 1L << 40;
 
@@ -207,7 +210,15 @@ class ValueTable {
         return first != 0 && second != 0 ? Long.compare(first, second) : compareNew(one, other);
     }
 
+    /** Whether no further value should get a rank. The caller has the table's lock. */
+    final boolean isFullyRanked() {
+        return ranked.size() >= MOST_RANKED;
+    }
+
     private synchronized int compareNew(int one, int other) {
+        if (isFullyRanked()) {
+            return value(one).compareTo(value(other));
+        }
         try {
             rank(one);
             rank(other);

@@ -1,4 +1,4 @@
----- MODULE LimitPart ----
+---- MODULE ReplacedPart ----
 EXTENDS LazyBase
 CONSTANT Ok(_)
 Safe(v) == Ok(v)
