@@ -292,7 +292,9 @@ final class SessionClient {
         closing = true;
         connection.pause();
         place.answer(() -> frontEnd.submit(new Transaction.CloseSession(open.session(), open.connection()), answer -> {
-            send(header, ReplyBody.of());
+            if (!answer.equals(new Answer.Failed(ErrorCode.SESSION_MOVED))) {
+                send(header, ReplyBody.of());
+            }
             connection.end();
         }));
     }

@@ -109,6 +109,13 @@ class ClientPortTest {
             second.packet(new ConnectRequest(0, 0, 2000, open.getSessionId(), open.getPasswd(), false));
             // The first two come with the two requests.
             service.touches.acquire(4);
+
+            // The move comes first, so this has no effect, and must get no answer.
+            first.send(1, OpCode.CLOSE_SESSION);
+            service.touches.drainPermits();
+            service.touches.acquire(2);
+            end.complete(null);
+            assertEquals(0, first.rest().length);
         } finally {
             end.complete(null);
         }
