@@ -137,8 +137,8 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
 
     private record Submitted<A>(Command command, Consumer<A> answered) {}
 
-    /** A read, and the first question that is asked after it has arrived. */
-    private record Read(long question, Runnable caughtUp) {}
+    /** A read, the first question that is asked after it has arrived, and that time by {@link #awake}. */
+    private record Read(long question, long since, Runnable caughtUp) {}
 
     /**
      * Creates a service that serves nobody yet.
@@ -266,7 +266,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
         submit();
         for (Runnable next = syncs.poll(); next != null; next = syncs.poll()) {
             if (node.serving()) {
-                reads.add(new Read(node.reads().question() + 1, next));
+                reads.add(new Read(node.reads().question() + 1, awake, next));
             }
         }
         if (now >= nextQuestion()) {
@@ -379,7 +379,9 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
                 machine.applied(),
                 goals.isEmpty() ? 0 : goals.get(goals.size() - 1).index(),
                 isFetching);
-        if (lag.isLong() && node.serving()) {
+        // A deposed leader with a slow disk is excused at first, and learns only seconds later that it is behind.
+        boolean isReadLate = !reads.isEmpty() && awake - reads.peek().since() > Math.max(Lag.LIMIT, 2 * timeout);
+        if ((lag.isLong() || isReadLate) && node.serving()) {
             step(new Event.Interrupt(self));
         } else if (!lag.isLong() && !isExcused) {
             step(new Event.Advance(self, now, machine.applied()));

@@ -9,7 +9,7 @@ import java.util.Deque;
  */
 final class Lag {
     /** In microseconds. A lease of 10 s, renewed after a third, outlasts this. */
-    private static final long LIMIT = 4_000_000;
+    static final long LIMIT = 4_000_000;
 
     /** For a server that would take clients back, or whose snapshot will interrupt them anyway. */
     private static final long SHORT_LIMIT = 1_000_000;

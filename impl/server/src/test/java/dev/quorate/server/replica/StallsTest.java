@@ -10,7 +10,9 @@ import dev.quorate.server.service.ReplicatedService;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.State;
 import dev.quorate.zookeeper.Transaction;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -175,6 +177,41 @@ class StallsTest {
             assertTrue(cluster.until(answered, 3 * SECOND));
             settle();
             assertFalse(interrupted.contains(slow));
+        }
+    }
+
+    /** A renewal is a read. Its client needs the rest of its lease's time to go to another server. */
+    @ParameterizedTest
+    @EnumSource
+    void aReadIsAnsweredOrFailsInTimeHoweverSlowTheDiskIs(TestAdapters protocol) {
+        start(protocol);
+        long tenth = SECOND / 10;
+        for (int tenthsPerSync = 10; tenthsPerSync <= 50; tenthsPerSync += 8) {
+            for (boolean leads : List.of(true, false)) {
+                Running slow = server(leads);
+                Deque<Integer> asked = new ArrayDeque<>();
+                slow.stallLog();
+                for (int time = 1; time <= 120; time++) {
+                    write(slow);
+                    if (serving.contains(slow)) {
+                        asked.add(time);
+                        slow.service.sync(asked::poll);
+                    }
+                    cluster.passExactly(tenth);
+                    if (interrupted.remove(slow)) {
+                        asked.clear();
+                    }
+                    assertTrue(
+                            asked.isEmpty() || time - asked.peek() <= 45, tenthsPerSync + " tenths, leader: " + leads);
+                    if (time % tenthsPerSync == 0) {
+                        slow.continueLog();
+                        slow.stallLog();
+                    }
+                }
+                slow.continueLog();
+                settle();
+                interrupted.clear();
+            }
         }
     }
 
