@@ -33,7 +33,12 @@ public final class Segment implements Closeable {
     static Segment create(Folder folder, long secret, long first, Options options) throws IOException {
         String name = FileNames.segment(first);
         folder.put(name, FileHeader.SEGMENT.of(secret, first));
-        return open(folder, first, FileHeader.SEGMENT.bytes(), options);
+        try {
+            return open(folder, first, FileHeader.SEGMENT.bytes(), options);
+        } catch (NoSpaceException full) {
+            // After a full disk, the old segment is used further. But a restart would now ignore its new records.
+            throw new IOException(full.getMessage());
+        }
     }
 
     /** Opens an existing segment, to continue at its end. */
