@@ -53,8 +53,18 @@ public final class ServerCommands {
             default -> throw new IllegalArgumentException("unknown command: " + name);
         };
         return new CommandLine(command)
+                .setExpandAtFiles(!name.equals("client"))
+                .registerConverter(String.class, ServerCommands::decoded)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler(ServerCommands::explain);
+    }
+
+    /** The JVM turns all bytes that its locale does not know into one character. Different keys would be the same. */
+    private static String decoded(String argument) {
+        if (argument.contains("\uFFFD")) {
+            throw new CommandLine.TypeConversionException("it is no text in this locale; try LC_ALL=C.UTF-8");
+        }
+        return argument;
     }
 
     /** Prints one line for errors that the user can fix, and a stack trace only for bugs in Quorate. */

@@ -252,6 +252,9 @@ class ServeCommandTest {
             client(at, "compaction", "4").assertEnds(0, "compacted revision 4");
             client(at, "watch", "k", "--rev", "1").assertEnds(1, "before revision 4 are forgotten");
             client(at, "compaction").assertEnds(0, "compacted revision 6");
+            client(at, "put", "at", "@@x").assertEnds(0, "OK");
+            client(at, "get", "at").assertEnds(0, "@@x");
+            client(at, "put", "\uFFFD", "x").assertEnds(2, "no text in this locale");
             client(at, "put").assertEnds(2, "Missing required parameter: 'KEY'");
             member(Addresses.text(server.address()), "status").assertEnds(0, "server 1  leader");
             member(Addresses.text(server.address()), "transfer", "9")
