@@ -605,6 +605,10 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         return BackupStream.of(new Backup<>(view.cluster(), new EtcdMachine(), present), service.roomForPresentState());
     }
 
+    void touch(long lease) {
+        service.touch(lease);
+    }
+
     boolean isFull() {
         return service.isFull();
     }

@@ -28,7 +28,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
     private static final long MIN_TTL = 2;
 
     /** How many renewals of one connection may wait for the leader. That leaves room for the requests of others. */
-    private static final int MAX_RENEWALS = 5_000;
+    private static final int MAX_RENEWALS = 10_000;
 
     /** The memory of a further one. */
     private static final int QUEUED_BYTES = 80;
@@ -92,10 +92,10 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
             }
         }
 
-        /** Only an answer moves the queue, so the first renewal never waits there. */
+        /** Only an answer moves the queue, so the first renewal never waits there. A stream gets as much as it leaves free. */
         private boolean hasRoom() {
             return unanswered == 0
-                    || (Math.max(unanswered, renewals.openBeside(call)) < MAX_RENEWALS
+                    || (unanswered < MAX_RENEWALS - Math.max(unanswered, renewals.openBeside(call))
                             && !frontEnd.hasTooManyRequests());
         }
 

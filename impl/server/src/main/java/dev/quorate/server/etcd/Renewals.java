@@ -17,6 +17,7 @@ import java.util.function.LongConsumer;
  */
 final class Renewals implements FrontEnd.Listener {
     private static final long SECOND = 1_000_000;
+    private static final long LONG_WAIT_NANOS = 100_000_000;
 
     private final FrontEnd frontEnd;
 
@@ -46,6 +47,10 @@ final class Renewals implements FrontEnd.Listener {
                 call,
                 state -> {
                     renewing.remove(call.connection());
+                    if (frontEnd.nanos() - told.get() > LONG_WAIT_NANOS) {
+                        // The answer cannot subtract a part of a second.
+                        frontEnd.touch(lease);
+                    }
                     renewed.accept(state.leases()
                             .get(lease)
                             .map(one -> Math.max(1, one.ttl() - secondsSince(told)))
