@@ -1,9 +1,6 @@
 package dev.quorate.checker.model;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,10 +24,11 @@ final class CommunityClasses {
         if (!Library.has(entry, "tlc2/overrides/IOUtils.class")) {
             return false;
         }
-        try (URLClassLoader files = new URLClassLoader(new URL[] {entry.toUri().toURL()}, null)) {
-            for (String type : classesIn(read(files, "tlc2/overrides/TLCOverrides"))) {
-                String code =
-                        KNOWN.matcher(type).matches() ? "" : new String(read(files, type), StandardCharsets.ISO_8859_1);
+        try {
+            for (String type : classesIn(Library.read(entry, "tlc2/overrides/TLCOverrides.class"))) {
+                String code = KNOWN.matcher(type).matches()
+                        ? ""
+                        : new String(Library.read(entry, type + ".class"), StandardCharsets.ISO_8859_1);
                 // An annotation names the module. In a class file, a string follows its length.
                 if (code.contains("RuntimeVisibleAnnotations")
                         && modules.stream().anyMatch(name -> code.contains("\0" + (char) name.length() + name))) {
@@ -40,12 +38,6 @@ final class CommunityClasses {
             return true;
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new BadInputException(entry + ": cannot read its Java overrides: " + e.getMessage(), e);
-        }
-    }
-
-    private static byte[] read(ClassLoader files, String type) throws IOException {
-        try (InputStream code = files.getResourceAsStream(type + ".class")) {
-            return code == null ? new byte[0] : code.readAllBytes();
         }
     }
 

@@ -90,6 +90,18 @@ public final class Library {
         }
     }
 
+    /** The bytes of such a file; empty if it is missing. A class loader would close the jar for all threads. */
+    static byte[] read(Path entry, String file) throws IOException {
+        if (!has(entry, file)) {
+            return new byte[0];
+        } else if (Files.isDirectory(entry)) {
+            return Files.readAllBytes(entry.resolve(file));
+        }
+        try (ZipFile jar = new ZipFile(entry.toFile())) {
+            return jar.getInputStream(jar.getEntry(file)).readAllBytes();
+        }
+    }
+
     /**
      * The folder with the modules of an entry. Those of a jar are unpacked, because TLC reads only files.
      *
