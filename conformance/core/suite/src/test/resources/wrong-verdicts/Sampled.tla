@@ -1,9 +1,10 @@
 ---- MODULE Sampled ----
-EXTENDS Naturals, Randomization
-CONSTANT K
+EXTENDS Naturals, Randomization, TLC
+CONSTANTS Faulty, Node
 VARIABLE x
-L == 1..100
-Sample == RandomSubset(3, 1..100)
-Spec == x \in K /\ [][x' \in L]_x
-Inv == x \in K
+Target == 1..100
+Sample == TLCEval(RandomSubset(3, 1..100))
+Some == TLCEval(RandomSubset(1, Node))
+Spec == x \in Faulty /\ [][x' \in Target]_x
+Inv == x \in Node
 ====

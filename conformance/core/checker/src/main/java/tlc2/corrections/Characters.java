@@ -15,10 +15,10 @@ import util.IDataOutputStream;
 public final class Characters {
     private Characters() {}
 
-    /** The lexer would read on from a backtick to the next apostrophe. So it sees another character; the token keeps its text. */
+    /** The lexer would read on from a backtick to the next apostrophe, and stumble over many letters beyond Latin-1. So it sees another character; the token keeps its text. */
     public static char nextOfToken(SimpleCharStream input) throws IOException {
         char next = input.readChar();
-        return next == '`' ? '\u007f' : next;
+        return next == '`' || next > 0xff ? '\u007f' : next;
     }
 
     /** The encoding of a configuration. */

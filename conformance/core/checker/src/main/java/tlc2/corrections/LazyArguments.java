@@ -60,7 +60,11 @@ public final class LazyArguments {
         boolean isBound = lazy.expr instanceof OpApplNode name
                 && name.getOperator() instanceof FormalParamNode
                 && lazy.con.lookup(name.getOperator()) == value;
-        lazy.setValue(isBound ? value : new Remembered(lazy, value, now, next));
+        // In Step(RandomElement(S)), one step must not see two draws.
+        lazy.setValue(
+                isBound
+                        ? value
+                        : new Remembered(lazy, value, now, Randoms.isDrawWithoutPrimes(lazy) ? TLCState.Empty : next));
     }
 
     /** Replaces {@code LazyValue.getValue}. Returns null if TLC must evaluate the expression. */

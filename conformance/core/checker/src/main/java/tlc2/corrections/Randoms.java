@@ -1,15 +1,25 @@
 package tlc2.corrections;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
 import tlc2.TLCGlobals;
+import tlc2.tool.Specs;
 import tlc2.tool.impl.Coverage;
 import tlc2.value.IValue;
 import tlc2.value.RandomEnumerableValues;
 import tlc2.value.impl.IntValue;
 import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.LazyValue;
 import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.Value;
 import util.Assert;
@@ -23,6 +33,10 @@ public final class Randoms {
     private static boolean isDrawn;
 
     private static boolean isSimulation;
+    private static boolean wasEverDrawn;
+
+    /** For each argument that was looked at, whether its text draws a value and has no prime. */
+    private static final Map<SemanticNode, Boolean> DRAWS = new ConcurrentHashMap<>();
 
     private Randoms() {}
 
@@ -32,9 +46,16 @@ public final class Randoms {
         isSimulation = true;
     }
 
+    /** Called for each spec. */
+    public static void forget() {
+        wasEverDrawn = false;
+        DRAWS.clear();
+    }
+
     /** Called for each random value. */
     public static void note() {
         isDrawn = true;
+        wasEverDrawn = true;
         Coverage.noteRandom();
     }
 
@@ -43,9 +64,22 @@ public final class Randoms {
         isDrawn = false;
     }
 
-    /** Whether that has drawn a value, outside a simulation. */
-    static boolean isDrawnForSearch() {
-        return isDrawn && !isSimulation;
+    /** Whether an argument is random, and does not depend on the next state. */
+    static boolean isDrawWithoutPrimes(LazyValue argument) {
+        return wasEverDrawn
+                && DRAWS.computeIfAbsent(argument.expr, Randoms::drawsWithoutPrimes)
+                && argument.expr instanceof ExprNode expression
+                && Specs.getLevel(expression, argument.con) < LevelConstants.ActionLevel;
+    }
+
+    private static boolean drawsWithoutPrimes(SemanticNode expression) {
+        List<String> names = Instances.usedBy(Stream.of(expression), true).stream()
+                .filter(SymbolNode.class::isInstance)
+                .map(name -> ((SymbolNode) name).getName().toString())
+                .toList();
+        return names.stream().anyMatch(name -> name.matches("(.*!)?Random(Element|Subset|SetOfSubsets|SubsetSet)"))
+                && !names.contains("'")
+                && !names.contains("UNCHANGED");
     }
 
     /** Whether each worker must evaluate a constant definition for itself. With a random one, they would disagree. */

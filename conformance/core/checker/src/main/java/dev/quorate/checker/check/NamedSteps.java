@@ -71,8 +71,9 @@ final class NamedSteps {
                     at = step.map(SpecGraph.Step::to);
                 }
             }
-        } catch (BadInputException | IllegalArgumentException e) {
-            // The spec needs a newer TLC, has an error, or has a value that we cannot read. The trace is still right.
+        } catch (BadInputException | IllegalArgumentException | OutOfMemoryError e) {
+            // The spec needs a newer TLC, or has an error, too many steps, or a value that we cannot read.
+            // The trace is still right.
         }
         return names;
     }

@@ -43,7 +43,7 @@ final class TlcErrors {
     private static final Set<Integer> UNSUPPORTED = Set.of(2115, 2213, 2214, 2249, 2253);
 
     /** The forms of specs and properties of which a newer TLC supports some. */
-    private static final Set<Integer> NEWER = Set.of(2115, 2213, 2214, 2231, 2232, 2236);
+    private static final Set<Integer> NEWER = Set.of(2115, 2213, 2214, 2231, 2232, 2236, 2281);
 
     private static final Pattern COMPARISON = Pattern.compile("Attempted to (compare|check equality)");
     private static final Pattern UNASSIGNED = Pattern.compile("the identifier (\\w+) is either undefined");

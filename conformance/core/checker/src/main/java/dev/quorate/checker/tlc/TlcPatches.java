@@ -130,12 +130,12 @@ public final class TlcPatches {
                     "tla2sany/parser/SimpleCharStream.readChar",
                     "tlc2/corrections/Characters.nextOfToken"),
             // Random values.
-            before(PROCESSOR + "processConstantDefns()", "tlc2/corrections/Replacements.begin", "this.rootModule"),
-            result(
-                    "tlc2/tool/impl/WorkerValue.demux(Ltlc2/tool/impl/OpDefEvaluator;Ltla2sany/semantic/SemanticNode;",
-                    "tlc2/corrections/Replacements.keep",
-                    "spec",
-                    "opDef"),
+            before(PROCESSOR + "processSpec(", RANDOMS + "forget"),
+            before(
+                    PROCESSOR + "processConstantDefns()",
+                    "tlc2/corrections/Replacements.evaluate",
+                    "this.rootModule",
+                    "this.opDefEvaluator"),
             before("tlc2/tool/impl/WorkerValue.demux(", RANDOMS + "watch"),
             call("tlc2/tool/impl/WorkerValue.demux(", "tlc2/value/IValue.mutates", RANDOMS + "needsCopies"),
             call(TOOL + "getActionsAppl(", TOOL + "eval", "tlc2/tool/impl/ActionSplitting.argument"),

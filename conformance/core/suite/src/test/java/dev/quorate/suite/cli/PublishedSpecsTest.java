@@ -231,9 +231,9 @@ class PublishedSpecsTest {
     }
 
     @Test
-    void aStringMayContainABacktick() throws IOException {
-        module("specs/Dial", "VARIABLE n  Init == n \\in {\"`\", \"'\"}  Next == n' = n");
-        check("specs").assertEnds(0, "2 states");
+    void aStringMayContainAnyCharacter() throws IOException {
+        module("specs/Dial", "VARIABLE n  Init == n \\in {\"`\", \"'\", \"\u0141\u2014\"}  Next == n' = n");
+        check("specs").assertEnds(0, "3 states");
     }
 
     @Test

@@ -65,6 +65,7 @@ class WrongVerdictsTest {
             ManyStarts   | 1 | violates Inv
             ManyPorts    | 0 | verified
             Draws        | 0 | tested
+            OneDraw      | 0 | tested
             LazySet      | 0 | verified
             LambdaSet    | 0 | verified
             LongTable    | 0 | verified

@@ -28,6 +28,7 @@ import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tla2sany.semantic.ThmOrAssumpDefNode;
 import tlc2.additions.NewKeywords;
+import tlc2.corrections.Replacements;
 import tlc2.tool.Action;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.Coverage;
@@ -35,7 +36,6 @@ import tlc2.tool.impl.ModelConfig;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.util.Vect;
-import tlc2.value.IValue;
 import tlc2.value.impl.EvaluatingValue;
 import tlc2.value.impl.LazyValue;
 import tlc2.value.impl.MethodValue;
@@ -189,7 +189,7 @@ public final class Definitions {
     }
 
     /** All operators, constants and variables that some expressions use, directly or not. */
-    static List<SymbolNode> usedBy(Tool tool, List<? extends SemanticNode> expressions) {
+    public static List<SymbolNode> usedBy(Tool tool, List<? extends SemanticNode> expressions) {
         List<SymbolNode> used = new ArrayList<>();
         visit(tool, expressions, node -> {
             if (node instanceof SymbolNode symbol) {
@@ -237,12 +237,8 @@ public final class Definitions {
         } else if (symbol instanceof ThmOrAssumpDefNode theorem) {
             return Stream.of(theorem.getBody());
         }
-        // The value of a replacement may have taken its place.
-        String replacement = meaning instanceof IValue
-                ? tool.getModelConfig().getOverrides().get(symbol.getName().toString())
-                : null;
         return Stream.of(
                 symbol instanceof OpDefNode definition ? definition.getBody() : null,
-                replacement == null ? null : tool.getRootModule().getOpDef(replacement));
+                Replacements.of(symbol).orElse(null));
     }
 }
