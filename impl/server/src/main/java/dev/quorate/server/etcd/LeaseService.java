@@ -54,6 +54,8 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         Request.Grant grant = new Request.Grant(id, Math.max(request.getTTL(), MIN_TTL));
         frontEnd.submit(grant, call, answer -> {
             Answer.Granted granted = (Answer.Granted) answer;
+            // The client counts from this answer, which may be seconds late.
+            frontEnd.touch(granted.lease());
             call.reply(LeaseGrantResponse.newBuilder()
                     .setHeader(frontEnd.header(answer.revision()))
                     .setID(granted.lease())
@@ -95,7 +97,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         /** Only an answer moves the queue, so the first renewal never waits there. A stream gets as much as it leaves free. */
         private boolean hasRoom() {
             return unanswered == 0
-                    || (unanswered < MAX_RENEWALS - Math.max(unanswered, renewals.openBeside(call))
+                    || (unanswered < MAX_RENEWALS - Math.max(unanswered, renewals.openOnConnection(call))
                             && !frontEnd.hasTooManyRequests());
         }
 

@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import dev.quorate.etcd.Lease;
 import dev.quorate.server.grpc.Call;
+import io.grpc.Status.Code;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,14 +49,22 @@ final class Renewals implements FrontEnd.Listener {
                 state -> {
                     renewing.remove(call.connection());
                     if (frontEnd.nanos() - told.get() > LONG_WAIT_NANOS) {
-                        // The answer cannot subtract a part of a second.
+                        // The answer is in whole seconds, and may promise too much.
                         frontEnd.touch(lease);
                     }
                     renewed.accept(state.leases()
                             .get(lease)
-                            .map(one -> Math.max(1, one.ttl() - secondsSince(told)))
+                            .map(one -> rest(one, told))
                             .orElse(0L));
                 });
+    }
+
+    private long rest(Lease lease, AtomicLong told) {
+        long seconds = lease.ttl() - secondsSince(told);
+        if (seconds <= 0) {
+            throw Errors.of(Code.UNAVAILABLE, "request timed out");
+        }
+        return seconds;
     }
 
     /** A client counts from the answer. At a server that is behind, the leader has begun seconds earlier. */
@@ -64,7 +73,7 @@ final class Renewals implements FrontEnd.Listener {
     }
 
     /** How many renewals of a call's connection the leader is being told, also for calls that have ended. */
-    int openBeside(Call call) {
+    int openOnConnection(Call call) {
         return renewing.count(call.connection());
     }
 

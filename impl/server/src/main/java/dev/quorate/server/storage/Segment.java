@@ -37,6 +37,7 @@ public final class Segment implements Closeable {
             return open(folder, first, FileHeader.SEGMENT.bytes(), options);
         } catch (NoSpaceException full) {
             // After a full disk, the old segment is used further. But a restart would now ignore its new records.
+            // So not even the cause may look like a full disk.
             throw new IOException(full.getMessage());
         }
     }

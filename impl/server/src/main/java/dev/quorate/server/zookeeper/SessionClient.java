@@ -111,7 +111,8 @@ final class SessionClient {
         }
     }
 
-    /** Such a client sends no pings. The leader's timer runs all the same, while a server that is behind takes seconds to answer. */
+    /** Whether the client waits for its session to move here. It sends no pings meanwhile.
+     * The leader's timer runs all the same, while a server that is behind takes seconds to answer. */
     boolean isMoving() {
         return moving.isPresent();
     }
@@ -187,8 +188,13 @@ final class SessionClient {
         }
         if (answer instanceof Answer.Connected connected) {
             session = Optional.of(connected);
-            frontEnd.touch(connected.session());
-            noteLife();
+            try {
+                showLife();
+            } catch (IOException e) {
+                connection.fail(e);
+                return;
+            }
+
             frontEnd.add(connected.session(), this);
             connection.closeAfterSilence(connected.timeout());
             connection.send(List.of(new ConnectResponse(

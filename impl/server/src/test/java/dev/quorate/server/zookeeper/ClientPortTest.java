@@ -344,7 +344,7 @@ class ClientPortTest {
     void aSilentClientLosesItsSession() throws IOException {
         try (RawClient silent = new RawClient(port.address());
                 RawClient other = client()) {
-            silent.connect(new ConnectRequest(0, 0, 600, 0, new byte[16], false));
+            silent.connect(new ConnectRequest(0, 0, 1_000, 0, new byte[16], false));
             silent.send(1, OpCode.CREATE, create("/a", 1));
             silent.header();
             other.send(1, OpCode.EXISTS, new ExistsRequest("/a", true));
