@@ -45,7 +45,13 @@ class TranslatorTest {
             });
         }
         assertEquals(
-                Set.of(Operator.UNKNOWN, Operator.ALWAYS, Operator.STUTTERING, Operator.PRIME, Operator.LIVENESS),
+                Set.of(
+                        Operator.UNKNOWN,
+                        Operator.ALWAYS,
+                        Operator.STUTTERING,
+                        Operator.PRIME,
+                        Operator.LIVENESS,
+                        Operator.FAIRNESS),
                 missing);
         int all = SEEDS * EXPRESSIONS * Sample.STATES;
         assertTrue(agreed.size() > all * 2 / 3, agreed.size() + " of " + all + " are defined");
