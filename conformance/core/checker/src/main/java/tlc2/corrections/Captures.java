@@ -114,7 +114,7 @@ final class Captures {
                 .ifPresent(name -> Assert.fail(
                         ("The operator at %s uses %s, and may be passed to an instance that replaces that name."
                                         + " TLC would confuse the two; pass a function instead."
-                                        + " If you are sure that it is not, choose an official TLC with --tla2tools.")
+                                        + " If it is never passed there, choose an official TLC with --tla2tools.")
                                 .formatted(operator.getLocation(), name.getName())));
     }
 }

@@ -1,6 +1,7 @@
 package tlc2.corrections;
 
 import java.util.Arrays;
+import java.util.Objects;
 import tlc2.tool.TLCState;
 import tlc2.value.impl.FcnLambdaValue;
 import tlc2.value.impl.FcnRcdValue;
@@ -51,21 +52,21 @@ public final class Functions {
     }
 
     /**
-     * Computes the table of a function with EXCEPTs, before TLC would. Applying an EXCEPT advances its position in its
+     * Computes the table of a shared function, or one with EXCEPTs, before TLC would. Applying an EXCEPT advances its position in its
      * path, and other functions share it, so this applies copies. The table is only stored when it is complete.
      */
     public static void applyExcepts(FcnLambdaValue function) {
-        if (function.fcnRcd != null || function.excepts == null) {
+        if (function.fcnRcd != null || (function.excepts == null && !SharedValues.isShared(function))) {
             return;
         }
         FcnLambdaValue plain = new FcnLambdaValue(function);
         plain.excepts = null;
         plain.fcnRcd = null;
         Value table = plain.toFcnRcd();
-        for (ValueExcept except : function.excepts) {
+        for (ValueExcept except : Objects.requireNonNullElse(function.excepts, new ValueExcept[0])) {
             table = table.takeExcept(new ValueExcept(except, except.idx));
         }
-        function.fcnRcd = (FcnRcdValue) table;
+        function.fcnRcd = SharedValues.storedIn(function, (FcnRcdValue) table);
     }
 
     /** Replaces EXCEPT for a table. If its domain is stored as an interval, as after {@code TLCEval}, TLC changes the wrong entry. */

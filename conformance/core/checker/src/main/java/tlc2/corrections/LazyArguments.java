@@ -64,7 +64,11 @@ public final class LazyArguments {
         lazy.setValue(
                 isBound
                         ? value
-                        : new Remembered(lazy, value, now, Randoms.isDrawWithoutPrimes(lazy) ? TLCState.Empty : next));
+                        : new Remembered(
+                                lazy,
+                                SharedValues.storedIn(lazy, value),
+                                now,
+                                Randoms.isDrawWithoutPrimes(lazy) ? TLCState.Empty : next));
     }
 
     /** Replaces {@code LazyValue.getValue}. Returns null if TLC must evaluate the expression. */

@@ -46,6 +46,10 @@ public final class Randoms {
         isSimulation = true;
     }
 
+    static boolean isSimulation() {
+        return isSimulation;
+    }
+
     /** Called for each spec. */
     public static void forget() {
         wasEverDrawn = false;
@@ -84,6 +88,7 @@ public final class Randoms {
 
     /** Whether each worker must evaluate a constant definition for itself. With a random one, they would disagree. */
     public static boolean needsCopies(IValue value) {
+        SharedValues.share(value);
         if (isDrawn && TLCGlobals.getNumWorkers() > 1) {
             value.initialize();
         }

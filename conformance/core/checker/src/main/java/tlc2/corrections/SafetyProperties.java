@@ -103,10 +103,12 @@ public final class SafetyProperties {
         }
     }
 
-    /** Only the check of liveness obeys all conjuncts of a spec. Without a constraint, it misses no behaviour. */
+    /** Only the check of liveness obeys all conjuncts of a spec. But it needs the whole graph, with no states merged. */
     private boolean needsWholeSpec() {
         Vect<Action> others = list(processor, "temporalVec");
-        return tool.getModelConfig().getConstraints().size()
+        return !Randoms.isSimulation()
+                && (tool.getModelConfig().getSymmetry() + tool.getModelConfig().getView()).isEmpty()
+                && tool.getModelConfig().getConstraints().size()
                                 + tool.getModelConfig().getActionConstraints().size()
                         == 0
                 && IntStream.range(0, others.size())

@@ -30,7 +30,6 @@ import java.util.stream.Stream;
  * @param isRecorded whether the configuration states a result
  */
 record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) implements Criteria {
-
     @Override
     public ModelOutcome judge(ModelOutcome found, Search search) {
         TlcResult result = found.result();

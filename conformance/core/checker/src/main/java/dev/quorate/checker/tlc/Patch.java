@@ -9,6 +9,7 @@ import java.util.Set;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -47,7 +48,13 @@ record Patch(String method, Place place, String target, String helper, List<Stri
         ARGUMENT,
 
         /** Instead of each {@code instanceof} with the target. The helper first receives the tested object. */
-        INSTANCEOF
+        INSTANCEOF,
+        /** No helper is called: the field that is named in place of a method becomes volatile. */
+        FIELD
+    }
+
+    static Patch makeVolatile(String field) {
+        return new Patch(field, Place.FIELD, "", "", List.of());
     }
 
     static Patch before(String method, String helper, String... arguments) {
@@ -89,6 +96,14 @@ record Patch(String method, Place place, String target, String helper, List<Stri
         ClassWriter writer = new ClassWriter(reader, 0);
         Set<Patch> applied = new HashSet<>();
         ClassVisitor visitor = new ClassVisitor(Opcodes.ASM9, writer) {
+            @Override
+            public FieldVisitor visitField(int access, String name, String types, String generic, Object value) {
+                Patch own = makeVolatile(type + "." + name);
+                applied.add(own);
+                return super.visitField(
+                        patches.contains(own) ? access | Opcodes.ACC_VOLATILE : access, name, types, generic, value);
+            }
+
             @Override
             public MethodVisitor visitMethod(int access, String name, String types, String generic, String[] thrown) {
                 MethodVisitor next = super.visitMethod(access, name, types, generic, thrown);
@@ -158,7 +173,7 @@ record Patch(String method, Place place, String target, String helper, List<Stri
                         && (call.owner + "." + call.name + call.desc)
                                 .startsWith(target.contains("(") ? target : target + "(");
             case INSTANCEOF -> opcode == Opcodes.INSTANCEOF && ((TypeInsnNode) instruction).desc.equals(target);
-            case START, BODY -> false;
+            case START, BODY, FIELD -> false;
         };
     }
 

@@ -29,6 +29,7 @@ public final class TlcPatches {
     private static final String INTERVALS = "tlc2/corrections/Intervals.";
     private static final String SIMULATIONS = "tlc2/corrections/Simulations.";
     private static final String RANDOMS = "tlc2/corrections/Randoms.";
+    private static final String SHARED = "tlc2/corrections/SharedValues.";
     private static final String SETS = "tlc2/corrections/EmptySets.";
     private static final String LIVENESS = "tlc2/tool/liveness/LivenessCorrections.";
     private static final String TREES = "tla2sany/parser/SyntaxTrees.";
@@ -124,6 +125,19 @@ public final class TlcPatches {
                     "expr",
                     "c",
                     "cutoff"),
+            // 361
+            before(PROCESSOR + "processSpec(", SHARED + "forget"),
+            before("tlc2/tool/AbstractChecker.<init>(", SHARED + "shareContexts", "tool"),
+            before(LIVE + "LNState.<init>(", SHARED + "share", "con"),
+            before(LIVE + "LNAction.<init>(", SHARED + "share", "con"),
+            Patch.makeVolatile(VALUE + "SetPredValue.converted"),
+            call(VALUE + "SetPredValue.", VALUE + "SetPredValue.toSetEnum", SHARED + "list"),
+            call(VALUE + "SetDiffValue.toSetEnum(", VALUE + "Value.isNormalized", SHARED + "wasSorted"),
+            call(VALUE + "SetPredValue.toSetEnum(", VALUE + "SetPredValue.isNormalized", SHARED + "wasSorted"),
+            call(VALUE + "SetCapValue.toSetEnum(", VALUE + "SetCapValue.isNormalized", SHARED + "wasSorted"),
+            call(VALUE + "SetOfFcnsValue.toSetEnum(", VALUE + "SetOfFcnsValue.isNormalized", SHARED + "wasSorted"),
+            call(VALUE + "SetOfRcdsValue.toSetEnum(", VALUE + "SetOfRcdsValue.isNormalized", SHARED + "wasSorted"),
+            call(VALUE + "SetOfTuplesValue.toSetEnum(", VALUE + "SetOfTuplesValue.isNormalized", SHARED + "wasSorted"),
             // A string with a backtick ends in the wrong place.
             call(
                     "tla2sany/parser/TLAplusParserTokenManager.jjMoveNfa_2(",

@@ -66,6 +66,7 @@ class WrongVerdictsTest {
             ManyPorts    | 0 | verified
             Draws        | 0 | tested
             OneDraw      | 0 | tested
+            SortedMeanwhile | 1 | violates Inv
             LazySet      | 0 | verified
             LambdaSet    | 0 | verified
             LongTable    | 0 | verified
@@ -235,6 +236,34 @@ class WrongVerdictsTest {
     @CsvSource({"Unnamed, Fails", "NamedPart, Whole"})
     void bothEnginesNameTheSameProperty(String name, String property) {
         check(CASES, name, "--engine", "both").assertEnds(1, "violates " + property);
+    }
+
+    /** Each kind of lazy constant, in each way that it can reach an action. All workers first need it at the same time. */
+    @Tag("long")
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = ';', textBlock = """
+        Mixed(0)                                               ; Cardinality(C) = 4000
+        {p \\in [1..5 -> 1..6] \\cup [1..1 -> 1..6] : p[1] > 0} ; Cardinality(C) = 7782 /\\ <<6>> \\in C
+        <<{p \\in [1..5 -> 1..6] \\cup [1..1 -> 1..6] : TRUE}>> ; Cardinality(C[1]) = 7782 /\\ <<6>> \\in C[1]
+        LET f[n \\in 0..2] == IF n = 0 THEN Mixed(0) ELSE f[0] IN f ; C = [n \\in 0..2 |-> Mixed(0)]
+        LET S == Mixed(0) IN {n \\in Nat : n = Cardinality(S)} ; 4000 \\in C
+        """)
+    void workersDoNotDamageAConstant(String constant, String fact) throws Exception {
+        for (String next : List.of(
+                "Step(Made(0))",
+                "\\E t \\in {<<Made(0)>>} : Step(t[1])",
+                "x # 0 /\\ Step(Kept)",
+                "LET K == Kept IN Step(K)")) {
+            Files.writeString(folder.resolve("Race.tla"), """
+        ---- MODULE Race ----
+        EXTENDS FiniteSets, Integers  VARIABLES x, holds
+        Mixed(k) == {(i * 7919) %% 10007 : i \\in 1..4000}  Made(k) == %s  Kept == Made(0)
+        Step(C) == x' = -x /\\ holds' = (%s)
+        Init == x \\in 1..6 /\\ holds = TRUE  Next == %s  Inv == holds
+        ====""".formatted(constant, fact, next));
+            Files.writeString(folder.resolve("Race.cfg"), "INIT Init NEXT Next INVARIANT Inv");
+            check(folder, "Race", "--workers", "3").assertEnds(0, "verified");
+        }
     }
 
     private Run check(Path specs, String name, String... options) {

@@ -24,6 +24,7 @@ import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
+import tlc2.corrections.SharedValues;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -94,6 +95,7 @@ final class Expressions {
     /** Prepares a value for all workers. TLC would sort it in place when it first uses it. */
     static Value shared(Object value) {
         ((Value) value).deepNormalize();
+        SharedValues.share(value);
         return (Value) value;
     }
 
@@ -105,7 +107,9 @@ final class Expressions {
         Context lasting = outside;
         for (FormalParamNode name : namesOf(quantifier)) {
             TlcValues.fingerprint(bound.lookup(name));
-            lasting = lasting.cons(name, shared(TlcMaker.whole(bound.lookup(name), null)));
+            Value whole = (Value) TlcMaker.whole(bound.lookup(name), null);
+            whole.deepNormalize();
+            lasting = lasting.cons(name, whole);
         }
         return lasting;
     }

@@ -13,6 +13,7 @@ import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.additions.NewKeywords;
+import tlc2.corrections.SharedValues;
 import tlc2.output.EC;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -38,6 +39,7 @@ record LoadedModel(Tool tool, Symmetry symmetry, StateVec initial) {
         RandomEnumerableValues.setSeed(0);
         FP64.Init(0);
         Tool tool = read.get();
+        SharedValues.shareContexts(tool);
         EngineMode.set(true);
         refuseWhatTlcMustCheck(tool);
         Symmetry symmetry = Symmetry.of(tool, isWide);

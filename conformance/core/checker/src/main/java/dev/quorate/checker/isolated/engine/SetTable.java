@@ -16,7 +16,6 @@ import tlc2.value.impl.Value;
  * a negative one, which is valid until the same worker changes a set of this table again.
  */
 class SetTable extends ValueTable {
-
     /** In the order of TLC, which can compare all of them. */
     final ValueTable elements;
 
@@ -109,7 +108,7 @@ class SetTable extends ValueTable {
             throw new Relayout(variable, Trait.OPAQUE);
         }
         set.normalize();
-        if (set.elems.size() > MOST_RANKED) {
+        if (set.elems.size() > MOST_RANKED && !symmetry.isWide) {
             throw new EngineRefusal("%s has more than %,d elements".formatted(variable, MOST_RANKED));
         }
         int[] members = new int[set.elems.size()];

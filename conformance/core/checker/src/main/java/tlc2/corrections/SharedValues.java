@@ -1,0 +1,169 @@
+package tlc2.corrections;
+
+import java.lang.invoke.VarHandle;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import tla2sany.semantic.SemanticNode;
+import tlc2.tool.EvalException;
+import tlc2.tool.ITool;
+import tlc2.util.Context;
+import tlc2.value.IValue;
+import tlc2.value.impl.FcnLambdaValue;
+import tlc2.value.impl.FcnParams;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.OpValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SetPredValue;
+import tlc2.value.impl.Value;
+import tlc2.value.impl.ValueExcept;
+import tlc2.value.impl.ValueVec;
+import util.Assert;
+
+/**
+ * Issue 361. TLC sorts a value in place when it first needs the order, and two threads that do so damage it. So a value is sorted
+ * before they share it. If it is lazy, so is all that it computes later, before that is stored in it.
+ */
+public final class SharedValues {
+    /** The lazy parts of shared values, by their expression. Most expressions have none, which is found without a lock. */
+    private static final Map<SemanticNode, Set<Object>> LAZY = new ConcurrentHashMap<>();
+
+    /** The classes that can hold a value. */
+    private static final List<Class<?>> HOLDERS =
+            List.of(IValue.class, ValueVec.class, ValueExcept.class, FcnParams.class, Context.class);
+
+    /** A list by hand would have to cover twenty classes, some with private fields. */
+    private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
+
+    private SharedValues() {}
+
+    /** Called for each spec. */
+    public static void forget() {
+        LAZY.clear();
+    }
+
+    /** Shares the arguments and bound values with which TLC has split the formulas of a model. */
+    public static void shareContexts(ITool tool) {
+        share(Stream.of(tool.getActions(), tool.getInvariants(), tool.getImpliedActions())
+                .flatMap(Arrays::stream)
+                .map(action -> action.con)
+                .toArray());
+    }
+
+    /** Prepares a value or a context for several threads. */
+    public static void share(Object whole) {
+        sort(whole);
+        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<Object> todo = new ArrayList<>(Collections.singleton(whole));
+        while (!todo.isEmpty()) {
+            Object next = todo.remove(todo.size() - 1);
+            if (next instanceof Object[] array) {
+                Collections.addAll(todo, array);
+            } else if (next != null && !fieldsOf(next).isEmpty() && isNew(next, seen)) {
+                for (Field field : fieldsOf(next)) {
+                    Object part = read(field, next);
+                    if (next instanceof Context || next instanceof LazyValue) {
+                        sort(part);
+                    }
+                    todo.add(part);
+                }
+            }
+        }
+        VarHandle.releaseFence();
+    }
+
+    /** Small parts are not noted, because a log has millions. */
+    private static boolean isNew(Object part, Set<Object> seen) {
+        SemanticNode expression = expressionOf(part);
+        if (expression != null) {
+            return LAZY.computeIfAbsent(
+                            expression,
+                            any -> Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>())))
+                    .add(part);
+        }
+        return !(part instanceof Context || part instanceof SetEnumValue || part instanceof FcnRcdValue)
+                || seen.add(part);
+    }
+
+    private static void sort(Object value) {
+        try {
+            if (value instanceof Value plain && !(value instanceof LazyValue || value instanceof OpValue)) {
+                plain.deepNormalize();
+            }
+        } catch (Assert.TLCRuntimeException | EvalException incomparable) {
+            // Each thread that needs its order gets this error.
+        }
+    }
+
+    /** Whether several threads may use a lazy value. */
+    static boolean isShared(Value lazy) {
+        Set<Object> known = LAZY.isEmpty() ? null : LAZY.get(expressionOf(lazy));
+        return known != null && known.contains(lazy);
+    }
+
+    /** Returns what a lazy value has computed, and is about to store. */
+    static <V extends Value> V storedIn(Value lazy, V result) {
+        if (isShared(lazy)) {
+            share(result);
+        }
+        return result;
+    }
+
+    /** Replaces the listing of {@code {x \in S : P}} where TLC stores the list. */
+    @SuppressWarnings("ReferenceEquality") // The same object means that it is stored already.
+    public static Value list(SetPredValue filter) {
+        Value list = filter.toSetEnum();
+        return list == filter.inVal ? list : storedIn(filter, list);
+    }
+
+    /** Replaces the question whether a set is sorted, after it was listed. It may have been sorted meanwhile, but the list has not. */
+    public static boolean wasSorted(Value set) {
+        return false;
+    }
+
+    private static SemanticNode expressionOf(Object value) {
+        if (value instanceof SetPredValue filter) {
+            return filter.pred;
+        } else if (value instanceof FcnLambdaValue function) {
+            return function.body;
+        }
+        return value instanceof LazyValue argument ? argument.expr : null;
+    }
+
+    private static List<Field> fieldsOf(Object holder) {
+        return FIELDS.computeIfAbsent(
+                holder.getClass(),
+                type -> !isHolder(type)
+                        ? List.of()
+                        : Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                                .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                                .filter(field -> isHolder(field.getType()) || field.getType() == Object.class)
+                                .filter(Field::trySetAccessible)
+                                .toList());
+    }
+
+    private static boolean isHolder(Class<?> type) {
+        return type.isArray()
+                ? isHolder(type.getComponentType())
+                : HOLDERS.stream().anyMatch(holder -> holder.isAssignableFrom(type));
+    }
+
+    private static Object read(Field field, Object holder) {
+        try {
+            return field.get(holder);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("unsupported version of TLC: cannot read its values", e);
+        }
+    }
+}
