@@ -221,7 +221,12 @@ class BackupFileTest {
     }
 
     private static void assertRefused(String expected, String output) {
-        assertTrue(output.contains(expected) && output.lines().count() == 1, output);
+        // Servers in this JVM log to the same stream, even those of earlier tests. Their lines name their thread.
+        String own = "[" + Thread.currentThread().getName() + "]";
+        long lines = output.lines()
+                .filter(line -> !line.startsWith("[") || line.startsWith(own))
+                .count();
+        assertTrue(output.contains(expected) && lines == 1, output);
     }
 
     @Tag("long")
