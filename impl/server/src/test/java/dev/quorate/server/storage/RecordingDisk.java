@@ -43,6 +43,9 @@ final class RecordingDisk implements Disk {
 
     @Override
     public DiskFile open(Path file) throws IOException {
+        if (failing.contains("open " + file.getFileName())) {
+            throw new NoSpaceException("full");
+        }
         openFiles++;
         return new RecordingFile(disk.open(file), file.getFileName().toString());
     }

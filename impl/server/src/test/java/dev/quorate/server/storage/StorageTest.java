@@ -77,6 +77,17 @@ class StorageTest {
         assertTrue(names().stream().filter(name -> name.startsWith("log-")).count() > 10, names()::toString);
     }
 
+    /** After a mere lack of space, it would write on in the old segment, where no restart looks. */
+    @Test
+    void aNewSegmentThatCannotBeOpenedIsAFailureOfTheDisk() {
+        RecordingDisk disk = new RecordingDisk();
+        try (Storage storage = Storage.open(disk, folder(), IDENTITY, SMALL)) {
+            sync(storage, "a");
+            disk.failing.add("open " + FileNames.segment(2));
+            assertThrows(DiskException.class, storage::roll);
+        }
+    }
+
     @Test
     void aCheckpointReplacesTheRecordsBeforeIt() throws IOException {
         try (Storage storage = open()) {
