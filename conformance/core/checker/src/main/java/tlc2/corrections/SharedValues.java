@@ -25,6 +25,7 @@ import tlc2.value.impl.LazyValue;
 import tlc2.value.impl.OpValue;
 import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.SetPredValue;
+import tlc2.value.impl.UserObj;
 import tlc2.value.impl.Value;
 import tlc2.value.impl.ValueExcept;
 import tlc2.value.impl.ValueVec;
@@ -38,9 +39,14 @@ public final class SharedValues {
     /** The lazy parts of shared values, by their expression. Most expressions have none, which is found without a lock. */
     private static final Map<SemanticNode, Set<Object>> LAZY = new ConcurrentHashMap<>();
 
+    /** The shared values with more than {@link #MANY_PARTS}. One may be an argument of thousands of actions. */
+    private static final Set<Object> LARGE = identitySet();
+
+    private static final int MANY_PARTS = 500;
+
     /** The classes that can hold a value. */
     private static final List<Class<?>> HOLDERS =
-            List.of(IValue.class, ValueVec.class, ValueExcept.class, FcnParams.class, Context.class);
+            List.of(IValue.class, ValueVec.class, ValueExcept.class, FcnParams.class, UserObj.class, Context.class);
 
     /** A list by hand would have to cover twenty classes, some with private fields. */
     private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
@@ -50,6 +56,7 @@ public final class SharedValues {
     /** Called for each spec. */
     public static void forget() {
         LAZY.clear();
+        LARGE.clear();
     }
 
     /** Shares the arguments and bound values with which TLC has split the formulas of a model. */
@@ -62,17 +69,23 @@ public final class SharedValues {
 
     /** Prepares a value or a context for several threads. */
     public static void share(Object whole) {
+        if (LARGE.contains(whole)) {
+            return;
+        }
         sort(whole);
+        long parts = 0;
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         List<Object> todo = new ArrayList<>(Collections.singleton(whole));
         while (!todo.isEmpty()) {
+            parts++;
             Object next = todo.remove(todo.size() - 1);
             if (next instanceof Object[] array) {
                 Collections.addAll(todo, array);
             } else if (next != null && !fieldsOf(next).isEmpty() && isNew(next, seen)) {
                 for (Field field : fieldsOf(next)) {
                     Object part = read(field, next);
-                    if (next instanceof Context || next instanceof LazyValue) {
+                    // TLC's own sorting stops at these.
+                    if (next instanceof Context || next instanceof LazyValue || next instanceof UserObj) {
                         sort(part);
                     }
                     todo.add(part);
@@ -80,16 +93,33 @@ public final class SharedValues {
             }
         }
         VarHandle.releaseFence();
+        if (parts > MANY_PARTS) {
+            LARGE.add(whole);
+        }
+    }
+
+    /** Shares a value, such as one from a configuration or from Java, and returns it. */
+    public static Value constant(Value value) {
+        share(value);
+        return value;
+    }
+
+    /** Called before TLC sorts the parts of a function. It forgets those of the keys. */
+    public static void sortKeys(FcnRcdValue function) {
+        for (int i = 0; function.domain != null && i < function.domain.length; i++) {
+            function.domain[i].deepNormalize();
+        }
+    }
+
+    private static Set<Object> identitySet() {
+        return Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
     }
 
     /** Small parts are not noted, because a log has millions. */
     private static boolean isNew(Object part, Set<Object> seen) {
         SemanticNode expression = expressionOf(part);
         if (expression != null) {
-            return LAZY.computeIfAbsent(
-                            expression,
-                            any -> Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>())))
-                    .add(part);
+            return LAZY.computeIfAbsent(expression, any -> identitySet()).add(part);
         }
         return !(part instanceof Context || part instanceof SetEnumValue || part instanceof FcnRcdValue)
                 || seen.add(part);
@@ -99,9 +129,14 @@ public final class SharedValues {
         try {
             if (value instanceof Value plain && !(value instanceof LazyValue || value instanceof OpValue)) {
                 plain.deepNormalize();
+            } else if (value instanceof Object[] parts) {
+                Stream.of(parts).forEach(SharedValues::sort);
+            } else if (value instanceof ValueVec parts) {
+                sort(parts.toArray());
             }
         } catch (Assert.TLCRuntimeException | EvalException incomparable) {
-            // Each thread that needs its order gets this error.
+            // Each thread that needs this order gets the error, but may need only that of another part.
+            fieldsOf(value).forEach(field -> sort(read(field, value)));
         }
     }
 

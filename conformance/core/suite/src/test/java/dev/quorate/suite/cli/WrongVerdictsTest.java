@@ -247,6 +247,8 @@ class WrongVerdictsTest {
         <<{p \\in [1..5 -> 1..6] \\cup [1..1 -> 1..6] : TRUE}>> ; Cardinality(C[1]) = 7782 /\\ <<6>> \\in C[1]
         LET f[n \\in 0..2] == IF n = 0 THEN Mixed(0) ELSE f[0] IN f ; C = [n \\in 0..2 |-> Mixed(0)]
         LET S == Mixed(0) IN {n \\in Nat : n = Cardinality(S)} ; 4000 \\in C
+        Seq({Mixed(0)}) ; <<{}>> \\notin C /\\ <<Mixed(0)>> \\in C
+        Mixed(0) :> 1 ; \\A k \\in DOMAIN C : Cardinality(k) = 4000
         """)
     void workersDoNotDamageAConstant(String constant, String fact) throws Exception {
         for (String next : List.of(
@@ -256,7 +258,7 @@ class WrongVerdictsTest {
                 "LET K == Kept IN Step(K)")) {
             Files.writeString(folder.resolve("Race.tla"), """
         ---- MODULE Race ----
-        EXTENDS FiniteSets, Integers  VARIABLES x, holds
+        EXTENDS FiniteSets, Integers, Sequences, TLC  VARIABLES x, holds
         Mixed(k) == {(i * 7919) %% 10007 : i \\in 1..4000}  Made(k) == %s  Kept == Made(0)
         Step(C) == x' = -x /\\ holds' = (%s)
         Init == x \\in 1..6 /\\ holds = TRUE  Next == %s  Inv == holds

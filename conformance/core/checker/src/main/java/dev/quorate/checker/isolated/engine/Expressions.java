@@ -94,9 +94,7 @@ final class Expressions {
 
     /** Prepares a value for all workers. TLC would sort it in place when it first uses it. */
     static Value shared(Object value) {
-        ((Value) value).deepNormalize();
-        SharedValues.share(value);
-        return (Value) value;
+        return SharedValues.constant((Value) value);
     }
 
     /**
