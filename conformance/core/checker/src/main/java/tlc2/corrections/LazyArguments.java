@@ -13,6 +13,7 @@ import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
 import tlc2.value.impl.OpValue;
+import tlc2.value.impl.SharedValues;
 import tlc2.value.impl.Value;
 import util.Assert;
 

@@ -21,6 +21,7 @@ import tlc2.value.impl.IntValue;
 import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.LazyValue;
 import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SharedValues;
 import tlc2.value.impl.Value;
 import util.Assert;
 

@@ -111,8 +111,13 @@ public final class SafetyProperties {
                 && tool.getModelConfig().getConstraints().size()
                                 + tool.getModelConfig().getActionConstraints().size()
                         == 0
-                && IntStream.range(0, others.size())
-                        .anyMatch(i -> Definitions.isMoreThanFairness(tool, others.elementAt(i)));
+                && IntStream.range(0, others.size()).anyMatch(i -> isMoreThanFairness(others.elementAt(i)));
+    }
+
+    /** Whether a temporal formula has other operators than WF and SF. In a spec, it may then rule out a finite behaviour. */
+    public static boolean isMoreThanFairness(Action formula) {
+        return Instances.usedBy(Stream.of(formula.pred), true).stream()
+                .anyMatch(part -> is(part, "[]") || is(part, "<>") || is(part, "~>"));
     }
 
     @SuppressWarnings("unchecked")

@@ -1,6 +1,5 @@
 package dev.quorate.checker.isolated;
 
-import dev.quorate.checker.isolated.engine.Definitions;
 import dev.quorate.checker.tlc.IgnoredConjunct;
 import dev.quorate.checker.tlc.TlcMessages;
 import java.util.Arrays;
@@ -17,6 +16,7 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SubstInNode;
+import tlc2.corrections.SafetyProperties;
 import tlc2.tool.Action;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
@@ -36,7 +36,7 @@ final class SpecConjuncts implements Function<IgnoredConjunct, Optional<IgnoredC
             tool = Specs.read(job.model(), job.library());
             states = SpecAlias.states(job.result().trace());
             return first(conjunct -> isBroken(conjunct.pred, conjunct.con, false), true)
-                    .or(() -> first(conjunct -> Definitions.isMoreThanFairness(tool, conjunct), false));
+                    .or(() -> first(SafetyProperties::isMoreThanFairness, false));
         } catch (RuntimeException e) {
             // The spec needs a newer TLC, or a search. The counterexample stands, as it would with TLC.
             return Optional.empty();

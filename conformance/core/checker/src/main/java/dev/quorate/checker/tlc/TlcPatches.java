@@ -29,7 +29,7 @@ public final class TlcPatches {
     private static final String INTERVALS = "tlc2/corrections/Intervals.";
     private static final String SIMULATIONS = "tlc2/corrections/Simulations.";
     private static final String RANDOMS = "tlc2/corrections/Randoms.";
-    private static final String SHARED = "tlc2/corrections/SharedValues.";
+    private static final String SHARED = "tlc2/value/impl/SharedValues.";
     private static final String SETS = "tlc2/corrections/EmptySets.";
     private static final String LIVENESS = "tlc2/tool/liveness/LivenessCorrections.";
     private static final String TREES = "tla2sany/parser/SyntaxTrees.";
@@ -150,7 +150,7 @@ public final class TlcPatches {
             before(PROCESSOR + "processSpec(", RANDOMS + "forget"),
             before(
                     PROCESSOR + "processConstantDefns()",
-                    "tlc2/corrections/Replacements.evaluate",
+                    "dev/quorate/checker/isolated/engine/Replacements.evaluate",
                     "this.rootModule",
                     "this.opDefEvaluator"),
             before("tlc2/tool/impl/WorkerValue.demux(", RANDOMS + "watch"),

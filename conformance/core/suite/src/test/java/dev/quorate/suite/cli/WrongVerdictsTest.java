@@ -250,21 +250,21 @@ class WrongVerdictsTest {
         Seq({Mixed(0)}) ; <<{}>> \\notin C /\\ <<Mixed(0)>> \\in C
         Mixed(0) :> 1 ; \\A k \\in DOMAIN C : Cardinality(k) = 4000
         """)
-    void workersDoNotDamageAConstant(String constant, String fact) throws Exception {
+    void workersDoNotDamageAConstant(String constant, String fact, @TempDir Path specs) throws Exception {
         for (String next : List.of(
                 "Step(Made(0))",
                 "\\E t \\in {<<Made(0)>>} : Step(t[1])",
                 "x # 0 /\\ Step(Kept)",
                 "LET K == Kept IN Step(K)")) {
-            Files.writeString(folder.resolve("Race.tla"), """
+            Files.writeString(specs.resolve("Race.tla"), """
         ---- MODULE Race ----
         EXTENDS FiniteSets, Integers, Sequences, TLC  VARIABLES x, holds
         Mixed(k) == {(i * 7919) %% 10007 : i \\in 1..4000}  Made(k) == %s  Kept == Made(0)
         Step(C) == x' = -x /\\ holds' = (%s)
         Init == x \\in 1..6 /\\ holds = TRUE  Next == %s  Inv == holds
         ====""".formatted(constant, fact, next));
-            Files.writeString(folder.resolve("Race.cfg"), "INIT Init NEXT Next INVARIANT Inv");
-            check(folder, "Race", "--workers", "3").assertEnds(0, "verified");
+            Files.writeString(specs.resolve("Race.cfg"), "INIT Init NEXT Next INVARIANT Inv");
+            check(specs, "Race", "--workers", "3").assertEnds(0, "verified");
         }
     }
 

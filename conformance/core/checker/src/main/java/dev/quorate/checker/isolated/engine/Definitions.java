@@ -28,8 +28,6 @@ import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tla2sany.semantic.ThmOrAssumpDefNode;
 import tlc2.additions.NewKeywords;
-import tlc2.corrections.Replacements;
-import tlc2.tool.Action;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.Coverage;
 import tlc2.tool.impl.ModelConfig;
@@ -146,13 +144,6 @@ public final class Definitions {
                         && isRandom(methodOf(java)));
     }
 
-    /** Whether a temporal formula has other operators than WF and SF. In a spec, it may then rule out a finite behaviour. */
-    public static boolean isMoreThanFairness(Tool tool, Action formula) {
-        return usedBy(tool, List.of(formula.pred)).stream()
-                .map(symbol -> symbol.getName().toString())
-                .anyMatch(Set.of("[]", "<>", "~>")::contains);
-    }
-
     private static boolean isRandom(Method method) {
         return method.getDeclaringClass().getName().startsWith("tlc2.module.")
                 && method.getName().startsWith("Random");
@@ -189,7 +180,7 @@ public final class Definitions {
     }
 
     /** All operators, constants and variables that some expressions use, directly or not. */
-    public static List<SymbolNode> usedBy(Tool tool, List<? extends SemanticNode> expressions) {
+    static List<SymbolNode> usedBy(Tool tool, List<? extends SemanticNode> expressions) {
         List<SymbolNode> used = new ArrayList<>();
         visit(tool, expressions, node -> {
             if (node instanceof SymbolNode symbol) {

@@ -24,13 +24,13 @@ import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
-import tlc2.corrections.SharedValues;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.SharedValues;
 import tlc2.value.impl.Value;
 
 /** Analyses the expressions of a spec before they are evaluated on states. Thread-safe. */

@@ -13,7 +13,6 @@ import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.additions.NewKeywords;
-import tlc2.corrections.SharedValues;
 import tlc2.output.EC;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -22,6 +21,7 @@ import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.util.FP64;
 import tlc2.value.RandomEnumerableValues;
+import tlc2.value.impl.SharedValues;
 import tlc2.value.impl.TupleValue;
 
 /** A model that TLC has read, and that the engine accepts. */

@@ -1,6 +1,5 @@
-package tlc2.corrections;
+package dev.quorate.checker.isolated.engine;
 
-import dev.quorate.checker.isolated.engine.Definitions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +62,7 @@ public final class Replacements {
     }
 
     /** The definition whose value has taken the place of a name. */
-    public static Optional<OpDefNode> of(SymbolNode name) {
+    static Optional<OpDefNode> of(SymbolNode name) {
         return Optional.ofNullable(KEPT.get(name));
     }
 }

@@ -1,4 +1,4 @@
-package tlc2.corrections;
+package tlc2.value.impl;
 
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
@@ -18,17 +18,6 @@ import tlc2.tool.EvalException;
 import tlc2.tool.ITool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
-import tlc2.value.impl.FcnLambdaValue;
-import tlc2.value.impl.FcnParams;
-import tlc2.value.impl.FcnRcdValue;
-import tlc2.value.impl.LazyValue;
-import tlc2.value.impl.OpValue;
-import tlc2.value.impl.SetEnumValue;
-import tlc2.value.impl.SetPredValue;
-import tlc2.value.impl.UserObj;
-import tlc2.value.impl.Value;
-import tlc2.value.impl.ValueExcept;
-import tlc2.value.impl.ValueVec;
 import util.Assert;
 
 /**
@@ -141,13 +130,13 @@ public final class SharedValues {
     }
 
     /** Whether several threads may use a lazy value. */
-    static boolean isShared(Value lazy) {
+    public static boolean isShared(Value lazy) {
         Set<Object> known = LAZY.isEmpty() ? null : LAZY.get(expressionOf(lazy));
         return known != null && known.contains(lazy);
     }
 
     /** Returns what a lazy value has computed, and is about to store. */
-    static <V extends Value> V storedIn(Value lazy, V result) {
+    public static <V extends Value> V storedIn(Value lazy, V result) {
         if (isShared(lazy)) {
             share(result);
         }
