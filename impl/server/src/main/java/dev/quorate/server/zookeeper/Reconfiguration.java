@@ -109,8 +109,9 @@ final class Reconfiguration {
                 ? listed.isEmpty() && leaving.isEmpty()
                 : parts(request.getNewMembers()).isEmpty();
         // The servers leave one by one, so the last step would be too late to refuse.
-        boolean keepsVoter =
-                !joining.isEmpty() || members.stream().anyMatch(id -> !leaving.contains(id) && !learners.contains(id));
+        boolean keepsVoter = leaving.isEmpty()
+                || !joining.isEmpty()
+                || members.stream().anyMatch(id -> !leaving.contains(id) && !learners.contains(id));
         check(!isEmpty && keepsVoter && Collections.disjoint(listed, leaving), ErrorCode.BAD_ARGUMENTS);
         long version = ServerAddresses.version(frontEnd.state().orElseThrow());
         check(List.of(ANY_VERSION, version).contains(request.getCurConfigId()), ErrorCode.BAD_VERSION);

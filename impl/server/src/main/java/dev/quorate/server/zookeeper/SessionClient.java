@@ -111,8 +111,10 @@ final class SessionClient {
         }
     }
 
-    /** Whether the client waits for its session to move here. It sends no pings meanwhile.
-     * The leader's timer runs all the same, while a server that is behind takes seconds to answer. */
+    /**
+     * Whether the client waits for its session to move here. It sends no pings meanwhile.
+     * The leader's timer runs all the same, while a server that is behind takes seconds to answer.
+     */
     boolean isMoving() {
         return moving.isPresent();
     }

@@ -130,8 +130,8 @@ class ConfigurationTest {
 
         assertThrows(
                 KeeperException.UnimplementedException.class,
-                () -> client.reconfigure(null, String.valueOf(server.id), null, -1, new Stat()));
-        assertEquals(List.of("remove " + id), changes);
+                () -> client.reconfigure("server.9=127.0.0.1:1:2", String.valueOf(server.id), null, -1, new Stat()));
+        assertEquals(List.of("join 9", "remove " + id), changes);
     }
 
     @Test
