@@ -11,7 +11,8 @@ import java.util.function.UnaryOperator;
  * @param root the znode {@code /}
  */
 public record Tree(Node root) {
-    Optional<Node> get(String path) {
+    /** The znode with this path, if there is one. */
+    public Optional<Node> get(String path) {
         return line(names(path)).map(line -> line.get(line.size() - 1));
     }
 

@@ -17,6 +17,8 @@ import dev.quorate.server.wire.RecordFormats;
 import dev.quorate.silence.SilentSessions;
 import dev.quorate.summary.StateSummary;
 import dev.quorate.zookeeper.Answer;
+import dev.quorate.zookeeper.Content;
+import dev.quorate.zookeeper.Lifetime;
 import dev.quorate.zookeeper.Operation;
 import dev.quorate.zookeeper.Outcome;
 import dev.quorate.zookeeper.Sessions;
@@ -169,6 +171,7 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
     @Override
     public Chores<Transaction, State> chores(LongSupplier quota) {
         return new Chores<>() {
+            private final WriteTimes times = new WriteTimes();
             private int looks;
 
             /** Suppose that each look began with the first path. Busy containers could keep all later znodes for ever. */
@@ -176,6 +179,7 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
 
             @Override
             public List<Transaction> due(State state, long millis) {
+                times.note(state.zxid(), millis);
                 looks = (looks + 1) % CLEAN;
                 return looks == 0 ? nextPortion(state, millis) : List.of();
             }
@@ -187,12 +191,18 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
                 while (paths.hasNext() && due.size() < MAX_CLEANED && read < MAX_EXAMINED) {
                     last = paths.next();
                     read += last.length();
-                    if (state.isUnused(last, millis)) {
+                    if (state.isUnused(last, millis)
+                            && !isRecent(state.tree().get(last).orElseThrow().content(), millis)) {
                         due.add(new Transaction.DeleteUnused(last, millis));
                     }
                 }
                 last = paths.hasNext() ? last : "";
                 return due;
+            }
+
+            private boolean isRecent(Content znode, long millis) {
+                return znode.lifetime() instanceof Lifetime.TimeToLive limit
+                        && times.isRecent(znode.mzxid(), limit.milliseconds(), millis);
             }
         };
     }

@@ -1,6 +1,7 @@
 package dev.quorate.server.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.Command;
 import dev.quorate.server.zookeeper.TreeMachine;
@@ -22,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TreeMachineTest {
     private static final Identity USER = new Identity("digest", "Jürgen:Ω");
@@ -103,6 +106,22 @@ class TreeMachineTest {
         for (int look = 1; look <= 20; look++) {
             assertEquals(look % 10 == 0 ? 5 : 0, chores.due(state, 1000).size());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {5_000, 3_600_000})
+    void aTimeToLiveDoesNotEndEarlyIfTheClockOfItsServerIsBehind(long timeToLive) {
+        long begin = 1_000_000_000;
+        State state = machine.execute(machine.initial(), TRANSACTIONS.get(0)).state();
+        Chores<Transaction, State> chores = machine.chores(() -> Long.MAX_VALUE);
+        assertEquals(List.of(), chores.due(state, begin));
+        Create create = new Create("/a", Optional.empty(), Acl.OPEN, CreateMode.PERSISTENT_WITH_TTL, timeToLive);
+        state = machine.execute(state, new Write(1, 1, 1, 0, List.of(), create)).state();
+        long age = 0;
+        for (; age < 2 * timeToLive && chores.due(state, begin + age).isEmpty(); age += 100) {
+            state = machine.execute(state, machine.nothing()).state();
+        }
+        assertTrue(age > timeToLive && age < timeToLive * 1.03 + 1_100, "it ends after " + age + " ms");
     }
 
     @Test
