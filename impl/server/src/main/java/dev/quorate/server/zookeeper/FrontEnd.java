@@ -258,6 +258,13 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         service.sync(() -> thread.afterTurn(caughtUp));
     }
 
+    /** A password for a session. */
+    String newPassword() {
+        byte[] password = new byte[SessionClient.PASSWORD_BYTES];
+        host.random().nextBytes(password);
+        return Records.text(password);
+    }
+
     boolean isFull() {
         return service.isFull();
     }

@@ -6,9 +6,12 @@ import dev.quorate.server.service.ServerView;
 import dev.quorate.server.service.ServerView.Member;
 import dev.quorate.zookeeper.Acl;
 import dev.quorate.zookeeper.Answer;
+import dev.quorate.zookeeper.CreateMode;
 import dev.quorate.zookeeper.ErrorCode;
 import dev.quorate.zookeeper.Identity;
+import dev.quorate.zookeeper.Operation;
 import dev.quorate.zookeeper.Reads;
+import dev.quorate.zookeeper.Transaction;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +37,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A new server must run already. It has told the others its address, so the one in the request is not used. A
  * learner may stay an observer or become a participant, but no other server can become an observer.
+ *
+ * <p>A change takes several steps, so its server holds a lock meanwhile: an ephemeral znode of a session of its own.
+ * Otherwise, two servers could accept changes that both expect the same version.
  */
 final class Reconfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(Reconfiguration.class);
@@ -42,16 +48,23 @@ final class Reconfiguration {
     private static final Pattern SERVER =
             Pattern.compile("server\\.([^=]+)=[^;]+?:\\d+:\\d+(:participant|:observer)?(;.+)?");
 
+    private static final Operation LOCK =
+            new Operation.Create(ServerAddresses.PATH + "/lock", Optional.empty(), Acl.OPEN, CreateMode.EPHEMERAL, -1);
+    private static final int LOCK_TIMEOUT_MILLIS = 10_000;
     private static final long ANY_VERSION = -1;
     private static final long TIMEOUT_NANOS = 10_000_000_000L;
 
     private final ServerView server;
     private final FrontEnd frontEnd;
     private final Executor thread;
-    private boolean busy;
+
+    /** The session that holds the lock, while this server makes a change. */
+    private Optional<Answer.Connected> holder = Optional.empty();
 
     /** A change that is done or has failed, until the clients of this server can see it. */
     private Optional<Done> done = Optional.empty();
+
+    private record Plan(Set<String> joining, Set<String> leaving) {}
 
     private record Done(Set<String> joined, Set<String> left, long since, Runnable answer) {
         Done(Set<String> joined, Set<String> left, Runnable answer) {
@@ -83,6 +96,33 @@ final class Reconfiguration {
      */
     void begin(ReconfigRequest request, List<Identity> client, Consumer<Supplier<ReplyBody>> answered)
             throws RequestException {
+        // Not every client may take the lock.
+        Plan unused = plan(request, client);
+        frontEnd.submit(new Transaction.OpenSession(frontEnd.newPassword(), LOCK_TIMEOUT_MILLIS), opened -> {
+            Answer.Connected session = (Answer.Connected) opened;
+            Consumer<Supplier<ReplyBody>> unlock = reply -> frontEnd.submit(
+                    new Transaction.CloseSession(session.session(), session.connection()),
+                    closed -> answered.accept(reply));
+            frontEnd.submit(lock(session), locked -> {
+                try {
+                    check(locked instanceof Answer.Created && holder.isEmpty(), ErrorCode.RECONFIG_IN_PROGRESS);
+                    // By now, this server knows what the lock's earlier holders have done.
+                    carryOut(plan(request, client), client, unlock);
+                    holder = Optional.of(session);
+                } catch (RequestException e) {
+                    unlock.accept(() -> ReplyBody.failed(e.error()));
+                }
+            });
+        });
+    }
+
+    private Transaction lock(Answer.Connected session) {
+        long now = frontEnd.host().millis().getAsLong();
+        return new Transaction.Write(
+                session.session(), session.connection(), 1, now, List.of(Authentication.SUPERUSER), LOCK);
+    }
+
+    private Plan plan(ReconfigRequest request, List<Identity> client) throws RequestException {
         Set<String> members = server.addresses().keySet();
         Set<String> learners = server.members().stream()
                 .filter(Member::isLearner)
@@ -117,15 +157,21 @@ final class Reconfiguration {
         check(List.of(ANY_VERSION, version).contains(request.getCurConfigId()), ErrorCode.BAD_VERSION);
         check(mayWrite(client), ErrorCode.NO_AUTH);
         check(learners.containsAll(observers), ErrorCode.UNIMPLEMENTED);
-        check(!busy, ErrorCode.RECONFIG_IN_PROGRESS);
+
         leaving.retainAll(members);
-        busy = true;
-        CompletableFuture<?> unused = server.change(joining, leaving)
+        return new Plan(joining, leaving);
+    }
+
+    private void carryOut(Plan plan, List<Identity> client, Consumer<Supplier<ReplyBody>> answered) {
+        CompletableFuture<?> unused = server.change(plan.joining(), plan.leaving())
                 .whenCompleteAsync(
                         (nothing, failure) -> {
                             done = Optional.of(
                                     failure == null
-                                            ? new Done(joining, leaving, () -> answered.accept(() -> shown(client)))
+                                            ? new Done(
+                                                    plan.joining(),
+                                                    plan.leaving(),
+                                                    () -> answered.accept(() -> shown(client)))
                                             : new Done(
                                                     Set.of(), Set.of(), () -> answered.accept(() -> failed(failure))));
                             finish();
@@ -172,14 +218,15 @@ final class Reconfiguration {
                         : ErrorCode.NEW_CONFIG_NO_QUORUM);
     }
 
-    /** Answers the client if this server shows the new configuration. */
+    /** Answers the client if this server shows the new configuration. Keeps the lock until then. */
     void finish() {
+        holder.ifPresent(session -> frontEnd.touch(session.session()));
         Optional<Done> shown = done.filter(change -> frontEnd.state()
                 .map(ServerAddresses::read)
                 .filter(change::isShown)
                 .isPresent());
         if (shown.isPresent()) {
-            busy = false;
+            holder = Optional.empty();
             done = Optional.empty();
             shown.get().answer().run();
         }

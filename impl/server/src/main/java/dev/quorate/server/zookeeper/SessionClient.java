@@ -33,7 +33,7 @@ import org.apache.zookeeper.proto.WatcherEvent;
  * packets are requests.
  */
 final class SessionClient {
-    private static final int PASSWORD_BYTES = 16;
+    static final int PASSWORD_BYTES = 16;
     private static final String NO_CONTACT = "this server has no contact with the leader";
 
     /** A leader visits all sessions between two heartbeats. They outlive their connections. */
@@ -148,7 +148,7 @@ final class SessionClient {
         long deadline = frontEnd.host().nanos() + TimeUnit.MILLISECONDS.toNanos(timeout) * 2 / 3;
         frontEnd.submit(
                 request.getSessionId() == 0
-                        ? new Transaction.OpenSession(newPassword(), timeout)
+                        ? new Transaction.OpenSession(frontEnd.newPassword(), timeout)
                         : move(request, timeout),
                 answer -> connected(answer, deadline));
     }
@@ -169,12 +169,6 @@ final class SessionClient {
 
     private Sessions sessions() {
         return frontEnd.state().orElseThrow().sessions();
-    }
-
-    private String newPassword() {
-        byte[] password = new byte[PASSWORD_BYTES];
-        frontEnd.host().random().nextBytes(password);
-        return Records.text(password);
     }
 
     /** @param deadline in nanoseconds. Later, a session that nobody has kept alive may end before the leader hears of its client */
@@ -260,8 +254,11 @@ final class SessionClient {
     }
 
     private void send(RequestHeader header, ReplyBody body) {
-        connection.send(
-                body.packet(header.getXid(), frontEnd.state().orElseThrow().zxid()));
+        // A client may authenticate before it renews its watches. It would take a zxid for seen, and miss the events up
+        // to it.
+        boolean isAuth = header.getType() == OpCode.AUTH.number;
+        connection.send(body.packet(
+                header.getXid(), isAuth ? 0 : frontEnd.state().orElseThrow().zxid()));
     }
 
     private void replyAndEnd(Place place, RequestHeader header, ReplyBody last) {

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.jute.Record;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.ConnectResponse;
 import org.apache.zookeeper.proto.CreateRequest;
@@ -118,6 +119,15 @@ class ClientPortTest {
             assertEquals(0, first.rest().length);
         } finally {
             end.complete(null);
+        }
+    }
+
+    /** The Go client sends its password before its watches, and takes any zxid for seen. */
+    @Test
+    void theReplyToAPasswordHasNoZxid() throws IOException {
+        try (RawClient client = client()) {
+            client.send(1, OpCode.AUTH, new AuthPacket(0, "digest", new byte[] {'a', ':', 'b'}));
+            assertEquals(new ReplyHeader(1, 0, 0), client.header());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.conformance.server.zookeeper;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,12 +28,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.AsyncCallback.DataCallback;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -139,9 +144,14 @@ class ReconfigTest {
     /** Returns the new configuration, as ZooKeeper's own parser has understood it. */
     private static String reconfigure(ZooKeeperAdmin client, String joining, String leaving, String members)
             throws Exception {
+        return parse(client.reconfigure(joining, leaving, members, ANY_VERSION, new Stat()))
+                .toString();
+    }
+
+    private static QuorumMaj parse(byte[] configuration) throws Exception {
         Properties lines = new Properties();
-        lines.load(new ByteArrayInputStream(client.reconfigure(joining, leaving, members, ANY_VERSION, new Stat())));
-        return new QuorumMaj(lines).toString();
+        lines.load(new ByteArrayInputStream(configuration));
+        return new QuorumMaj(lines);
     }
 
     @Test
@@ -175,6 +185,41 @@ class ReconfigTest {
         try (ZooKeeperAdmin client = connect(4)) {
             assertEquals(1, client.getData("/kept", false, null).length);
         }
+    }
+
+    @Test
+    void ofTwoChangesThatExpectTheSameVersionOnlyOneSucceeds() throws Exception {
+        isSecure = false;
+        for (int id = 1; id <= 4; id++) {
+            start(id, 4, "raft");
+        }
+
+        try (ZooKeeperAdmin first = connect(1);
+                ZooKeeperAdmin second = connect(2)) {
+            List<ZooKeeperAdmin> both = List.of(first, second);
+            both.forEach(client -> client.addAuthInfo("digest", "super:test".getBytes(StandardCharsets.UTF_8)));
+            Await.until(
+                    "all four are listed",
+                    () -> both.stream()
+                            .allMatch(client ->
+                                    configuration(client).getAllMembers().size() == 4));
+            long version = configuration(first).getVersion();
+            BlockingQueue<Code> codes = new LinkedBlockingQueue<>();
+            DataCallback answered = (code, path, context, data, stat) -> codes.add(Code.get(code));
+            first.reconfigure(null, "3", null, version, answered, null);
+            second.reconfigure(null, "4", null, version, answered, null);
+            List<Code> answers = List.of(codes.take(), codes.take());
+            assertEquals(
+                    1,
+                    answers.stream()
+                            .filter(List.of(Code.BADVERSION, Code.RECONFIGINPROGRESS)::contains)
+                            .count(),
+                    answers::toString);
+        }
+    }
+
+    private static QuorumMaj configuration(ZooKeeperAdmin client) {
+        return assertDoesNotThrow(() -> parse(client.getConfig(false, null)));
     }
 
     /** The server that passes the request on has neither a certificate nor the password. It removes itself, too. */
