@@ -47,6 +47,7 @@ final class Expressions {
     private final Tool tool;
     private final Layout layout;
     private final Map<SemanticNode, Boolean> constants = new ConcurrentHashMap<>();
+    private final Map<SemanticNode, Boolean> loops = new ConcurrentHashMap<>();
     private volatile Filters filters;
 
     Expressions(Tool tool, Layout layout) {
@@ -127,6 +128,26 @@ final class Expressions {
     private boolean usesNoVariable(SemanticNode expression) {
         return Definitions.usedBy(tool, List.of(expression)).stream()
                 .noneMatch(symbol -> symbol.getKind() == ASTConstants.VariableDeclKind);
+    }
+
+    /** Whether an evaluation may go through a set, or recurse. */
+    boolean hasLoop(SemanticNode expression) {
+        if (expression instanceof OpApplNode name
+                && name.getArgs().length == 0
+                && tool.lookup(name.getOperator(), Context.Empty, false) instanceof Value) {
+            return false;
+        }
+        return loops.computeIfAbsent(expression, any -> {
+            List<SemanticNode> parts = new ArrayList<>();
+            Definitions.visit(tool, List.of(expression), parts::add);
+            return parts.stream().anyMatch(Expressions::isLoop);
+        });
+    }
+
+    private static boolean isLoop(SemanticNode part) {
+        return part instanceof OpApplNode binder
+                ? binder.getBdedQuantBounds() != null && binder.getBdedQuantBounds().length > 0
+                : part instanceof OpDefNode definition && definition.getInRecursive();
     }
 
     /** The value of an operator's constant argument; null if it has none. TLC evaluates only arguments that it needs. */

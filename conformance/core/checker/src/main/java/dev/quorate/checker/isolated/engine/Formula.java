@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.EvalControl;
@@ -287,7 +289,8 @@ final class Formula {
 
     private void split(Worker worker, SemanticNode formula, Context context, List<Conjunct> found) {
         Tool tool = expressions.tool();
-        if (formula instanceof LetInNode let) {
+        if (formula instanceof LetInNode let
+                && Stream.of(let.getLets()).noneMatch(each -> each.getArity() == 0 && isCostly(each))) {
             Context inside = context;
             for (OpDefNode definition : let.getLets()) {
                 if (definition.getArity() == 0) {
@@ -309,7 +312,8 @@ final class Formula {
         } else if (tool.lookup(application.getOperator(), context, false) instanceof OpDefNode definition
                 && definition.getBody() != null
                 && definition.getArity() == application.getArgs().length
-                && !Expressions.isBuiltIn(definition)) {
+                && !Expressions.isBuiltIn(definition)
+                && Stream.of(application.getArgs()).noneMatch(this::isCostly)) {
             split(
                     worker,
                     definition.getBody(),
@@ -318,6 +322,11 @@ final class Formula {
         } else {
             found.add(new Leaf(formula, context));
         }
+    }
+
+    /** TLC evaluates an argument or a definition of a LET once. After a split, it would do so at each use. */
+    private boolean isCostly(SemanticNode argument) {
+        return !(argument instanceof OpArgNode) && expressions.hasLoop(argument);
     }
 
     private void splitMembership(OpApplNode in, Context context, List<Conjunct> found) {
