@@ -47,6 +47,9 @@ final class GraphEvaluator implements SpecGraph {
     /** The answer to the last question, because the disabled actions are usually asked for next. */
     private Found last;
 
+    /** An evaluation that has run out of memory may have left TLC in any state. */
+    private boolean isDamaged;
+
     /**
      * What the spec allows in a state.
      *
@@ -69,7 +72,7 @@ final class GraphEvaluator implements SpecGraph {
                                 .formatted(module.getFileName(), configuration.getFileName(), e.getMessage()),
                         e);
             }
-            if (!evaluated(() -> "the assumptions", spec::assumptionsHold)) {
+            if (!explained(() -> "the assumptions", spec::assumptionsHold)) {
                 throw new BadInputException(
                         configuration + ": an ASSUME of the spec does not hold for these constants");
             }
@@ -89,7 +92,9 @@ final class GraphEvaluator implements SpecGraph {
     @Override
     public void close() {
         IdThread.resetCurrentState();
-        copy.release();
+        if (!isDamaged) {
+            copy.release();
+        }
     }
 
     @Override
@@ -270,7 +275,16 @@ final class GraphEvaluator implements SpecGraph {
         });
     }
 
-    private static <T> T evaluated(Supplier<String> what, Supplier<T> question) {
+    private <T> T evaluated(Supplier<String> what, Supplier<T> question) {
+        try {
+            return explained(what, question);
+        } catch (OutOfMemoryError e) {
+            isDamaged = true;
+            throw e;
+        }
+    }
+
+    private static <T> T explained(Supplier<String> what, Supplier<T> question) {
         try {
             return question.get();
         } catch (BadInputException e) {
