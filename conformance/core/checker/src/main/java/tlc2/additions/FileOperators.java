@@ -35,6 +35,7 @@ import tlc2.value.impl.FcnRcdValue;
 import tlc2.value.impl.IntValue;
 import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.SharedValues;
 import tlc2.value.impl.StringValue;
 import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.Value;
@@ -146,7 +147,7 @@ public final class FileOperators {
                 }
             }
             ToolIO.out.println(String.format(Locale.ROOT, "read %,d lines of %s", values.size(), path));
-            return tuple(values);
+            return SharedValues.constant(tuple(values));
         });
     }
 

@@ -114,10 +114,13 @@ public final class Overrides {
         REFUSED.forEach((operator, fingerprint) -> published(operator, fingerprint)
                 .ifPresent(definition -> found.add(new Replacement(definition, new Refusal(operator)))));
         for (Replacement each : found) {
+            Object earlier = each.definition.getBody().getToolObject(toolId);
             each.definition.getBody().setToolObject(toolId, each.meaning);
             // The root module may use the name for something else.
-            if (names.get(each.definition.getName()) instanceof OpDefNode known
-                    && known.getBody().equals(each.definition.getBody())) {
+            Object named = names.get(each.definition.getName());
+            if (named instanceof OpDefNode known
+                    ? known.getBody().equals(each.definition.getBody())
+                    : named != null && named == earlier) {
                 names.put(each.definition.getName(), each.meaning);
             }
         }
@@ -126,7 +129,7 @@ public final class Overrides {
     private static Value meaning(Method method, Replaces mark) {
         int level = mark.isConstant() ? LevelConstants.ConstantLevel : LevelConstants.VariableLevel;
         boolean needsState = Arrays.asList(method.getParameterTypes()).contains(TLCState.class);
-        return needsState ? new EvaluatingValue(method, level) : MethodValue.get(method, level);
+        return needsState ? new WithStates(method, level) : MethodValue.get(method, level);
     }
 
     /** The definition of an operator, if the spec uses its module and has left it as it was published. */
@@ -192,8 +195,23 @@ public final class Overrides {
         return new Assert.TLCRuntimeException(UNSUPPORTED + what + ". Choose an official TLC with --tla2tools.");
     }
 
+    /** An operator whose method gets the states and the unevaluated arguments. */
+    private static class WithStates extends EvaluatingValue {
+        private static final long serialVersionUID = 1L;
+
+        WithStates(Method method, int level) {
+            super(method, level);
+        }
+
+        /** TLC calls this if the configuration puts the operator in the place of a constant. */
+        @Override
+        public Value initialize() {
+            return this;
+        }
+    }
+
     /** An operator that fails when it is evaluated. A spec may still import it, or use it in other definitions. */
-    private static final class Refusal extends EvaluatingValue {
+    private static final class Refusal extends WithStates {
         private static final long serialVersionUID = 1L;
 
         private final String operator;
@@ -202,12 +220,6 @@ public final class Overrides {
             // TLC insists on a public method, which only the replaced eval would call.
             super(Object.class.getMethods()[0], LevelConstants.VariableLevel);
             this.operator = operator;
-        }
-
-        /** TLC calls this if the configuration puts the operator in the place of a constant. */
-        @Override
-        public Value initialize() {
-            return this;
         }
 
         @Override

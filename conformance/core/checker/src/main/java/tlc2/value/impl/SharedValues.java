@@ -25,17 +25,23 @@ import util.Assert;
  * before they share it. If it is lazy, so is all that it computes later, before that is stored in it.
  */
 public final class SharedValues {
-    /** The lazy parts of shared values, by their expression. Most expressions have none, which is found without a lock. */
-    private static final Map<SemanticNode, Set<Object>> LAZY = new ConcurrentHashMap<>();
+    /** The lazy parts of shared values, by their expression. Most expressions have none, which is found quickly. */
+    private static final Map<SemanticNode, WeakIdentitySet> LAZY = new ConcurrentHashMap<>();
 
     /** The shared values with more than {@link #MANY_PARTS}. One may be an argument of thousands of actions. */
-    private static final Set<Object> LARGE = identitySet();
+    private static final WeakIdentitySet LARGE = new WeakIdentitySet();
 
     private static final int MANY_PARTS = 500;
 
-    /** The classes that can hold a value. */
-    private static final List<Class<?>> HOLDERS =
-            List.of(IValue.class, ValueVec.class, ValueExcept.class, FcnParams.class, UserObj.class, Context.class);
+    /** The classes that can hold a value. Our corrections put records into contexts. */
+    private static final List<Class<?>> HOLDERS = List.of(
+            IValue.class,
+            ValueVec.class,
+            ValueExcept.class,
+            FcnParams.class,
+            UserObj.class,
+            Context.class,
+            Record.class);
 
     /** A list by hand would have to cover twenty classes, some with private fields. */
     private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
@@ -45,7 +51,6 @@ public final class SharedValues {
     /** Called for each spec. */
     public static void forget() {
         LAZY.clear();
-        LARGE.clear();
     }
 
     /** Shares the arguments and bound values with which TLC has split the formulas of a model. */
@@ -74,7 +79,10 @@ public final class SharedValues {
                 for (Field field : fieldsOf(next)) {
                     Object part = read(field, next);
                     // TLC's own sorting stops at these.
-                    if (next instanceof Context || next instanceof LazyValue || next instanceof UserObj) {
+                    if (next instanceof Context
+                            || next instanceof Record
+                            || next instanceof LazyValue
+                            || next instanceof UserObj) {
                         sort(part);
                     }
                     todo.add(part);
@@ -100,15 +108,12 @@ public final class SharedValues {
         }
     }
 
-    private static Set<Object> identitySet() {
-        return Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
-    }
-
     /** Small parts are not noted, because a log has millions. */
     private static boolean isNew(Object part, Set<Object> seen) {
         SemanticNode expression = expressionOf(part);
         if (expression != null) {
-            return LAZY.computeIfAbsent(expression, any -> identitySet()).add(part);
+            return LAZY.computeIfAbsent(expression, any -> new WeakIdentitySet())
+                    .add(part);
         }
         return !(part instanceof Context || part instanceof SetEnumValue || part instanceof FcnRcdValue)
                 || seen.add(part);
@@ -131,7 +136,7 @@ public final class SharedValues {
 
     /** Whether several threads may use a lazy value. */
     public static boolean isShared(Value lazy) {
-        Set<Object> known = LAZY.isEmpty() ? null : LAZY.get(expressionOf(lazy));
+        WeakIdentitySet known = LAZY.isEmpty() ? null : LAZY.get(expressionOf(lazy));
         return known != null && known.contains(lazy);
     }
 

@@ -128,6 +128,7 @@ public final class TlcPatches {
             // 361
             before(PROCESSOR + "processSpec(", SHARED + "forget"),
             before("tlc2/tool/AbstractChecker.<init>(", SHARED + "shareContexts", "tool"),
+            before("tlc2/tool/AbstractChecker.setAllValues(", SHARED + "share", "val"),
             before(LIVE + "LNState.<init>(", SHARED + "share", "con"),
             before(LIVE + "LNAction.<init>(", SHARED + "share", "con"),
             before(VALUE + "FcnRcdValue.deepNormalize(", SHARED + "sortKeys", "this"),
@@ -150,7 +151,7 @@ public final class TlcPatches {
             before(PROCESSOR + "processSpec(", RANDOMS + "forget"),
             before(
                     PROCESSOR + "processConstantDefns()",
-                    "dev/quorate/checker/isolated/engine/Replacements.evaluate",
+                    "tlc2/additions/KeptValues.evaluate",
                     "this.rootModule",
                     "this.opDefEvaluator"),
             before("tlc2/tool/impl/WorkerValue.demux(", RANDOMS + "watch"),

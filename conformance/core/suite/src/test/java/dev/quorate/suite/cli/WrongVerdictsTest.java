@@ -71,6 +71,9 @@ class WrongVerdictsTest {
             LambdaSet    | 0 | verified
             LongTable    | 0 | verified
             Sampled      | 0 | tested
+            SampledTwice | 0 | tested
+            CachedDraw   | 2 | --tla2tools
+            LevelAsConstant | 0 | verified
             Replaced     | 2 | may be passed to an instance
             Capture      | 2 | a macro has the parameter id
             """)
@@ -248,6 +251,7 @@ class WrongVerdictsTest {
         LET f[n \\in 0..2] == IF n = 0 THEN Mixed(0) ELSE f[0] IN f ; C = [n \\in 0..2 |-> Mixed(0)]
         LET S == Mixed(0) IN {n \\in Nat : n = Cardinality(S)} ; 4000 \\in C
         Seq({Mixed(0)}) ; <<{}>> \\notin C /\\ <<Mixed(0)>> \\in C
+        [<<Mixed(0)>> EXCEPT ![1] = {n \\in Nat : n = Cardinality(@)}] ; 4000 \\in C[1]
         Mixed(0) :> 1 ; \\A k \\in DOMAIN C : Cardinality(k) = 4000
         """)
     void workersDoNotDamageAConstant(String constant, String fact, @TempDir Path specs) throws Exception {

@@ -27,6 +27,7 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tla2sany.semantic.ThmOrAssumpDefNode;
+import tlc2.additions.KeptValues;
 import tlc2.additions.NewKeywords;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.Coverage;
@@ -180,7 +181,7 @@ public final class Definitions {
     }
 
     /** All operators, constants and variables that some expressions use, directly or not. */
-    static List<SymbolNode> usedBy(Tool tool, List<? extends SemanticNode> expressions) {
+    public static List<SymbolNode> usedBy(Tool tool, List<? extends SemanticNode> expressions) {
         List<SymbolNode> used = new ArrayList<>();
         visit(tool, expressions, node -> {
             if (node instanceof SymbolNode symbol) {
@@ -191,7 +192,7 @@ public final class Definitions {
     }
 
     /** Visits all parts of some expressions, and of the definitions that they use. Each symbol is visited once. */
-    static void visit(Tool tool, List<? extends SemanticNode> expressions, Consumer<SemanticNode> visitor) {
+    public static void visit(Tool tool, List<? extends SemanticNode> expressions, Consumer<SemanticNode> visitor) {
         Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<SemanticNode> todo = new ArrayDeque<>(expressions);
         while (!todo.isEmpty()) {
@@ -230,6 +231,6 @@ public final class Definitions {
         }
         return Stream.of(
                 symbol instanceof OpDefNode definition ? definition.getBody() : null,
-                Replacements.of(symbol).orElse(null));
+                KeptValues.of(symbol).orElse(null));
     }
 }

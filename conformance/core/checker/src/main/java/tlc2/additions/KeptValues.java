@@ -1,0 +1,103 @@
+package tlc2.additions;
+
+import dev.quorate.checker.isolated.engine.Definitions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.ModuleNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.corrections.Instances;
+import tlc2.tool.EvalException;
+import tlc2.tool.impl.OpDefEvaluator;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import util.Assert;
+
+/**
+ * Values that a spec asks TLC to compute only once.
+ *
+ * <p>TLC evaluates the right side of {@code K <- Sample} again at each use of K. A newer one does not if the author asks for that
+ * with {@code TLCEval}. Random samples rely on it, and so do trace specs that take their servers from a long log.
+ */
+public final class KeptValues {
+    private static final Map<SymbolNode, OpDefNode> KEPT = new ConcurrentHashMap<>();
+
+    private KeptValues() {}
+
+    /** Called before TLC evaluates the constant definitions. A replacement comes after those that it uses. */
+    public static void evaluate(ModuleNode root, OpDefEvaluator spec) {
+        Tool tool = (Tool) spec;
+        KEPT.clear();
+        refuseCachedDraws(tool, root);
+        List<SymbolNode> names = Stream.<SymbolNode>concat(
+                        Stream.of(root.getConstantDecls()), Stream.of(root.getOpDefs()))
+                .filter(name -> name.getToolObject(tool.getId()) instanceof OpDefNode by && asksToBeKept(tool, by))
+                .toList();
+        // TLC would draw these later, and they would differ from what a replacement has seen.
+        Stream<SymbolNode> samples =
+                Definitions.usedBy(tool, names).stream().filter(used -> isSample(tool, root, used));
+        Stream.concat(names.stream(), samples)
+                .sorted(Comparator.comparingInt((SymbolNode name) ->
+                                Definitions.usedBy(tool, List.of(name)).size())
+                        .thenComparing(name -> name.getName().toString()))
+                .toList()
+                .forEach(name -> keep(tool, name));
+    }
+
+    /** Our {@code TLCCache} remembers nothing, so a wrong key does no harm. But a random value would be drawn again. */
+    private static void refuseCachedDraws(Tool tool, ModuleNode root) {
+        Definitions.visit(tool, List.of(root.getOpDefs()), node -> {
+            if (node instanceof OpApplNode call
+                    && call.getOperator().getName().equals("TLCCache")
+                    && call.getArgs().length == 2
+                    && Definitions.usesRandom(tool, List.of(call.getArgs()[0]))) {
+                throw Overrides.unsupported("TLCCache of a random value");
+            }
+        });
+    }
+
+    private static boolean isSample(Tool tool, ModuleNode root, SymbolNode name) {
+        return name instanceof OpDefNode definition
+                && List.of(root.getOpDefs()).contains(definition)
+                && definition.getToolObject(tool.getId()) == null
+                && isConstant(tool, definition)
+                && Definitions.usesRandom(tool, List.of(definition));
+    }
+
+    private static boolean asksToBeKept(Tool tool, OpDefNode definition) {
+        return isConstant(tool, definition)
+                && Definitions.usedBy(tool, List.of(definition)).stream()
+                        .anyMatch(used -> used.getName().equals("TLCEval"));
+    }
+
+    private static boolean isConstant(Tool tool, OpDefNode definition) {
+        return definition.getArity() == 0
+                && definition.getLevel() == LevelConstants.ConstantLevel
+                && tool.getLevelBound(definition.getBody(), Context.Empty, tool.getId())
+                        == LevelConstants.ConstantLevel;
+    }
+
+    private static void keep(Tool tool, SymbolNode name) {
+        OpDefNode definition = name.getToolObject(tool.getId()) instanceof OpDefNode by ? by : (OpDefNode) name;
+        try {
+            if (!KEPT.containsValue(definition)) {
+                definition.setToolObject(tool.getId(), Instances.evaluateOnce(tool, definition));
+            }
+            name.setToolObject(tool.getId(), definition.getToolObject(tool.getId()));
+            KEPT.put(name, definition);
+        } catch (Assert.TLCRuntimeException | EvalException | UnsupportedOperationException later) {
+            // TLC evaluates it at each use, and reports any error then.
+        }
+    }
+
+    /** The definition whose value has taken the place of a name. */
+    public static Optional<OpDefNode> of(SymbolNode name) {
+        return Optional.ofNullable(KEPT.get(name));
+    }
+}
