@@ -63,12 +63,14 @@ final class NameClaims implements FrontEnd.Listener {
 
         private void lookInTurn() {
             isLooking = true;
-            call.attemptInTurn(() -> {
-                isLooking = false;
-                if (waiting.contains(this)) {
-                    look();
-                }
-            });
+            call.attemptInTurn(this::lookAgain);
+        }
+
+        private void lookAgain() {
+            isLooking = false;
+            if (waiting.contains(this)) {
+                look();
+            }
         }
 
         private void look() {
@@ -80,11 +82,16 @@ final class NameClaims implements FrontEnd.Listener {
         }
 
         private void look(State state) {
+            boolean hasWaited = predecessor.isPresent();
             // The value may be overwritten, and nothing would count this copy.
             predecessor = recipe.predecessor(state).map(KeyValue::withoutValue);
             if (!recipe.isQueued(state, written)) {
                 waiting.remove(this);
                 throw new StatusException(Code.UNKNOWN, "the lease has ended, or somebody has deleted the key");
+            } else if (predecessor.isEmpty() && hasWaited) {
+                // This server may be seconds behind. As in etcd, it makes sure that the lock has not moved on.
+                isLooking = true;
+                frontEnd.read(call, recent -> lookAgain());
             } else if (predecessor.isEmpty()) {
                 waiting.remove(this);
                 owned.accept(state.store().get(recipe.key()), frontEnd.header(state.revision()));

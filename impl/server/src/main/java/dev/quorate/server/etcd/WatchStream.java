@@ -136,7 +136,8 @@ final class WatchStream implements Receiver<WatchRequest> {
         while (end < selected.size() && bytes < KeyService.MAX_BYTES && isReady()) {
             int next = endOfRevision(selected, end);
             long more = watch.bytes(selected.subList(end, next));
-            if (more > call.maxAnswerBytes()) {
+            // A long revision goes alone, because clients limit the length of a message.
+            if (more > (end == 0 ? call.maxAnswerBytes() : Math.min(call.maxAnswerBytes(), KeyService.MAX_BYTES))) {
                 break;
             }
             bytes += more;
@@ -191,7 +192,9 @@ final class WatchStream implements Receiver<WatchRequest> {
     }
 
     private void send(ClientWatch watch, List<io.etcd.jetcd.api.Event> events, boolean isFragment) {
-        WatchResponse.Builder response = response(watch.id).addAllEvents(events);
+        // Some clients continue after the header's revision, so it must not pass events that are still to come.
+        long revision = events.get(events.size() - 1).getKv().getModRevision();
+        WatchResponse.Builder response = response(watch.id, revision).addAllEvents(events);
         if (isFragment) {
             response.setUnknownFields(Messages.flag(FRAGMENT));
         }

@@ -19,6 +19,7 @@ import dev.quorate.server.service.FrontEndHost;
 import dev.quorate.server.service.OneServer;
 import dev.quorate.server.service.ReplicatedService;
 import io.etcd.jetcd.api.LeaderResponse;
+import io.etcd.jetcd.api.lock.LockRequest;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls every method at a server that is cut off, and has not noticed yet. Whatever it answers may be stale. */
 class StaleAnswersTest {
@@ -37,6 +40,7 @@ class StaleAnswersTest {
     private final Methods methods = new Methods();
     private ReplicatedService.Listener<Submission, Answer, State> port;
     private State state = StateMachine.initial();
+    private Runnable applyLast;
 
     private final class CutOff implements ReplicatedService<Submission, Answer, State> {
         @Override
@@ -50,6 +54,7 @@ class StaleAnswersTest {
 
         @Override
         public void submit(Submission submission, Consumer<Answer> done) {
+            applyLast = () -> done.accept(apply(submission.request()));
             // The server has begun to serve before it was cut off.
             if (submission.request() instanceof Request.Open) {
                 done.accept(
@@ -118,6 +123,38 @@ class StaleAnswersTest {
                         .filter(LeaderResponse.class::isInstance)
                         .map(each -> ((LeaderResponse) each).getHeader().getRevision())
                         .toList());
+    }
+
+    private Answer apply(Request request) {
+        Submission submission = new Submission(0, 0, request);
+        var applied = StateMachine.apply(state, submission);
+        state = applied.state();
+        port.applied(submission, applied.answer(), state);
+        thread.runPendingTasks();
+        return applied.answer();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWaitingClientGetsTheLockOnlyIfItsLeaseStillLasts(boolean lasts) {
+        apply(new Request.Grant(2, 60));
+        String path = "v3lockpb.Lock/Lock";
+        methods.begin(path, new NotingCall(path, answered, sent))
+                .received(LockRequest.newBuilder()
+                        .setName(ByteString.copyFromUtf8("a"))
+                        .setLease(2)
+                        .build());
+        thread.runPendingTasks();
+        applyLast.run();
+        thread.runPendingTasks();
+        apply(new Request.Revoke(1));
+        if (!lasts) {
+            // The others have long done this.
+            apply(new Request.Revoke(2));
+        }
+        List.copyOf(reads).forEach(Runnable::run);
+        thread.runPendingTasks();
+        assertEquals(lasts, answered.contains("Lock"));
     }
 
     @Test

@@ -77,7 +77,13 @@ class WatchHubTest {
 
         @Override
         public void send(MessageLite message) {
-            sent.add((WatchResponse) message);
+            WatchResponse response = (WatchResponse) message;
+            // A client may continue after the header's revision.
+            response.getEventsList().stream()
+                    .mapToLong(event -> event.getKv().getModRevision())
+                    .max()
+                    .ifPresent(last -> assertEquals(last, response.getHeader().getRevision()));
+            sent.add(response);
             ticker.sleep(millisToSend, TimeUnit.MILLISECONDS);
         }
 

@@ -99,6 +99,9 @@ final class WatchingClients {
                 left = left.subList(together.size(), left.size());
                 next++;
             }
+            // The client for Node.js continues after the header's revision.
+            long told = response.getHeader().getRevision();
+            require(response.getEventsCount() == 0 || told < next, "is told that it has seen " + told, link);
             if (!isStopped && random.nextInt(8) == 0) {
                 new EtcdCall(link, answer -> {}, why -> {})
                         .begin(
