@@ -19,6 +19,7 @@ import tlc2.tool.ITool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import util.Assert;
+import util.WrongInvocationException;
 
 /**
  * Issue 361. TLC sorts a value in place when it first needs the order, and two threads that do so damage it. So a value is sorted
@@ -78,6 +79,11 @@ public final class SharedValues {
             } else if (next != null && !fieldsOf(next).isEmpty() && isNew(next, seen)) {
                 for (Field field : fieldsOf(next)) {
                     Object part = read(field, next);
+                    if (next instanceof Context && isTable(part)) {
+                        // On its own, so that a large one is noted.
+                        share(part);
+                        continue;
+                    }
                     // TLC's own sorting stops at these.
                     if (next instanceof Context
                             || next instanceof Record
@@ -93,6 +99,13 @@ public final class SharedValues {
         if (parts > MANY_PARTS) {
             LARGE.add(whole);
         }
+    }
+
+    private static boolean isTable(Object value) {
+        return value instanceof TupleValue
+                || value instanceof RecordValue
+                || value instanceof FcnRcdValue
+                || value instanceof SetEnumValue;
     }
 
     /** Shares a value, such as one from a configuration or from Java, and returns it. */
@@ -128,7 +141,7 @@ public final class SharedValues {
             } else if (value instanceof ValueVec parts) {
                 sort(parts.toArray());
             }
-        } catch (Assert.TLCRuntimeException | EvalException incomparable) {
+        } catch (Assert.TLCRuntimeException | EvalException | WrongInvocationException unsortable) {
             // Each thread that needs this order gets the error, but may need only that of another part.
             fieldsOf(value).forEach(field -> sort(read(field, value)));
         }

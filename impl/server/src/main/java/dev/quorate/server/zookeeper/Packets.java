@@ -10,12 +10,17 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.OutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.proto.ConnectRequest;
+import org.apache.zookeeper.proto.ConnectResponse;
 
 /** Reads and writes ZooKeeper's records. */
 final class Packets {
     private static final int LENGTH_BYTES = 4;
+
+    /** The fields of a client's first packet before the bytes of its password. */
+    private static final int BYTES_BEFORE_PASSWORD = 28;
 
     private Packets() {}
 
@@ -47,6 +52,28 @@ final class Packets {
         } finally {
             complete.release();
         }
+    }
+
+    /** Whether the unread packet of this request has that last field. */
+    static boolean hasReadOnly(ByteBuf packet, ConnectRequest request) {
+        return packet.readableBytes()
+                > BYTES_BEFORE_PASSWORD + (request.getPasswd() == null ? 0 : request.getPasswd().length);
+    }
+
+    /** A client that leaves the last field out may refuse an answer that has it, as ClickHouse did. */
+    static Record connectResponse(int timeout, long session, byte[] password, boolean hasReadOnly) {
+        return new ConnectResponse(0, timeout, session, password, false) {
+            @Override
+            public void serialize(OutputArchive out, String tag) throws IOException {
+                out.writeInt(getProtocolVersion(), tag);
+                out.writeInt(timeout, tag);
+                out.writeLong(session, tag);
+                out.writeBuffer(password, tag);
+                if (hasReadOnly) {
+                    out.writeBool(getReadOnly(), tag);
+                }
+            }
+        };
     }
 
     /** A path in a record, which a client may leave out. */

@@ -11,6 +11,7 @@ import dev.quorate.zookeeper.ErrorCode;
 import dev.quorate.zookeeper.Identity;
 import dev.quorate.zookeeper.Operation;
 import dev.quorate.zookeeper.Reads;
+import dev.quorate.zookeeper.State;
 import dev.quorate.zookeeper.Transaction;
 import java.util.Collections;
 import java.util.HashSet;
@@ -48,8 +49,7 @@ final class Reconfiguration {
     private static final Pattern SERVER =
             Pattern.compile("server\\.([^=]+)=[^;]+?:\\d+:\\d+(:participant|:observer)?(;.+)?");
 
-    private static final Operation LOCK =
-            new Operation.Create(ServerAddresses.PATH + "/lock", Optional.empty(), Acl.OPEN, CreateMode.EPHEMERAL, -1);
+    private static final String LOCK = ServerAddresses.PATH + "/lock";
     private static final int LOCK_TIMEOUT_MILLIS = 10_000;
     private static final long ANY_VERSION = -1;
     private static final long TIMEOUT_NANOS = 10_000_000_000L;
@@ -98,6 +98,7 @@ final class Reconfiguration {
             throws RequestException {
         // Not every client may take the lock.
         Plan unused = plan(request, client);
+        unlockForRemovedServer();
         frontEnd.submit(new Transaction.OpenSession(frontEnd.newPassword(), LOCK_TIMEOUT_MILLIS), opened -> {
             Answer.Connected session = (Answer.Connected) opened;
             Consumer<Supplier<ReplyBody>> unlock = reply -> frontEnd.submit(
@@ -106,7 +107,7 @@ final class Reconfiguration {
             frontEnd.submit(lock(session), locked -> {
                 try {
                     check(locked instanceof Answer.Created && holder.isEmpty(), ErrorCode.RECONFIG_IN_PROGRESS);
-                    // By now, this server knows what the lock's earlier holders have done.
+                    // An earlier change that succeeded has kept the lock until the znode showed it.
                     carryOut(plan(request, client), client, unlock);
                     holder = Optional.of(session);
                 } catch (RequestException e) {
@@ -118,8 +119,23 @@ final class Reconfiguration {
 
     private Transaction lock(Answer.Connected session) {
         long now = frontEnd.host().millis().getAsLong();
+        Operation create =
+                new Operation.Create(LOCK, Optional.of(server.id()), Acl.READ_ONLY, CreateMode.EPHEMERAL, -1);
         return new Transaction.Write(
-                session.session(), session.connection(), 1, now, List.of(Authentication.SUPERUSER), LOCK);
+                session.session(), session.connection(), 1, now, List.of(Authentication.SUPERUSER), create);
+    }
+
+    /** A server that has removed itself cannot give the lock back. */
+    private void unlockForRemovedServer() {
+        State state = frontEnd.state().orElseThrow();
+        if (Reads.getData(state, LOCK, List.of()) instanceof Answer.Data lock
+                && !server.addresses().containsKey(lock.data().orElse(""))) {
+            long owner = lock.stat().ephemeralOwner();
+            state.sessions()
+                    .get(owner)
+                    .ifPresent(session ->
+                            frontEnd.submit(new Transaction.CloseSession(owner, session.connection()), closed -> {}));
+        }
     }
 
     private Plan plan(ReconfigRequest request, List<Identity> client) throws RequestException {

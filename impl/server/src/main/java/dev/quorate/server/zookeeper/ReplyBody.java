@@ -3,6 +3,7 @@ package dev.quorate.server.zookeeper;
 import dev.quorate.zookeeper.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.apache.jute.Record;
 import org.apache.zookeeper.proto.ReplyHeader;
 
@@ -11,19 +12,25 @@ import org.apache.zookeeper.proto.ReplyHeader;
  *
  * @param failed whether the request has failed. In a transaction that was not executed, all requests have failed, but only
  *     one has an error
- * @param records empty if the request has failed
+ * @param records usually empty if the request has failed
+ * @param seen the zxid for the header, if it must not be the present one
  */
-record ReplyBody(boolean failed, ErrorCode error, List<? extends Record> records) {
+record ReplyBody(boolean failed, ErrorCode error, List<? extends Record> records, OptionalLong seen) {
     static ReplyBody of(List<? extends Record> records) {
-        return new ReplyBody(false, ErrorCode.OK, records);
+        return new ReplyBody(false, ErrorCode.OK, records, OptionalLong.empty());
     }
 
     static ReplyBody of(Record... records) {
         return of(List.of(records));
     }
 
-    static ReplyBody failed(ErrorCode error) {
-        return new ReplyBody(true, error, List.of());
+    static ReplyBody failed(ErrorCode error, Record... records) {
+        return new ReplyBody(true, error, List.of(records), OptionalLong.empty());
+    }
+
+    /** For a reply that may come before a client has renewed all its watches. It would miss the events up to the present zxid. */
+    ReplyBody withZxid(long zxid) {
+        return new ReplyBody(failed, error, records, OptionalLong.of(zxid));
     }
 
     /**
@@ -34,7 +41,7 @@ record ReplyBody(boolean failed, ErrorCode error, List<? extends Record> records
      */
     List<Record> packet(int request, long zxid) {
         List<Record> packet = new ArrayList<>();
-        packet.add(new ReplyHeader(request, zxid, error.number()));
+        packet.add(new ReplyHeader(request, seen.orElse(zxid), error.number()));
         packet.addAll(records);
         return packet;
     }

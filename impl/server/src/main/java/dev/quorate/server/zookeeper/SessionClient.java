@@ -20,10 +20,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.ConnectRequest;
-import org.apache.zookeeper.proto.ConnectResponse;
 import org.apache.zookeeper.proto.ReconfigRequest;
 import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.proto.SetSASLResponse;
 import org.apache.zookeeper.proto.SyncRequest;
 import org.apache.zookeeper.proto.SyncResponse;
 import org.apache.zookeeper.proto.WatcherEvent;
@@ -65,6 +65,7 @@ final class SessionClient {
 
     private long writes;
     private boolean closing;
+    private boolean knowsReadOnly;
     private volatile long aliveUntil;
 
     /** An estimate of {@link WriteCost#ofEnd} that overlooks deletions. A session may have moved here, so it begins high. */
@@ -131,6 +132,7 @@ final class SessionClient {
 
     private void connect(ByteBuf packet) throws IOException {
         ConnectRequest request = Packets.connectRequest(packet);
+        knowsReadOnly = Packets.hasReadOnly(packet, request);
         if (!frontEnd.isAdmitting()) {
             throw new IOException(NO_CONTACT);
         }
@@ -193,14 +195,17 @@ final class SessionClient {
 
             frontEnd.add(connected.session(), this);
             connection.closeAfterSilence(connected.timeout());
-            connection.send(List.of(new ConnectResponse(
-                    0, connected.timeout(), connected.session(), Records.bytes(connected.password()), false)));
+            greet(connected.timeout(), connected.session(), Records.bytes(connected.password()));
             connection.resume();
         } else {
             // This tells the client that its session has expired.
-            connection.send(List.of(new ConnectResponse(0, 0, 0, new byte[PASSWORD_BYTES], false)));
+            greet(0, 0, new byte[PASSWORD_BYTES]);
             connection.end();
         }
+    }
+
+    private void greet(int timeout, long id, byte[] password) {
+        connection.send(List.of(Packets.connectResponse(timeout, id, password, knowsReadOnly)));
     }
 
     private void request(ByteBuf packet) throws IOException {
@@ -226,6 +231,13 @@ final class SessionClient {
         switch (code) {
             case PING -> reply(place, header, ReplyBody::of);
             case AUTH -> authenticate(Packets.read(packet, new AuthPacket()), header, place);
+            // Without a token, ZooKeeper's client overlooks the error, and tries again for ever.
+            case SASL ->
+                replyAndEnd(
+                        place,
+                        header,
+                        ReplyBody.failed(ErrorCode.AUTH_FAILED, new SetSASLResponse())
+                                .withZxid(0));
             case SYNC -> sync(Packets.read(packet, new SyncRequest()), header, place);
             case CLOSE_SESSION -> close(header, place);
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, SET_ACL, CHECK, MULTI ->
@@ -254,11 +266,9 @@ final class SessionClient {
     }
 
     private void send(RequestHeader header, ReplyBody body) {
-        // A client may authenticate before it renews its watches. It would take a zxid for seen, and miss the events up
-        // to it.
-        boolean isAuth = header.getType() == OpCode.AUTH.number;
-        connection.send(body.packet(
-                header.getXid(), isAuth ? 0 : frontEnd.state().orElseThrow().zxid()));
+
+        connection.send(
+                body.packet(header.getXid(), frontEnd.state().orElseThrow().zxid()));
     }
 
     private void replyAndEnd(Place place, RequestHeader header, ReplyBody last) {
@@ -274,12 +284,12 @@ final class SessionClient {
         List<Identity> all =
                 Stream.concat(identities.stream(), proved.stream()).distinct().toList();
         if (proved.isEmpty() || all.stream().mapToInt(Identity::length).sum() > MAX_IDENTITY_CHARACTERS) {
-            replyAndEnd(place, header, ReplyBody.failed(ErrorCode.AUTH_FAILED));
+            replyAndEnd(place, header, ReplyBody.failed(ErrorCode.AUTH_FAILED).withZxid(0));
             return;
         }
         identities = all;
         mayRead = Acl.allows(lastList, Acl.READ, identities);
-        reply(place, header, ReplyBody::of);
+        reply(place, header, () -> ReplyBody.of().withZxid(0));
     }
 
     /** Later requests wait, so that none of them is executed before this one. */
@@ -322,7 +332,7 @@ final class SessionClient {
         if (invalid.isPresent() || !TreeMachine.COMMANDS.fits(transaction)) {
             throw new RequestException(invalid.orElse(ErrorCode.BAD_ARGUMENTS));
         } else if (frontEnd.isFull() && RequestValidation.needsSpace(write.operation())) {
-            throw new RequestException(ErrorCode.QUOTA_EXCEEDED);
+            throw noRoom("the data have reached the quota");
         }
         reserveForEnd(WriteCost.addedToEnd(write.operation()));
         writes++;
@@ -340,12 +350,18 @@ final class SessionClient {
         });
     }
 
+    /** {@code QuotaExceeded} is too new: kazoo 2.9 hangs on it, and the client for Node.js ends its process. */
+    private RequestException noRoom(String why) {
+        port.log.warn("room", "refused a write of " + connection.address() + ": " + why);
+        return new RequestException(ErrorCode.SYSTEM_ERROR);
+    }
+
     private void reserveForEnd(long more) throws RequestException {
         if (more > 0 && costOfEnd + more > WriteCost.MAX_OF_SESSION_END) {
             // The open requests are not in the state yet, and count for at least as much as they add.
             costOfEnd = sessions().get(session()).map(WriteCost::ofEnd).orElse(0L) + connection.replies.bytes();
             if (costOfEnd + more > WriteCost.MAX_OF_SESSION_END) {
-                throw new RequestException(ErrorCode.QUOTA_EXCEEDED);
+                throw noRoom("its session has too many ephemeral znodes");
             }
         }
         costOfEnd += more;

@@ -191,18 +191,23 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
                 while (paths.hasNext() && due.size() < MAX_CLEANED && read < MAX_EXAMINED) {
                     last = paths.next();
                     read += last.length();
-                    if (state.isUnused(last, millis)
-                            && !isRecent(state.tree().get(last).orElseThrow().content(), millis)) {
-                        due.add(new Transaction.DeleteUnused(last, millis));
+                    if (state.isUnused(last, millis)) {
+                        deletion(state.tree().get(last).orElseThrow().content(), millis)
+                                .ifPresent(due::add);
                     }
                 }
                 last = paths.hasNext() ? last : "";
                 return due;
             }
 
-            private boolean isRecent(Content znode, long millis) {
-                return znode.lifetime() instanceof Lifetime.TimeToLive limit
-                        && times.isRecent(znode.mzxid(), limit.milliseconds(), millis);
+            private Optional<Transaction> deletion(Content znode, long millis) {
+                if (!(znode.lifetime() instanceof Lifetime.TimeToLive limit)) {
+                    return Optional.of(new Transaction.DeleteUnused(last, millis));
+                }
+                // With the earliest time, a write that overtakes this deletion prevents it, even from a late clock.
+                return times.isRecent(znode.mzxid(), limit.milliseconds(), millis)
+                        ? Optional.empty()
+                        : Optional.of(new Transaction.DeleteUnused(last, znode.mtime() + limit.milliseconds() + 1));
             }
         };
     }

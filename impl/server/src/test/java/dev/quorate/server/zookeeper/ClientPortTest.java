@@ -2,6 +2,7 @@ package dev.quorate.server.zookeeper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,6 +44,8 @@ import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
 import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
+import org.apache.zookeeper.proto.SetSASLResponse;
+import org.apache.zookeeper.proto.SetWatches;
 import org.apache.zookeeper.proto.SetWatches2;
 import org.apache.zookeeper.proto.WatcherEvent;
 import org.junit.jupiter.api.AfterEach;
@@ -124,10 +127,15 @@ class ClientPortTest {
 
     /** The Go client sends its password before its watches, and takes any zxid for seen. */
     @Test
-    void theReplyToAPasswordHasNoZxid() throws IOException {
+    void noZxidArrivesBeforeAllWatchesAreRenewed() throws IOException {
         try (RawClient client = client()) {
             client.send(1, OpCode.AUTH, new AuthPacket(0, "digest", new byte[] {'a', ':', 'b'}));
             assertEquals(new ReplyHeader(1, 0, 0), client.header());
+            client.send(2, OpCode.SET_WATCHES, new SetWatches(1, List.of(), List.of(), List.of()));
+            assertEquals(new ReplyHeader(2, 1, 0), client.header());
+            client.send(3, OpCode.SASL);
+            assertEquals(new ReplyHeader(3, 0, ErrorCode.AUTH_FAILED.number()), client.header());
+            assertNull(client.read(new SetSASLResponse()).getToken());
         }
     }
 
@@ -170,7 +178,7 @@ class ClientPortTest {
             assertEquals(0, client.skip().getErr());
             service.fill();
             client.send(2, OpCode.CREATE, create("/b", 0));
-            assertEquals(ErrorCode.QUOTA_EXCEEDED.number(), client.skip().getErr());
+            assertEquals(ErrorCode.SYSTEM_ERROR.number(), client.skip().getErr());
             client.send(3, OpCode.DELETE, new DeleteRequest("/a", -1));
             assertEquals(0, client.skip().getErr());
         }
@@ -214,7 +222,7 @@ class ClientPortTest {
             for (int i = 1; i <= 33; i++) {
                 client.send(i, OpCode.CREATE, create(path + i, CreateMode.EPHEMERAL.number()));
                 assertEquals(
-                        i <= 32 ? 0 : ErrorCode.QUOTA_EXCEEDED.number(),
+                        i <= 32 ? 0 : ErrorCode.SYSTEM_ERROR.number(),
                         client.skip().getErr());
             }
             client.send(0, OpCode.DELETE, new DeleteRequest(path + 1, -1));

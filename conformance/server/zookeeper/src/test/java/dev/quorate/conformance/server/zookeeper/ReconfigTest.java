@@ -209,6 +209,8 @@ class ReconfigTest {
             first.reconfigure(null, "3", null, version, answered, null);
             second.reconfigure(null, "4", null, version, answered, null);
             List<Code> answers = List.of(codes.take(), codes.take());
+            // If the leader is removed, the winner may lose its connection.
+            assertTrue(answers.contains(Code.OK) || answers.contains(Code.CONNECTIONLOSS), answers::toString);
             assertEquals(
                     1,
                     answers.stream()
