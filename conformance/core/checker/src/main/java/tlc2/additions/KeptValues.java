@@ -11,6 +11,7 @@ import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.corrections.Instances;
 import tlc2.tool.EvalException;
@@ -37,7 +38,8 @@ public final class KeptValues {
         refuseCachedDraws(tool, root);
         List<SymbolNode> names = Stream.<SymbolNode>concat(
                         Stream.of(root.getConstantDecls()), Stream.of(root.getOpDefs()))
-                .filter(name -> name.getToolObject(tool.getId()) instanceof OpDefNode by && asksToBeKept(tool, by))
+                .filter(name ->
+                        name.getToolObject(tool.getId()) instanceof OpDefNode by && asksToBeKept(tool, root, by))
                 .toList();
         // TLC would draw these later, and they would differ from what a replacement has seen.
         Stream<SymbolNode> samples =
@@ -56,24 +58,31 @@ public final class KeptValues {
             if (node instanceof OpApplNode call
                     && call.getOperator().getName().equals("TLCCache")
                     && call.getArgs().length == 2
-                    && Definitions.usesRandom(tool, List.of(call.getArgs()[0]))) {
+                    && Definitions.usesRandom(tool, List.of(call.getArgs()[0]), part -> isSample(tool, root, part))) {
                 throw Overrides.unsupported("TLCCache of a random value");
             }
         });
     }
 
-    private static boolean isSample(Tool tool, ModuleNode root, SymbolNode name) {
+    private static boolean isSample(Tool tool, ModuleNode root, SemanticNode name) {
         return name instanceof OpDefNode definition
                 && List.of(root.getOpDefs()).contains(definition)
-                && definition.getToolObject(tool.getId()) == null
+                && definition.equals(tool.lookup(definition, Context.Empty, false))
                 && isConstant(tool, definition)
                 && Definitions.usesRandom(tool, List.of(definition));
     }
 
-    private static boolean asksToBeKept(Tool tool, OpDefNode definition) {
+    /** A draw outside of {@code TLCEval} is meant to be repeated. */
+    private static boolean asksToBeKept(Tool tool, ModuleNode root, OpDefNode definition) {
         return isConstant(tool, definition)
                 && Definitions.usedBy(tool, List.of(definition)).stream()
-                        .anyMatch(used -> used.getName().equals("TLCEval"));
+                        .anyMatch(used -> used.getName().equals("TLCEval"))
+                && !Definitions.usesRandom(
+                        tool,
+                        List.of(definition.getBody()),
+                        part -> isSample(tool, root, part)
+                                || (part instanceof OpApplNode call
+                                        && call.getOperator().getName().equals("TLCEval")));
     }
 
     private static boolean isConstant(Tool tool, OpDefNode definition) {

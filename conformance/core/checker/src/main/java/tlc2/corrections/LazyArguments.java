@@ -74,10 +74,12 @@ public final class LazyArguments {
 
     /** Replaces {@code LazyValue.getValue}. Returns null if TLC must evaluate the expression. */
     public static Value recall(LazyValue lazy, TLCState now, TLCState next) {
-        if (lazy.getValue() instanceof Remembered known) {
+        // Only once, because another worker may store one.
+        Value stored = lazy.getValue();
+        if (stored instanceof Remembered known) {
             return isPartOf(known.now, now) && isPartOf(known.next, next) ? known.value : null;
         }
-        return lazy.getValue();
+        return stored;
     }
 
     /** The same for an expression that is used as an action. */

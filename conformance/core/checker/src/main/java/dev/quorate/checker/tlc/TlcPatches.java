@@ -95,6 +95,12 @@ public final class TlcPatches {
             result(VALUE + "FcnRcdValue.compareOtherInterval(", INTERVALS + "compareDomains", "this", "fcn"),
             // Naturals rounds -1 \div 2 to 0. Integers has the right code.
             body("tlc2/module/Naturals.Divide(", "tlc2/module/Integers.Divide", "x", "y"),
+            // A sample is drawn again. This needs the next patch: of two at a method's start, the later one runs first.
+            before(
+                    PROCESSOR + "processConstantDefns()",
+                    "tlc2/additions/KeptValues.evaluate",
+                    "this.rootModule",
+                    "this.opDefEvaluator"),
             // An instance sees constants of the spec.
             before(
                     PROCESSOR + "processConstantDefns()",
@@ -129,6 +135,7 @@ public final class TlcPatches {
             before(PROCESSOR + "processSpec(", SHARED + "forget"),
             before("tlc2/tool/AbstractChecker.<init>(", SHARED + "shareContexts", "tool"),
             before("tlc2/tool/AbstractChecker.setAllValues(", SHARED + "share", "val"),
+            before(SIMULATOR + "setAllValues(", SHARED + "share", "val"),
             before(LIVE + "LNState.<init>(", SHARED + "share", "con"),
             before(LIVE + "LNAction.<init>(", SHARED + "share", "con"),
             before(VALUE + "FcnRcdValue.deepNormalize(", SHARED + "sortKeys", "this"),
@@ -149,11 +156,6 @@ public final class TlcPatches {
                     "tlc2/corrections/Characters.nextOfToken"),
             // Random values.
             before(PROCESSOR + "processSpec(", RANDOMS + "forget"),
-            before(
-                    PROCESSOR + "processConstantDefns()",
-                    "tlc2/additions/KeptValues.evaluate",
-                    "this.rootModule",
-                    "this.opDefEvaluator"),
             before("tlc2/tool/impl/WorkerValue.demux(", RANDOMS + "watch"),
             call("tlc2/tool/impl/WorkerValue.demux(", "tlc2/value/IValue.mutates", RANDOMS + "needsCopies"),
             call(TOOL + "getActionsAppl(", TOOL + "eval", "tlc2/tool/impl/ActionSplitting.argument"),

@@ -72,6 +72,7 @@ class WrongVerdictsTest {
             LongTable    | 0 | verified
             Sampled      | 0 | tested
             SampledTwice | 0 | tested
+            DrawnAgain   | 1 | violates Inv
             CachedDraw   | 2 | --tla2tools
             LevelAsConstant | 0 | verified
             Replaced     | 2 | may be passed to an instance

@@ -140,8 +140,16 @@ public final class Definitions {
 
     /** Whether some expressions draw random values, directly or not. */
     public static boolean usesRandom(Tool tool, List<SemanticNode> expressions) {
-        return usedBy(tool, expressions).stream()
-                .anyMatch(symbol -> tool.lookup(symbol, Context.Empty, false) instanceof MethodValue java
+        return usesRandom(tool, expressions, node -> false);
+    }
+
+    /** Whether they do so outside the skipped parts. */
+    public static boolean usesRandom(Tool tool, List<SemanticNode> expressions, Predicate<SemanticNode> isSkipped) {
+        List<SemanticNode> parts = new ArrayList<>();
+        visit(tool, expressions, isSkipped, parts::add);
+        return parts.stream()
+                .anyMatch(part -> part instanceof SymbolNode symbol
+                        && tool.lookup(symbol, Context.Empty, false) instanceof MethodValue java
                         && isRandom(methodOf(java)));
     }
 
@@ -193,10 +201,22 @@ public final class Definitions {
 
     /** Visits all parts of some expressions, and of the definitions that they use. Each symbol is visited once. */
     public static void visit(Tool tool, List<? extends SemanticNode> expressions, Consumer<SemanticNode> visitor) {
+        visit(tool, expressions, node -> false, visitor);
+    }
+
+    /** The same, but for the skipped parts and all that only they use. */
+    static void visit(
+            Tool tool,
+            List<? extends SemanticNode> expressions,
+            Predicate<SemanticNode> isSkipped,
+            Consumer<SemanticNode> visitor) {
         Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<SemanticNode> todo = new ArrayDeque<>(expressions);
         while (!todo.isEmpty()) {
             SemanticNode node = todo.pop();
+            if (isSkipped.test(node)) {
+                continue;
+            }
             if (!(node instanceof SymbolNode symbol)) {
                 visitor.accept(node);
                 parts(node).filter(Objects::nonNull).forEach(todo::push);

@@ -132,16 +132,16 @@ final class Expressions {
 
     /** Whether an evaluation may go through a set, or recurse. */
     boolean hasLoop(SemanticNode expression) {
-        if (expression instanceof OpApplNode name
-                && name.getArgs().length == 0
-                && tool.lookup(name.getOperator(), Context.Empty, false) instanceof Value) {
-            return false;
-        }
+
         return loops.computeIfAbsent(expression, any -> {
             List<SemanticNode> parts = new ArrayList<>();
-            Definitions.visit(tool, List.of(expression), parts::add);
+            Definitions.visit(tool, List.of(expression), this::isEvaluated, parts::add);
             return parts.stream().anyMatch(Expressions::isLoop);
         });
+    }
+
+    private boolean isEvaluated(SemanticNode part) {
+        return part instanceof SymbolNode name && tool.lookup(name, Context.Empty, false) instanceof Value;
     }
 
     private static boolean isLoop(SemanticNode part) {

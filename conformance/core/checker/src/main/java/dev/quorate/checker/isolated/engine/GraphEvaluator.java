@@ -47,7 +47,7 @@ final class GraphEvaluator implements SpecGraph {
     /** The answer to the last question, because the disabled actions are usually asked for next. */
     private Found last;
 
-    /** An evaluation that has run out of memory may have left TLC in any state. */
+    /** An evaluation that has run out of memory may have left TLC in any state. TLC may report that as an error of the spec. */
     private boolean isDamaged;
 
     /**
@@ -278,7 +278,7 @@ final class GraphEvaluator implements SpecGraph {
     private <T> T evaluated(Supplier<String> what, Supplier<T> question) {
         try {
             return explained(what, question);
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError | BadInputException e) {
             isDamaged = true;
             throw e;
         }
