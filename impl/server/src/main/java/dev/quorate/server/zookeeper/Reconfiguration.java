@@ -125,11 +125,13 @@ final class Reconfiguration {
                 session.session(), session.connection(), 1, now, List.of(Authentication.SUPERUSER), create);
     }
 
-    /** A server that has removed itself cannot give the lock back. */
+    /** A server that has removed itself cannot give the lock back. Its change is done when the znode shows it. */
     private void unlockForRemovedServer() {
         State state = frontEnd.state().orElseThrow();
         if (Reads.getData(state, LOCK, List.of()) instanceof Answer.Data lock
-                && !server.addresses().containsKey(lock.data().orElse(""))) {
+                && !server.addresses().containsKey(lock.data().orElse(""))
+                && !ServerAddresses.read(state)
+                        .containsKey(ServerAddresses.number(lock.data().orElse("")))) {
             long owner = lock.stat().ephemeralOwner();
             state.sessions()
                     .get(owner)

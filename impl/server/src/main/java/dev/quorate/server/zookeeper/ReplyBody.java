@@ -41,7 +41,7 @@ record ReplyBody(boolean failed, ErrorCode error, List<? extends Record> records
      */
     List<Record> packet(int request, long zxid) {
         List<Record> packet = new ArrayList<>();
-        packet.add(new ReplyHeader(request, seen.orElse(zxid), error.number()));
+        packet.add(new ReplyHeader(request, zxid, error.number()));
         packet.addAll(records);
         return packet;
     }

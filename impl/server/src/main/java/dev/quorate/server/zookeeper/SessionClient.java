@@ -66,6 +66,10 @@ final class SessionClient {
     private long writes;
     private boolean closing;
     private boolean knowsReadOnly;
+
+    /** The last zxid in a reply, which must not go back. Clients ignore that of a ping, and 0. */
+    private long told;
+
     private volatile long aliveUntil;
 
     /** An estimate of {@link WriteCost#ofEnd} that overlooks deletions. A session may have moved here, so it begins high. */
@@ -267,8 +271,12 @@ final class SessionClient {
 
     private void send(RequestHeader header, ReplyBody body) {
 
-        connection.send(
-                body.packet(header.getXid(), frontEnd.state().orElseThrow().zxid()));
+        long zxid = body.seen().orElse(frontEnd.state().orElseThrow().zxid());
+        if (zxid > 0 && header.getType() != OpCode.PING.number) {
+            told = Math.max(told, zxid);
+            zxid = told;
+        }
+        connection.send(body.packet(header.getXid(), zxid));
     }
 
     private void replyAndEnd(Place place, RequestHeader header, ReplyBody last) {

@@ -58,7 +58,10 @@ record WatchRequests(FrontEnd frontEnd, SessionClient client) {
                     recursive.forEach(path -> frontEnd.watch(client, path, Watches.Type.RECURSIVE));
                     frontEnd.resume(client, set.getRelativeZxid(), data, absent, children)
                             .forEach(missed -> client.notify(missed, UNKNOWN_ZXID));
-                    return ReplyBody.of().withZxid(set.getRelativeZxid());
+                    return ReplyBody.of()
+                            .withZxid(Math.min(
+                                    set.getRelativeZxid(),
+                                    frontEnd.state().orElseThrow().zxid()));
                 };
             }
             default -> throw new IOException(code + " does not concern watches");
