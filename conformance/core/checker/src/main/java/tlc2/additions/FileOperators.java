@@ -17,6 +17,7 @@ import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.SourceLine;
 import dev.quorate.checker.tlc.TlcOptions;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,10 +26,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tlc2.TLCGlobals;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Enumerable;
 import tlc2.value.impl.FcnRcdValue;
@@ -49,17 +53,23 @@ public final class FileOperators {
     /** The string that stands for a value which TLA+ lacks. */
     private static final Pattern FOREIGN = Pattern.compile("<JSON (null|[-+.E\\d]+)>");
 
+    private static final int MOST_ZEROS = 30;
+
     /** The value of each log, by its text. A spec may read it again in each state. */
     private static final Map<String, Value> LOGS = new HashMap<>();
 
     /** The folder of the spec that this copy of TLC has read last. */
     private static Path home;
 
+    /** The files that constant definitions have read, before any operator could write. */
+    private static final Set<Path> READ_EARLY = ConcurrentHashMap.newKeySet();
+
     private FileOperators() {}
 
     static void setHome(Path folder) {
         home = folder;
         LOGS.clear();
+        READ_EARLY.clear();
         LogLines.forget();
     }
 
@@ -122,6 +132,9 @@ public final class FileOperators {
 
     private static synchronized Value writeText(StringValue file, String text) throws IOException {
         Path path = home.resolve(file.val.toString());
+        if (READ_EARLY.contains(path.normalize()) && !ModelFile.readText(path).equals(text)) {
+            throw Overrides.unsupported("a change of " + file + ", which a constant definition has read");
+        }
         Files.createDirectories(path.getParent());
         Files.writeString(path, text);
         return BoolValue.ValTrue;
@@ -171,6 +184,9 @@ public final class FileOperators {
         if (Files.exists(beside) && Files.exists(here) && !Catalog.isSame(beside, here)) {
             throw new IllegalArgumentException(
                     "both " + beside + " and " + here.toAbsolutePath() + " exist; name one by its whole path");
+        }
+        if (TLCGlobals.mainChecker == null && TLCGlobals.simulator == null && Files.exists(beside)) {
+            READ_EARLY.add(beside.normalize());
         }
         return Files.exists(beside) || !Files.exists(here) ? beside : here;
     }
@@ -234,7 +250,21 @@ public final class FileOperators {
         } else if (json.isMissingNode()) {
             throw expected("a value", "an empty file");
         }
-        return new StringValue("<JSON " + json + ">");
+        return new StringValue("<JSON " + (json.isNumber() ? digits(json.decimalValue()) : json) + ">");
+    }
+
+    /** The same text for equal numbers. */
+    private static String digits(BigDecimal number) {
+        BigDecimal shortest = number.stripTrailingZeros();
+        return Math.abs(shortest.scale()) < MOST_ZEROS ? shortest.toPlainString() : shortest.toString();
+    }
+
+    /** Corrects the answer to {@code value \in STRING}. */
+    public static boolean isString(boolean isStoredSo, Value value) {
+        return isStoredSo
+                && !(value instanceof StringValue
+                        && text(value).startsWith("<JSON ")
+                        && FOREIGN.matcher(text(value)).matches());
     }
 
     static Value record(Map<String, Value> fields) {

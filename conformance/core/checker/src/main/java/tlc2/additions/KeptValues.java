@@ -1,11 +1,13 @@
 package tlc2.additions;
 
 import dev.quorate.checker.isolated.engine.Definitions;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.ModuleNode;
@@ -35,7 +37,7 @@ public final class KeptValues {
     public static void evaluate(ModuleNode root, OpDefEvaluator spec) {
         Tool tool = (Tool) spec;
         KEPT.clear();
-        refuseCachedDraws(tool, root);
+
         List<SymbolNode> names = Stream.<SymbolNode>concat(
                         Stream.of(root.getConstantDecls()), Stream.of(root.getOpDefs()))
                 .filter(name ->
@@ -50,18 +52,15 @@ public final class KeptValues {
                         .thenComparing(name -> name.getName().toString()))
                 .toList()
                 .forEach(name -> keep(tool, name));
+        refuseCachedDraws(tool, root);
     }
 
     /** Our {@code TLCCache} remembers nothing, so a wrong key does no harm. But a random value would be drawn again. */
     private static void refuseCachedDraws(Tool tool, ModuleNode root) {
-        Definitions.visit(tool, List.of(root.getOpDefs()), node -> {
-            if (node instanceof OpApplNode call
-                    && call.getOperator().getName().equals("TLCCache")
-                    && call.getArgs().length == 2
-                    && Definitions.usesRandom(tool, List.of(call.getArgs()[0]), part -> isSample(tool, root, part))) {
-                throw Overrides.unsupported("TLCCache of a random value");
-            }
-        });
+        if (calls(tool, List.of(root.getOpDefs()), "TLCCache").stream()
+                .anyMatch(call -> draws(tool, root, call.getArgs()[0], KEPT::containsKey))) {
+            throw Overrides.unsupported("TLCCache of a random value");
+        }
     }
 
     private static boolean isSample(Tool tool, ModuleNode root, SemanticNode name) {
@@ -72,17 +71,42 @@ public final class KeptValues {
                 && Definitions.usesRandom(tool, List.of(definition));
     }
 
+    /** Whether each evaluation draws a value, outside the skipped parts. TLC draws a sample once, unless it replaces a name. */
+    private static boolean draws(
+            Tool tool, ModuleNode root, SemanticNode expression, Predicate<SemanticNode> isSkipped) {
+        return Definitions.usesRandom(
+                tool,
+                List.of(expression),
+                isSkipped.or(part -> isSample(tool, root, part)
+                        && !tool.getModelConfig()
+                                .getOverrides()
+                                .containsValue(((SymbolNode) part).getName().toString())));
+    }
+
     /** A draw outside of {@code TLCEval} is meant to be repeated. */
     private static boolean asksToBeKept(Tool tool, ModuleNode root, OpDefNode definition) {
-        return isConstant(tool, definition)
-                && Definitions.usedBy(tool, List.of(definition)).stream()
-                        .anyMatch(used -> used.getName().equals("TLCEval"))
-                && !Definitions.usesRandom(
-                        tool,
-                        List.of(definition.getBody()),
-                        part -> isSample(tool, root, part)
-                                || (part instanceof OpApplNode call
-                                        && call.getOperator().getName().equals("TLCEval")));
+        List<OpApplNode> kept = isConstant(tool, definition) ? calls(tool, List.of(definition), "TLCEval") : List.of();
+        boolean isRepeated = kept.isEmpty() || draws(tool, root, definition.getBody(), kept::contains);
+        if (isRepeated
+                && kept.stream()
+                        .anyMatch(call -> definition.getLocation().includes(call.getLocation())
+                                && draws(tool, root, call, part -> false))) {
+            throw Overrides.unsupported(
+                    definition.getName() + ", which draws values both inside and outside of TLCEval");
+        }
+        return !isRepeated;
+    }
+
+    private static List<OpApplNode> calls(Tool tool, List<OpDefNode> definitions, String operator) {
+        List<OpApplNode> found = new ArrayList<>();
+        Definitions.visit(tool, definitions, node -> {
+            if (node instanceof OpApplNode call
+                    && call.getOperator().getName().equals(operator)
+                    && call.getArgs().length > 0) {
+                found.add(call);
+            }
+        });
+        return found;
     }
 
     private static boolean isConstant(Tool tool, OpDefNode definition) {

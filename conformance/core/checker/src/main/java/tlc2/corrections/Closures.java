@@ -4,6 +4,9 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.EvalControl;
@@ -11,8 +14,10 @@ import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateFun;
 import tlc2.tool.impl.EngineMode;
+import tlc2.tool.impl.SymbolNodeValueLookupProvider;
 import tlc2.util.Context;
 import tlc2.value.IValue;
+import tlc2.value.impl.IntValue;
 import tlc2.value.impl.LazyValue;
 import util.Assert;
 
@@ -22,6 +27,19 @@ import util.Assert;
  */
 public final class Closures {
     private Closures() {}
+
+    /** Corrects the level of an operator that is an argument. TLC overlooks a {@code TLCGet} in it, and evaluates that too early. */
+    public static int level(
+            int found, SymbolNodeValueLookupProvider spec, SemanticNode expression, Context context, int toolId) {
+        if (expression instanceof OpArgNode argument
+                && spec.lookup(argument.getOp(), context, false, toolId) instanceof OpDefNode operator
+                && operator.getBody() != null) {
+            // As in TLC, a value in place of the name ends a recursion.
+            Context inside = context.cons(argument.getOp(), IntValue.ValOne);
+            return Math.min(LevelConstants.VariableLevel, spec.getLevelBound(operator.getBody(), inside, toolId));
+        }
+        return found;
+    }
 
     /**
      * Evaluates the body of a LAMBDA or of a lazy function. TLC passes the flags of the caller. The right flags follow

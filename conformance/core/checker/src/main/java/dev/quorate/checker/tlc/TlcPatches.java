@@ -123,6 +123,21 @@ public final class TlcPatches {
             body(VALUE + "FcnRcdValue.takeExcept(Ltlc2", FUNCTIONS + "except", "this", "ex"),
             call(TOOL + "evalApplImpl(", "tlc2/util/Context.cons", "tlc2/corrections/OldValues.bind", "expr"),
             call(EVERY_EVALUATION, "tlc2/util/Context.lookup", "tlc2/corrections/OldValues.lookUp", "expr"),
+            // An operator that is an argument counts as constant.
+            result(
+                    "tlc2/tool/impl/SymbolNodeValueLookupProvider.getLevelBound(",
+                    CLOSURES + "level",
+                    "this",
+                    "expr",
+                    "c",
+                    "forToolId"),
+            // What a VIEW hides goes to disk without being evaluated.
+            call(
+                    "tlc2/tool/Worker.addElement(",
+                    "tlc2/tool/queue/IStateQueue.sEnqueue",
+                    "tlc2/corrections/Views.enqueue"),
+            call(VALUE + "SetPredValue.write(", VALUE + "Value.write", "tlc2/corrections/Views.write", "this"),
+            before("tlc2/tool/queue/StateQueue.enqueue(", "tlc2/corrections/Views.evaluate", "state"),
             // Another name of a variable cannot be assigned.
             result(
                     "tlc2/tool/impl/SymbolNodeValueLookupProvider.getVar(",
@@ -239,6 +254,7 @@ public final class TlcPatches {
                     "this.resolver"),
             call(LAMBDA + ".<init>(", "tlc2/tool/TLCState.copy", "tlc2/additions/SearchOperators.copy"),
             call(VALUE + "SetPredValue.<init>(", "tlc2/tool/TLCState.copy", "tlc2/additions/SearchOperators.copy"),
+            result("tlc2/module/Strings.member(", "tlc2/additions/FileOperators.isString", "val"),
             before(CONFIGURATION + "parse(", KEYWORDS + "forget"),
             call(
                     CONFIGURATION + "getNextToken(",

@@ -117,6 +117,22 @@ class NewerTlcTest {
 
     @Tag("long")
     @Test
+    void whatTlaCannotExpressIsNoString() throws IOException {
+        Files.writeString(specs().resolve("in.json"), "[null, 3000000000, 3000000000.0]");
+        facts("Json", "LET j == JsonDeserialize(\"in.json\") IN n >= 0 /\\ j[1] \\notin STRING /\\ j[2] = j[3]")
+                .assertEnds(0, "4 states");
+    }
+
+    @Tag("long")
+    @Test
+    void aConstantDoesNotKeepWhatAnEarlierRunHasWritten() throws IOException {
+        Files.writeString(specs().resolve("w.json"), "[1]");
+        check("Json", "ASSUME JsonSerialize(\"w.json\", <<2>>)\nRead == JsonDeserialize(\"w.json\")", "")
+                .assertEnds(2, "which a constant definition has read");
+    }
+
+    @Tag("long")
+    @Test
     void jsonIsReadAndWrittenBesideTheSpec() throws IOException {
         Files.writeString(specs().resolve("in.ndjson"), "{\"a\": [1, true]}\n\n\"b\"\n");
         facts("TLC, TLCExt, Json", """

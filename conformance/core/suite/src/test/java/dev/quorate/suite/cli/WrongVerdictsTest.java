@@ -85,6 +85,8 @@ class WrongVerdictsTest {
     @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
+            HiddenFilter | 1 | violates Inv
+            LevelInLambda | 1 | violates
             MixedMember | 1 | Attempted to compare
             MixedChange | 1 | Attempted to check equality
             EmptyExcept | 1 | non-integer argument
