@@ -34,6 +34,9 @@ public final class AppliedState<S, A> {
     /** The weight when the last snapshot was taken. */
     private long marked;
 
+    private long bytesAtMark;
+    private long discardedAtMark;
+
     /** Whether the state is missing, because it is being loaded from a snapshot. */
     private volatile boolean loading;
 
@@ -171,6 +174,8 @@ public final class AppliedState<S, A> {
 
     /** The current state, to take a snapshot of it. */
     Mark<S> mark() {
+        bytesAtMark = bytes();
+        discardedAtMark = discardedBytes();
         marked = weight;
         return new Mark<>(applied, new SnapshotFile<>(new Header(commands, summary), state), machine);
     }
@@ -188,6 +193,11 @@ public final class AppliedState<S, A> {
     /** The weight of all entries applied since the last mark. */
     long sinceMark() {
         return weight - marked;
+    }
+
+    /** About how many bytes of the marked state have left the present one. */
+    long discardedSinceMark() {
+        return Math.min(discardedBytes() - discardedAtMark, bytesAtMark);
     }
 
     /** The weight of the state, comparable to that of entries. */

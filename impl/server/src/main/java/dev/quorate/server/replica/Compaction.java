@@ -123,17 +123,20 @@ public final class Compaction {
     }
 
     /**
-     * Whether the log is about to fill the heap while a snapshot is written or loaded. A leader slows the clients down long
+     * Whether the log is about to fill the heap while a snapshot is written or loaded. A leader usually slows the clients down long
      * before, but a follower cannot.
      *
      * @param unappliedBytes how much of the log waits until a snapshot is loaded
      */
     boolean fillsMemory(long unappliedBytes) {
         long sinceMark = isWriting() ? machine.sinceMark() * AppliedState.CHARACTERS : 0;
-        long replacedValues = Math.min(sinceMark, machine.bytes());
+        // One short deletion can leave the whole old state to the snapshot, and short entries can build a new one.
+        long replacedValues = isWriting() ? machine.discardedSinceMark() : 0;
+        // Long values leave gaps in the heap, and two whole states leave no room for these.
+        long gaps = Math.max(0, replacedValues - sinceMark) / STATE_TO_LOG;
         long log = unappliedBytes + (isWriting() ? logBytes() : 0);
-        return sinceMark + unappliedBytes > limit() * AppliedState.CHARACTERS
-                && machine.bytes() + replacedValues + log > options.memory();
+        return Math.max(sinceMark, replacedValues) + unappliedBytes > limit() * AppliedState.CHARACTERS
+                && machine.bytes() + replacedValues + gaps + log > options.memory();
     }
 
     private long logBytes() {
@@ -182,7 +185,7 @@ public final class Compaction {
     void mark(boolean wanted) {
         long limit = limit();
         // Soon, clients must keep pace with the snapshot.
-        snapshots.hurry(!writing.isIdle() && machine.sinceMark() >= limit / 2);
+        snapshots.hurry(!writing.isIdle() && (machine.sinceMark() >= limit / 2 || fillsMemory(0)));
         boolean isLong = machine.sinceMark() >= (wanted ? limit + limit / 2 : limit);
         if (writing.isIdle() && written.isEmpty() && (isLong || isSlowToReplay())) {
             write();
@@ -242,7 +245,8 @@ public final class Compaction {
 
     /** Whether the log has grown so much while a snapshot is written that new commands depend on its progress. */
     boolean isOverdue() {
-        return !writing.isIdle() && machine.sinceMark() >= limit() - machine.stateWeight() / SNAPSHOT_TO_LOG;
+        return !writing.isIdle()
+                && (machine.sinceMark() >= limit() - machine.stateWeight() / SNAPSHOT_TO_LOG || fillsMemory(0));
     }
 
     /**
@@ -250,7 +254,7 @@ public final class Compaction {
      * leader with a slow disk would stop the cluster until its snapshot is complete.
      */
     boolean admits() {
-        return !isOverdue() || keepsPace();
+        return !isOverdue() || (keepsPace() && !fillsMemory(0));
     }
 
     /**

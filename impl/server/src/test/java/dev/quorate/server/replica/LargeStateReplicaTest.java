@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -277,6 +278,35 @@ class LargeStateReplicaTest {
     @EnumSource
     void theLogOfAFollowerStaysShortWhileItLoadsASnapshot(TestAdapters engines) {
         whileAFollowerBuildsItsState(engines, LargeStateReplicaTest::assertLogFitsIntoMemory);
+    }
+
+    /** The snapshot keeps a state that is deleted, and short commands build another one. */
+    @Test
+    void twoStatesFitIntoMemory() {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, OPTIONS.withMemory(MEMORY), 1)) {
+            int keys = 40;
+            for (int i = 0; i < keys; i++) {
+                cluster.apply(cluster.put("k" + i, VALUE.repeat(10)));
+            }
+            Replicas.Running leader = cluster.leader();
+            long old = leader.replica.status().stateBytes();
+            List<Runnable> tasks = new ArrayList<>();
+            leader.background = tasks::add;
+            while (tasks.isEmpty()) {
+                cluster.apply(cluster.command(new Request.DeleteRange(KeyRange.of(VALUE), false)));
+            }
+            cluster.apply(cluster.command(new Request.DeleteRange(new KeyRange("k", "l"), false)));
+            cluster.apply(cluster.put("k", ""));
+            cluster.apply(cluster.command(new Request.Compact(keys + 3)));
+            List<Request.Operation> puts = IntStream.range(0, 100)
+                    .<Request.Operation>mapToObj(i -> Request.Put.of("" + i, ""))
+                    .toList();
+            while (cluster.ask(leader, cluster.command(new Request.Txn(List.of(), puts, List.of())), Replicas.SECOND)) {
+                assertTrue(old + leader.replica.status().stateBytes() < MEMORY);
+            }
+            assertTrue(leader.replica.status().stateBytes() > old / 2, "it has taken what fits");
+            assertCatchesUp(cluster, leader, tasks);
+        }
     }
 
     /** These commands are long, but add nothing to the state. */
