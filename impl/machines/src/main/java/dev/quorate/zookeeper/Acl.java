@@ -1,5 +1,7 @@
 package dev.quorate.zookeeper;
 
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,6 +27,9 @@ public record Acl(int permissions, Identity identity) {
     /** No request has a longer list. But each {@code auth} in it stands for many identities. */
     private static final int MAX_CHARACTERS = 1 << 20;
 
+    /** With more, comparing each with each entry would let one multi take seconds. */
+    private static final int FEW_IDENTITIES = 4;
+
     /** Everybody may read. */
     public static final List<Acl> READ_ONLY = List.of(new Acl(READ, Identity.ANYONE));
 
@@ -34,14 +39,15 @@ public record Acl(int permissions, Identity identity) {
      * @param permissions the permissions, of which one is enough
      */
     public static boolean allows(List<Acl> list, int permissions, List<Identity> client) {
+        Collection<Identity> own = client.size() > FEW_IDENTITIES ? new HashSet<>(client) : client;
         return list.isEmpty()
                 || client.stream().anyMatch(identity -> identity.scheme().equals("super"))
-                || granted(list, permissions).anyMatch(one -> one.equals(Identity.ANYONE) || client.contains(one))
+                || granted(list, permissions).anyMatch(one -> one.equals(Identity.ANYONE) || own.contains(one))
                 || client.stream()
                         .flatMap(identity -> identity.addresses().stream())
-                        .anyMatch(own -> granted(list, permissions)
+                        .anyMatch(address -> granted(list, permissions)
                                 .anyMatch(one -> one.addresses()
-                                        .filter(range -> range.contains(own))
+                                        .filter(range -> range.contains(address))
                                         .isPresent()));
     }
 

@@ -32,6 +32,9 @@ public final class SharedValues {
     /** The shared values with more than {@link #MANY_PARTS}. One may be an argument of thousands of actions. */
     private static final WeakIdentitySet LARGE = new WeakIdentitySet();
 
+    /** The arguments and LETs that belong to the values of constant definitions. */
+    private static final WeakIdentitySet CONSTANT = new WeakIdentitySet();
+
     private static final int MANY_PARTS = 500;
 
     /** The classes that can hold a value. Our corrections put records into contexts. */
@@ -64,6 +67,20 @@ public final class SharedValues {
 
     /** Prepares a value or a context for several threads. */
     public static void share(Object whole) {
+        share(whole, false);
+    }
+
+    /** The same for the value of a constant definition. */
+    public static void shareDefinition(IValue value) {
+        share(value, true);
+    }
+
+    /** Whether an argument is known to have the same value in all states. */
+    public static boolean isConstant(LazyValue argument) {
+        return isShared(argument) && CONSTANT.contains(argument);
+    }
+
+    private static void share(Object whole, boolean isConstant) {
         if (LARGE.contains(whole)) {
             return;
         }
@@ -77,11 +94,14 @@ public final class SharedValues {
             if (next instanceof Object[] array) {
                 Collections.addAll(todo, array);
             } else if (next != null && !fieldsOf(next).isEmpty() && isNew(next, seen)) {
+                if (isConstant && next instanceof LazyValue) {
+                    CONSTANT.add(next);
+                }
                 for (Field field : fieldsOf(next)) {
                     Object part = read(field, next);
                     if (next instanceof Context && isTable(part)) {
                         // On its own, so that a large one is noted.
-                        share(part);
+                        share(part, isConstant);
                         continue;
                     }
                     // TLC's own sorting stops at these.
