@@ -79,14 +79,7 @@ public final class TlcProcess {
 
     public static void main(String[] arguments) throws Exception {
         endWithParent();
-        // A simulation would wait for ever for a worker that has died. At its end, it interrupts them itself.
-        Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
-            if (TLCGlobals.simulator == null) {
-                error.printStackTrace();
-            } else if (!thread.isInterrupted() && !(error instanceof TimeLimit.Over)) {
-                fail(error);
-            }
-        });
+        endWithAnyThread();
         Watch watch = arguments[0].equals("-")
                 ? null
                 : new Watch((GraphVisitor.Job<?>) Reports.read(temporary(JOB), Class.forName(arguments[0])));
@@ -122,6 +115,35 @@ public final class TlcProcess {
         }
         System.out.flush();
         Runtime.getRuntime().halt(status);
+    }
+
+    private static void endWithAnyThread() throws ClassNotFoundException {
+        Thread main = Thread.currentThread();
+        // Later, there may be no memory for these, nor for the classes that end the JVM.
+        byte[] noMemory = "\n@!@!@STARTMSG %s:1 @!@!@\nJava ran out of memory.\n@!@!@ENDMSG %<s @!@!@\n"
+                .formatted(EC.SYSTEM_OUT_OF_MEMORY)
+                .getBytes(StandardCharsets.UTF_8);
+        Class<?> outOfMemory = OutOfMemoryError.class;
+        Runtime jvm = Runtime.getRuntime();
+        Class.forName("java.lang.Shutdown");
+        // TLC would wait for ever for a thread that has died. At its end, a simulation interrupts its workers itself.
+        Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
+            if (TLCGlobals.simulator == null) {
+                try {
+                    if (outOfMemory.isInstance(error)) {
+                        System.out.write(noMemory, 0, noMemory.length);
+                    } else {
+                        error.printStackTrace();
+                    }
+                } finally {
+                    if (thread == main || outOfMemory.isInstance(error) || error instanceof Error) {
+                        jvm.halt(EC.ExitStatus.ERROR);
+                    }
+                }
+            } else if (!thread.isInterrupted() && !(error instanceof TimeLimit.Over)) {
+                fail(error);
+            }
+        });
     }
 
     private static void printObservations() {
