@@ -1,13 +1,19 @@
 package tlc2.corrections;
 
+import dev.quorate.checker.isolated.engine.Definitions;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tla2sany.semantic.ExprNode;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 import tlc2.tool.TraceApp;
 import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.impl.EvaluatingValue;
 
 /**
  * TLC rebuilds a counterexample from fingerprints, and takes the first step that fits. With a VIEW, that may be one which a
@@ -62,6 +68,17 @@ public final class Counterexamples {
     /** Whether a step with the right fingerprint may stand in a counterexample. An initial state comes from null. */
     public static boolean isAllowed(Tool tool, TLCState from, TLCState to) {
         return (tool.getViewSpec() == null && !tool.hasSymmetry())
+                || constraintsUseTrace(tool)
                 || (tool.isInModel(to) && (from == null || tool.isInActions(from, to)));
+    }
+
+    /** {@code TLCExt!Trace} rebuilds a path itself, and has no value while one is rebuilt. */
+    private static boolean constraintsUseTrace(Tool tool) {
+        List<ExprNode> constraints = Stream.concat(
+                        Stream.of(tool.getModelConstraints()), Stream.of(tool.getActionConstraints()))
+                .toList();
+        return Definitions.usedBy(tool, constraints).stream()
+                .anyMatch(name -> name.getName().equals("Trace")
+                        && tool.lookup(name, Context.Empty, false) instanceof EvaluatingValue);
     }
 }

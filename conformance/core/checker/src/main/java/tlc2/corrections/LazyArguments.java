@@ -57,6 +57,10 @@ public final class LazyArguments {
 
     /** Replaces {@code LazyValue.setValue}. */
     public static void remember(LazyValue lazy, Value value, TLCState now, TLCState next) {
+        if (SharedValues.isConstant(lazy)) {
+            lazy.setValue(SharedValues.constant(value));
+            return;
+        }
         // Most arguments are just a bound name, which has the same value in all states.
         boolean isBound = lazy.expr instanceof OpApplNode name
                 && name.getOperator() instanceof FormalParamNode

@@ -89,9 +89,9 @@ public final class Randoms {
 
     /** Whether each worker must evaluate a constant definition for itself. With a random one, they would disagree. */
     public static boolean needsCopies(IValue value) {
-        SharedValues.share(value);
+        SharedValues.shareDefinition(value);
         if (isDrawn && TLCGlobals.getNumWorkers() > 1) {
-            value.initialize();
+            Views.evaluateIfFinite(value);
         }
         return !isDrawn && value.mutates();
     }

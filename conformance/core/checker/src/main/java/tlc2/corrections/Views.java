@@ -6,6 +6,7 @@ import tlc2.TLCGlobals;
 import tlc2.tool.EvalException;
 import tlc2.tool.TLCState;
 import tlc2.tool.queue.IStateQueue;
+import tlc2.value.IValue;
 import tlc2.value.IValueOutputStream;
 import tlc2.value.impl.SetPredValue;
 import tlc2.value.impl.Value;
@@ -33,12 +34,16 @@ public final class Views {
     public static void evaluate(TLCState state) {
         if (TLCGlobals.mainChecker != null && TLCGlobals.mainChecker.tool.getViewSpec() != null) {
             for (OpDeclNode variable : state.getVars()) {
-                try {
-                    state.lookup(variable.getName()).fingerPrint(0);
-                } catch (Assert.TLCRuntimeException | EvalException infinite) {
-                    // Such a value fails only if the queue has to write it.
-                }
+                evaluateIfFinite(state.lookup(variable.getName()));
             }
+        }
+    }
+
+    static void evaluateIfFinite(IValue value) {
+        try {
+            value.initialize();
+        } catch (Assert.TLCRuntimeException | EvalException infinite) {
+            // Such a value fails only if somebody has to list it.
         }
     }
 }

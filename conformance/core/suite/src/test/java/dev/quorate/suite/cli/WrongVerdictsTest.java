@@ -87,6 +87,7 @@ class WrongVerdictsTest {
     @CsvSource(delimiter = '|', textBlock = """
             HiddenFilter | 1 | violates Inv
             LevelInLambda | 1 | violates
+            TraceAsBound | 0 | verified
             MixedMember | 1 | Attempted to compare
             MixedChange | 1 | Attempted to check equality
             EmptyExcept | 1 | non-integer argument
