@@ -63,6 +63,20 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
                 + OVERHEAD * (sum.znodes() + (long) sessions.byId().size());
     }
 
+    /** About how many of these bytes a change drops. */
+    public long bytesDroppedBy(Change change) {
+        Optional<Content> old = change.kind() == Change.Kind.DELETED || change.kind() == Change.Kind.DATA_CHANGED
+                ? tree.get(change.path()).map(Node::content)
+                : Optional.empty();
+        return old.map(content -> content.length()
+                        + (change.kind() == Change.Kind.DELETED
+                                ? OVERHEAD
+                                        + change.path().length()
+                                        + Summary.of(content, 0).acls()
+                                : 0))
+                .orElse(0L);
+    }
+
     /** A 64-bit hash of the state, the same on every server. It detects accidents, not somebody who looks for collisions. */
     public long digest() {
         return new Hash(STATE).add(zxid).end()

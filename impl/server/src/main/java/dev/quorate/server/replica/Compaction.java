@@ -139,6 +139,11 @@ public final class Compaction {
                 && machine.bytes() + replacedValues + gaps + log > options.memory();
     }
 
+    /** Whether a long backlog must wait for the snapshot. Its size is not known; it may be a quarter of the largest state. */
+    boolean leavesNoRoomForBacklog() {
+        return isWriting() && fillsMemory(options.memory() / 2 / STATE_TO_LOG);
+    }
+
     private long logBytes() {
         return (machine.weight() - replaced) * AppliedState.CHARACTERS;
     }

@@ -26,6 +26,11 @@ public interface Machine<S, A> {
     /** The size and the digest of a state. This must not take longer if the state is larger. */
     StateSummary summary(S state);
 
+    /** The bytes that a command has dropped, if what it has added may hide them. Otherwise 0: the size of the state then tells. */
+    default long droppedBytes(S before, A answer) {
+        return 0;
+    }
+
     /** Writes a state as records. Needs no memory for all of them, and writes equal states in the same way. */
     void write(S state, RecordWriter out) throws IOException;
 

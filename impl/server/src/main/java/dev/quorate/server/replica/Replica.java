@@ -604,7 +604,10 @@ public final class Replica<S, E, M> implements Turns {
     private void apply() {
         S state = driver.released();
         Status released = driver.releasedStatus();
-        if (loader.hasReached(released.snapshotIndex())) {
+        // After a restart, the log alone can build a second state beside that of a snapshot. Its writer wakes the
+        // replica.
+        boolean lacksMemory = backlog.lastsLong(driver.alarms().now()) && compaction.leavesNoRoomForBacklog();
+        if (loader.hasReached(released.snapshotIndex()) && !lacksMemory) {
             long start = machine.weight();
             long began = millis.getAsLong();
             long took = 0;

@@ -270,7 +270,6 @@ final class SessionClient {
     }
 
     private void send(RequestHeader header, ReplyBody body) {
-
         long zxid = body.seen().orElse(frontEnd.state().orElseThrow().zxid());
         if (zxid > 0 && header.getType() != OpCode.PING.number) {
             told = Math.max(told, zxid);

@@ -31,8 +31,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -215,6 +217,18 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
     @Override
     public StateSummary summary(State state) {
         return new StateSummary(state.bytes(), state.digest());
+    }
+
+    @Override
+    public long droppedBytes(State before, Executed<Transaction, Outcome> executed) {
+        if (!(executed.command() instanceof Transaction.Write write && write.operation() instanceof Operation.Multi)) {
+            return 0;
+        }
+        Map<String, Long> byPath = new HashMap<>();
+        executed.answer()
+                .changes()
+                .forEach(change -> byPath.merge(change.path(), before.bytesDroppedBy(change), Math::max));
+        return byPath.values().stream().mapToLong(Long::longValue).sum();
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.quorate.zookeeper.CreateMode;
 import dev.quorate.zookeeper.Identity;
 import dev.quorate.zookeeper.Operation;
 import dev.quorate.zookeeper.Transaction;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -76,6 +77,18 @@ class OldStatesTest {
         add(400_000);
         assertFalse(first.getAsBoolean());
         assertTrue(second.getAsBoolean());
+    }
+
+    @Test
+    void whatAMultiCreatesDoesNotHideWhatItDeletes() {
+        long session = add(400_000);
+        List<Operation> parts = new ArrayList<>(List.of(new Operation.Delete("/" + session, -1)));
+        for (int i = 0; i < 1_400; i++) {
+            parts.add(new Operation.Create("/n" + i, Optional.empty(), Acl.OPEN, CreateMode.PERSISTENT, -1));
+        }
+        long before = service.machine().discardedBytes();
+        apply(new Transaction.Write(session, session, 2, 0, List.of(), new Operation.Multi(parts)));
+        assertTrue(service.machine().discardedBytes() - before >= 400_000);
     }
 
     @Test
