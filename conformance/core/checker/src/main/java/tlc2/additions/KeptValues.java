@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.ModuleNode;
@@ -58,7 +57,7 @@ public final class KeptValues {
     /** Our {@code TLCCache} remembers nothing, so a wrong key does no harm. But a random value would be drawn again. */
     private static void refuseCachedDraws(Tool tool, ModuleNode root) {
         if (calls(tool, List.of(root.getOpDefs()), "TLCCache").stream()
-                .anyMatch(call -> draws(tool, root, call.getArgs()[0], KEPT::containsKey))) {
+                .anyMatch(call -> draws(tool, root, call.getArgs()[0]))) {
             throw Overrides.unsupported("TLCCache of a random value");
         }
     }
@@ -71,30 +70,29 @@ public final class KeptValues {
                 && Definitions.usesRandom(tool, List.of(definition));
     }
 
-    /** Whether each evaluation draws a value, outside the skipped parts. TLC draws a sample once, unless it replaces a name. */
-    private static boolean draws(
-            Tool tool, ModuleNode root, SemanticNode expression, Predicate<SemanticNode> isSkipped) {
+    /** Whether each evaluation draws a value. TLC draws a sample once, unless it replaces a name. */
+    private static boolean draws(Tool tool, ModuleNode root, SemanticNode expression) {
         return Definitions.usesRandom(
                 tool,
                 List.of(expression),
-                isSkipped.or(part -> isSample(tool, root, part)
-                        && !tool.getModelConfig()
-                                .getOverrides()
-                                .containsValue(((SymbolNode) part).getName().toString())));
+                part -> KEPT.containsKey(part)
+                        || (isSample(tool, root, part)
+                                && !tool.getModelConfig()
+                                        .getOverrides()
+                                        .containsValue(
+                                                ((SymbolNode) part).getName().toString())));
     }
 
-    /** A draw outside of {@code TLCEval} is meant to be repeated. */
     private static boolean asksToBeKept(Tool tool, ModuleNode root, OpDefNode definition) {
-        List<OpApplNode> kept = isConstant(tool, definition) ? calls(tool, List.of(definition), "TLCEval") : List.of();
-        boolean isRepeated = kept.isEmpty() || draws(tool, root, definition.getBody(), kept::contains);
-        if (isRepeated
-                && kept.stream()
-                        .anyMatch(call -> definition.getLocation().includes(call.getLocation())
-                                && draws(tool, root, call, part -> false))) {
-            throw Overrides.unsupported(
-                    definition.getName() + ", which draws values both inside and outside of TLCEval");
+        List<OpApplNode> asked = isConstant(tool, definition) ? calls(tool, List.of(definition), "TLCEval") : List.of();
+        boolean isWhole = asked.contains(definition.getBody());
+        if (!isWhole
+                && asked.stream()
+                        .anyMatch(call ->
+                                definition.getLocation().includes(call.getLocation()) && draws(tool, root, call))) {
+            throw Overrides.unsupported(definition.getName() + ", where TLCEval keeps only a part of a random value");
         }
-        return !isRepeated;
+        return isWhole;
     }
 
     private static List<OpApplNode> calls(Tool tool, List<OpDefNode> definitions, String operator) {

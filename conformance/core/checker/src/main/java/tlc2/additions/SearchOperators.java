@@ -13,6 +13,7 @@ import tla2sany.semantic.ExprOrOpArgNode;
 import tlc2.TLCGlobals;
 import tlc2.module.TLC;
 import tlc2.output.EC;
+import tlc2.tool.AbstractChecker;
 import tlc2.tool.EvalControl;
 import tlc2.tool.EvalException;
 import tlc2.tool.ModelChecker;
@@ -201,6 +202,12 @@ public final class SearchOperators {
         }
         states.add(new RecordValue(now));
         return tuple(states);
+    }
+
+    /** Replaces the effect of {@code TLCSet("exit", TRUE)}. The argument is null outside a search. */
+    public static void stop(AbstractChecker search) {
+        requireSearch();
+        search.stop();
     }
 
     private static ModelChecker search() {

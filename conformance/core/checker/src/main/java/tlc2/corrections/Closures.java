@@ -1,12 +1,12 @@
 package tlc2.corrections;
 
+import dev.quorate.checker.isolated.engine.Definitions;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpArgNode;
-import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.EvalControl;
@@ -15,9 +15,9 @@ import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateFun;
 import tlc2.tool.impl.EngineMode;
 import tlc2.tool.impl.SymbolNodeValueLookupProvider;
+import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
-import tlc2.value.impl.IntValue;
 import tlc2.value.impl.LazyValue;
 import util.Assert;
 
@@ -29,16 +29,12 @@ public final class Closures {
     private Closures() {}
 
     /** Corrects the level of an operator that is an argument. TLC overlooks a {@code TLCGet} in it, and evaluates that too early. */
-    public static int level(
-            int found, SymbolNodeValueLookupProvider spec, SemanticNode expression, Context context, int toolId) {
-        if (expression instanceof OpArgNode argument
-                && spec.lookup(argument.getOp(), context, false, toolId) instanceof OpDefNode operator
-                && operator.getBody() != null) {
-            // As in TLC, a value in place of the name ends a recursion.
-            Context inside = context.cons(argument.getOp(), IntValue.ValOne);
-            return Math.min(LevelConstants.VariableLevel, spec.getLevelBound(operator.getBody(), inside, toolId));
-        }
-        return found;
+    public static int level(int found, SymbolNodeValueLookupProvider spec, SemanticNode expression) {
+        return expression instanceof OpArgNode
+                        && spec instanceof Tool tool
+                        && Definitions.asksAboutSearch(tool, expression)
+                ? LevelConstants.VariableLevel
+                : found;
     }
 
     /**

@@ -124,13 +124,7 @@ public final class TlcPatches {
             call(TOOL + "evalApplImpl(", "tlc2/util/Context.cons", "tlc2/corrections/OldValues.bind", "expr"),
             call(EVERY_EVALUATION, "tlc2/util/Context.lookup", "tlc2/corrections/OldValues.lookUp", "expr"),
             // An operator that is an argument counts as constant.
-            result(
-                    "tlc2/tool/impl/SymbolNodeValueLookupProvider.getLevelBound(",
-                    CLOSURES + "level",
-                    "this",
-                    "expr",
-                    "c",
-                    "forToolId"),
+            result("tlc2/tool/impl/SymbolNodeValueLookupProvider.getLevelBound(", CLOSURES + "level", "this", "expr"),
             // What a VIEW hides goes to disk without being evaluated.
             call(
                     "tlc2/tool/Worker.addElement(",
@@ -222,6 +216,7 @@ public final class TlcPatches {
                     "args",
                     "params"),
             // Simulations.
+            call("tlc2/module/TLC.TLCSet(", "tlc2/tool/AbstractChecker.stop", "tlc2/additions/SearchOperators.stop"),
             before(SIMULATOR + "<init>(", RANDOMS + "beginSimulation", "seed"),
             before(WALKER + "randomNextStates(", SIMULATIONS + "settle", "state"),
             call(SIMULATOR + "simulate(", "tlc2/tool/ITool.getInitStates", SIMULATIONS + "initialStates"),

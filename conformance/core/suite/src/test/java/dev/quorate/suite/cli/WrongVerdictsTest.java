@@ -71,10 +71,6 @@ class WrongVerdictsTest {
             LambdaSet    | 0 | verified
             LongTable    | 0 | verified
             Sampled      | 0 | tested
-            SampledTwice | 0 | tested
-            DrawnAgain   | 1 | violates Inv
-            CachedDraw   | 2 | --tla2tools
-            LevelAsConstant | 0 | verified
             Replaced     | 2 | may be passed to an instance
             Capture      | 2 | a macro has the parameter id
             """)
@@ -88,6 +84,11 @@ class WrongVerdictsTest {
             HiddenFilter | 1 | violates Inv
             LevelInLambda | 1 | violates
             TraceAsBound | 0 | verified
+            SampledTwice | 0 | tested
+            DrawnAgain  | 1 | violates Inv
+            CachedDraw  | 2 | --tla2tools
+            LevelAsConstant | 0 | verified
+            StillConstant | 0 | tested
             MixedMember | 1 | Attempted to compare
             MixedChange | 1 | Attempted to check equality
             EmptyExcept | 1 | non-integer argument

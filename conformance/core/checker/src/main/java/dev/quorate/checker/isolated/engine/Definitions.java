@@ -184,7 +184,17 @@ public final class Definitions {
     private static boolean readsState(Tool tool, Object meaning) {
         return (meaning instanceof OpDeclNode name && name.getKind() == ASTConstants.VariableDeclKind)
                 || (meaning instanceof LazyValue lazy && dependsOnState(tool, lazy.expr, lazy.con))
-                || (meaning instanceof EvaluatingValue own && own.getMinLevel() > 0)
+                || needsSearch(meaning);
+    }
+
+    /** Whether an expression uses an operator such as {@code TLCGet}. */
+    public static boolean asksAboutSearch(Tool tool, SemanticNode expression) {
+        return usedBy(tool, List.of(expression)).stream()
+                .anyMatch(name -> needsSearch(tool.lookup(name, Context.Empty, false)));
+    }
+
+    private static boolean needsSearch(Object meaning) {
+        return (meaning instanceof EvaluatingValue own && own.getMinLevel() > 0)
                 || (meaning instanceof MethodValue java && java.getMinLevel() > 0);
     }
 

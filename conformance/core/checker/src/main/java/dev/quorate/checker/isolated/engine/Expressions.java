@@ -132,7 +132,6 @@ final class Expressions {
 
     /** Whether an evaluation may go through a set, or recurse. */
     boolean hasLoop(SemanticNode expression) {
-
         return loops.computeIfAbsent(expression, any -> {
             List<SemanticNode> parts = new ArrayList<>();
             Definitions.visit(tool, List.of(expression), this::isEvaluated, parts::add);
