@@ -195,6 +195,10 @@ public final class AppliedState<S, A> {
         return weight - marked;
     }
 
+    long bytesAtMark() {
+        return bytesAtMark;
+    }
+
     /** About how many bytes of the marked state have left the present one. */
     long discardedSinceMark() {
         return Math.min(discardedBytes() - discardedAtMark, bytesAtMark);

@@ -60,6 +60,7 @@ public final class Compaction {
     private long failedAt;
 
     private boolean lacksSpace;
+    private boolean holdsBacklog;
 
     /** How often a snapshot was due again since the last success. */
     private int retries;
@@ -132,16 +133,27 @@ public final class Compaction {
         long sinceMark = isWriting() ? machine.sinceMark() * AppliedState.CHARACTERS : 0;
         // One short deletion can leave the whole old state to the snapshot, and short entries can build a new one.
         long replacedValues = isWriting() ? machine.discardedSinceMark() : 0;
+        long built = isWriting() ? machine.bytes() + replacedValues - machine.bytesAtMark() : 0;
         // Long values leave gaps in the heap, and two whole states leave no room for these.
         long gaps = Math.max(0, replacedValues - sinceMark) / STATE_TO_LOG;
         long log = unappliedBytes + (isWriting() ? logBytes() : 0);
-        return Math.max(sinceMark, replacedValues) + unappliedBytes > limit() * AppliedState.CHARACTERS
+        return Math.max(sinceMark, built) + unappliedBytes > limit() * AppliedState.CHARACTERS
                 && machine.bytes() + replacedValues + gaps + log > options.memory();
     }
 
     /** Whether a long backlog must wait for the snapshot. Its size is not known; it may be a quarter of the largest state. */
-    boolean leavesNoRoomForBacklog() {
-        return isWriting() && fillsMemory(options.memory() / 2 / STATE_TO_LOG);
+    boolean holdsBack(boolean isBacklogLong) {
+        if (holdsBacklog) {
+            // The core may pause because of this very backlog, and would never notice the snapshot's end.
+            poll();
+            snapshots.hurry(true);
+        }
+        holdsBacklog = isBacklogLong && isWriting() && fillsMemory(options.memory() / 2 / STATE_TO_LOG);
+        return holdsBacklog;
+    }
+
+    private boolean lacksMemory() {
+        return holdsBacklog || fillsMemory(0);
     }
 
     private long logBytes() {
@@ -190,7 +202,7 @@ public final class Compaction {
     void mark(boolean wanted) {
         long limit = limit();
         // Soon, clients must keep pace with the snapshot.
-        snapshots.hurry(!writing.isIdle() && (machine.sinceMark() >= limit / 2 || fillsMemory(0)));
+        snapshots.hurry(!writing.isIdle() && (machine.sinceMark() >= limit / 2 || lacksMemory()));
         boolean isLong = machine.sinceMark() >= (wanted ? limit + limit / 2 : limit);
         if (writing.isIdle() && written.isEmpty() && (isLong || isSlowToReplay())) {
             write();
@@ -251,7 +263,7 @@ public final class Compaction {
     /** Whether the log has grown so much while a snapshot is written that new commands depend on its progress. */
     boolean isOverdue() {
         return !writing.isIdle()
-                && (machine.sinceMark() >= limit() - machine.stateWeight() / SNAPSHOT_TO_LOG || fillsMemory(0));
+                && (machine.sinceMark() >= limit() - machine.stateWeight() / SNAPSHOT_TO_LOG || lacksMemory());
     }
 
     /**
@@ -259,7 +271,7 @@ public final class Compaction {
      * leader with a slow disk would stop the cluster until its snapshot is complete.
      */
     boolean admits() {
-        return !isOverdue() || (keepsPace() && !fillsMemory(0));
+        return !isOverdue() || (keepsPace() && !lacksMemory());
     }
 
     /**

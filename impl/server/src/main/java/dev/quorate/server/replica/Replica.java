@@ -606,7 +606,8 @@ public final class Replica<S, E, M> implements Turns {
         Status released = driver.releasedStatus();
         // After a restart, the log alone can build a second state beside that of a snapshot. Its writer wakes the
         // replica.
-        boolean lacksMemory = backlog.lastsLong(driver.alarms().now()) && compaction.leavesNoRoomForBacklog();
+        boolean lacksMemory =
+                compaction.holdsBack(backlog.lastsLong(driver.alarms().now()));
         if (loader.hasReached(released.snapshotIndex()) && !lacksMemory) {
             long start = machine.weight();
             long began = millis.getAsLong();
