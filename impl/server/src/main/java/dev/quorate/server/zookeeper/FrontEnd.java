@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.pcollections.PSet;
@@ -65,6 +66,9 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     private boolean admitting;
     private final AtomicLong behind = new AtomicLong();
 
+    /** While states are skipped, it has the last one, until this thread takes it. Only the replica's thread uses the field. */
+    private AtomicReference<State> skippedTo = new AtomicReference<>();
+
     /** The last contact with the leader, in nanoseconds. The replica's thread writes it. */
     private volatile long contact = Long.MAX_VALUE;
 
@@ -101,17 +105,37 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     @Override
     public void serving(State applied) {
+        skippedTo = new AtomicReference<>();
         thread.afterTurn(() -> state = Optional.of(applied));
     }
 
     @Override
     public void applied(Transaction transaction, Outcome outcome, State applied) {
+        if (skips(applied)) {
+            return;
+        }
         long weight = 1 + (transaction instanceof Transaction.Write write ? bytes(write.operation()) / STATE_BYTES : 0);
         behind.addAndGet(weight);
         thread.afterTurn(() -> {
             behind.addAndGet(-weight);
             show(transaction, outcome, applied);
         });
+    }
+
+    /** While this thread is stuck, the waiting states would fill the heap. It then gets only the last, and all clients reconnect. */
+    private boolean skips(State applied) {
+        if (skippedTo.getAndUpdate(last -> last == null ? null : applied) != null) {
+            return true;
+        } else if (behind.get() <= 2 * MAX_BEHIND || missedLooks.get() <= 1) {
+            return false;
+        }
+        AtomicReference<State> last = new AtomicReference<>(applied);
+        skippedTo = last;
+        thread.afterTurn(() -> {
+            disconnectAll("the port was stuck while much was written");
+            state = Optional.of(last.getAndSet(null));
+        });
+        return true;
     }
 
     private static long bytes(Operation operation) {
@@ -142,12 +166,15 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
 
     @Override
     public void interrupted(String why) {
-        thread.afterTurn(() -> {
-            LOG.info("closed the connections of {} clients: {}", clients.size() + connecting.size(), why);
-            state = Optional.empty();
-            List.copyOf(clients.values()).forEach(SessionClient::disconnect);
-            List.copyOf(connecting).forEach(SessionClient::disconnect);
-        });
+        skippedTo = new AtomicReference<>();
+        thread.afterTurn(() -> disconnectAll(why));
+    }
+
+    private void disconnectAll(String why) {
+        LOG.info("closed the connections of {} clients: {}", clients.size() + connecting.size(), why);
+        state = Optional.empty();
+        List.copyOf(clients.values()).forEach(SessionClient::disconnect);
+        List.copyOf(connecting).forEach(SessionClient::disconnect);
     }
 
     @Override

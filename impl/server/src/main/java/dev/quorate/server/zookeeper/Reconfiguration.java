@@ -49,6 +49,10 @@ final class Reconfiguration {
     private static final Pattern SERVER =
             Pattern.compile("server\\.([^=]+)=[^;]+?:\\d+:\\d+(:participant|:observer)?(;.+)?");
 
+    /** Anybody can have a list parsed, because a wrong one is reported before a missing permission. */
+    private static final int MAX_LIST_CHARACTERS = 4096;
+
+    private static final int MAX_LISTED = 100;
     private static final String LOCK = ServerAddresses.PATH + "/lock";
     private static final int LOCK_TIMEOUT_MILLIS = 10_000;
     private static final long ANY_VERSION = -1;
@@ -96,6 +100,10 @@ final class Reconfiguration {
      */
     void begin(ReconfigRequest request, List<Identity> client, Consumer<Supplier<ReplyBody>> answered)
             throws RequestException {
+        check(
+                Stream.of(request.getNewMembers(), request.getJoiningServers(), request.getLeavingServers())
+                        .allMatch(list -> list == null || list.length() <= MAX_LIST_CHARACTERS),
+                ErrorCode.BAD_ARGUMENTS);
         // Not every client may take the lock.
         Plan unused = plan(request, client);
         unlockForRemovedServer();
@@ -212,13 +220,15 @@ final class Reconfiguration {
     }
 
     /** The entries of these lists. A client may send a whole configuration; ZooKeeper ignores its version, too. */
-    private static List<String> parts(String... lists) {
-        return Stream.of(lists)
+    private static List<String> parts(String... lists) throws RequestException {
+        List<String> parts = Stream.of(lists)
                 .flatMap(Stream::ofNullable)
                 .flatMap(Pattern.compile("[,\\n]")::splitAsStream)
                 .map(String::strip)
                 .filter(part -> !part.isEmpty() && !part.startsWith(ServerAddresses.VERSION))
                 .toList();
+        check(parts.size() <= MAX_LISTED, ErrorCode.BAD_ARGUMENTS);
+        return parts;
     }
 
     private boolean mayWrite(List<Identity> client) {
