@@ -133,7 +133,8 @@ public final class FileOperators {
     private static synchronized Value writeText(StringValue file, String text) throws IOException {
         Path path = home.resolve(file.val.toString());
         if (READ_EARLY.contains(path.normalize()) && !ModelFile.readText(path).equals(text)) {
-            throw Overrides.unsupported("a change of " + file + ", which a constant definition has read");
+            throw Overrides.unsupported(
+                    "a change of " + file + ", which a constant definition has read; delete the file first");
         }
         Files.createDirectories(path.getParent());
         Files.writeString(path, text);

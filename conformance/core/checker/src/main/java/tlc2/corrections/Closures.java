@@ -1,12 +1,9 @@
 package tlc2.corrections;
 
-import dev.quorate.checker.isolated.engine.Definitions;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import tla2sany.semantic.ASTConstants;
-import tla2sany.semantic.LevelConstants;
-import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.EvalControl;
@@ -14,8 +11,6 @@ import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateFun;
 import tlc2.tool.impl.EngineMode;
-import tlc2.tool.impl.SymbolNodeValueLookupProvider;
-import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
@@ -27,15 +22,6 @@ import util.Assert;
  */
 public final class Closures {
     private Closures() {}
-
-    /** Corrects the level of an operator that is an argument. TLC overlooks a {@code TLCGet} in it, and evaluates that too early. */
-    public static int level(int found, SymbolNodeValueLookupProvider spec, SemanticNode expression) {
-        return expression instanceof OpArgNode
-                        && spec instanceof Tool tool
-                        && Definitions.asksAboutSearch(tool, expression)
-                ? LevelConstants.VariableLevel
-                : found;
-    }
 
     /**
      * Evaluates the body of a LAMBDA or of a lazy function. TLC passes the flags of the caller. The right flags follow

@@ -58,6 +58,10 @@ public final class LivenessCorrections {
         int level = parsed > LevelConstants.ConstantLevel
                 ? parsed
                 : ((Tool) tool).getLevelBound(formula, context, tool.getId());
+        if (level == LevelConstants.ConstantLevel && Definitions.asksAboutSearch((Tool) tool, formula)) {
+            // TLC does not look into a LAMBDA.
+            level = LevelConstants.VariableLevel;
+        }
         // A quantifier over the empty set is constant, even if its body is temporal.
         if (level == LevelConstants.VariableLevel || level == LevelConstants.ActionLevel) {
             return level == LevelConstants.VariableLevel

@@ -123,8 +123,7 @@ public final class TlcPatches {
             body(VALUE + "FcnRcdValue.takeExcept(Ltlc2", FUNCTIONS + "except", "this", "ex"),
             call(TOOL + "evalApplImpl(", "tlc2/util/Context.cons", "tlc2/corrections/OldValues.bind", "expr"),
             call(EVERY_EVALUATION, "tlc2/util/Context.lookup", "tlc2/corrections/OldValues.lookUp", "expr"),
-            // An operator that is an argument counts as constant.
-            result("tlc2/tool/impl/SymbolNodeValueLookupProvider.getLevelBound(", CLOSURES + "level", "this", "expr"),
+
             // What a VIEW hides goes to disk without being evaluated.
             call(
                     "tlc2/tool/Worker.addElement(",
