@@ -20,6 +20,7 @@ import tlc2.tool.impl.OpDefEvaluator;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import util.Assert;
+import util.WrongInvocationException;
 
 /**
  * Values that a spec asks TLC to compute only once.
@@ -122,7 +123,10 @@ public final class KeptValues {
             }
             name.setToolObject(tool.getId(), definition.getToolObject(tool.getId()));
             KEPT.put(name, definition);
-        } catch (Assert.TLCRuntimeException | EvalException | UnsupportedOperationException later) {
+        } catch (Assert.TLCRuntimeException
+                | EvalException
+                | WrongInvocationException
+                | UnsupportedOperationException later) {
             // TLC evaluates it at each use, and reports any error then.
         }
     }
