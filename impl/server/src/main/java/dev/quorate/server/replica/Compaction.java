@@ -143,12 +143,14 @@ public final class Compaction {
 
     /** Whether a long backlog must wait for the snapshot. Its size is not known; it may be a quarter of the largest state. */
     boolean holdsBack(boolean isBacklogLong) {
-        if (holdsBacklog) {
+        if (isBacklogLong) {
             // The core may pause because of this very backlog, and would never notice the snapshot's end.
             poll();
-            snapshots.hurry(true);
         }
         holdsBacklog = isBacklogLong && isWriting() && fillsMemory(options.memory() / 2 / STATE_TO_LOG);
+        if (holdsBacklog) {
+            snapshots.hurry(true);
+        }
         return holdsBacklog;
     }
 
