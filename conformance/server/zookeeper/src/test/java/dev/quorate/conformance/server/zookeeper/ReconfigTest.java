@@ -165,7 +165,9 @@ class ReconfigTest {
             client.addAuthInfo("ip", new byte[0]);
             client.addAuthInfo("x509", new byte[0]);
             assertThrows(KeeperException.NoAuthException.class, () -> reconfigure(client, line(4), null, null));
-assertThrows(KeeperException.BadArgumentsException.class, () -> reconfigure(client, null, "9,".repeat(500_000), null));
+            assertThrows(
+                    KeeperException.BadArgumentsException.class,
+                    () -> reconfigure(client, null, "9,".repeat(500_000), null));
             client.addAuthInfo("digest", "super:test".getBytes(StandardCharsets.UTF_8));
             assertThrows(KeeperException.BadArgumentsException.class, () -> reconfigure(client, "4", null, null));
             assertThrows(KeeperException.BadArgumentsException.class, () -> reconfigure(client, line(4), "", ""));
