@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -74,6 +75,7 @@ public record ExtremeRequest(int type, List<Record> body) implements Record {
             Map.entry(OpCode.SET_WATCHES, SetWatches.class),
             Map.entry(OpCode.SET_WATCHES2, SetWatches2.class)));
 
+    private static final List<OpCode> SUPPORTED = List.copyOf(EnumSet.complementOf(EnumSet.of(OpCode.SASL)));
     private static final List<OpCode> WRITES =
             List.of(OpCode.CREATE, OpCode.CREATE2, OpCode.CREATE_TTL, OpCode.DELETE, OpCode.SET_DATA, OpCode.CHECK);
     private static final List<OpCode> READS = List.of(OpCode.GET_DATA, OpCode.GET_CHILDREN);
@@ -148,7 +150,7 @@ public record ExtremeRequest(int type, List<Record> body) implements Record {
 
     /** Any request. */
     public static ExtremeRequest draw(Random random) {
-        OpCode code = any(random, random.nextBoolean() ? List.of(OpCode.values()) : WRITES);
+        OpCode code = any(random, random.nextBoolean() ? SUPPORTED : WRITES);
         code = random.nextInt(8) == 0 ? OpCode.MULTI : code;
         return new ExtremeRequest(random.nextInt(100) == 0 ? random.nextInt() : code.number, body(random, code));
     }
@@ -158,7 +160,7 @@ public record ExtremeRequest(int type, List<Record> body) implements Record {
         if (code == OpCode.MULTI || code == OpCode.MULTI_READ) {
             for (int i = random.nextInt(4); i > 0; i--) {
                 List<OpCode> usual = code == OpCode.MULTI ? WRITES : READS;
-                OpCode part = any(random, random.nextInt(20) == 0 ? List.of(OpCode.values()) : usual);
+                OpCode part = any(random, random.nextInt(20) == 0 ? SUPPORTED : usual);
                 body.add(new MultiHeader(part.number, false, -1));
                 body.addAll(body(random, part));
             }
