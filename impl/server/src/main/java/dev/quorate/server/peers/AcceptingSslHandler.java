@@ -3,6 +3,7 @@ package dev.quorate.server.peers;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.List;
@@ -21,8 +22,8 @@ final class AcceptingSslHandler extends SslHandler {
     /** Netty goes on reading while a handshake waits. Before an answer, a client of gRPC sends half of this at most. */
     private static final int MAX_WAITING_BYTES = 128 << 10;
 
-    /** TLS answers a key update by itself, whether or not the client reads. */
-    private static final int MAX_UNREAD_ANSWERS = 10_000;
+    /** Key updates and warnings take time that no other limit sees, and TLS answers the former even if the client does not read. */
+    private static final int MAX_RECORDS_WITHOUT_DATA = 500;
 
     /** A handshake has a few. But anybody may send warnings without end, and each takes time. */
     private static final int MAX_HANDSHAKE_RECORDS = 100;
@@ -38,8 +39,7 @@ final class AcceptingSslHandler extends SslHandler {
                 throw new RejectedExecutionException("too many handshakes are waiting");
             });
 
-    private int unreadAnswers;
-    private int handshakeRecords;
+    private long recordsWithoutData;
 
     AcceptingSslHandler(SSLEngine engine, Executor handshakes) {
         super(engine, handshakes);
@@ -58,27 +58,29 @@ final class AcceptingSslHandler extends SslHandler {
         });
     }
 
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) throws Exception {
+        context.pipeline().addAfter(context.name(), null, new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext behind, Object data) {
+                recordsWithoutData--;
+                behind.fireChannelRead(data);
+            }
+        });
+        super.handlerAdded(context);
+    }
+
     /** Called for each record. */
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws SSLException {
-        long unsent = context.channel().bytesBeforeWritable();
+
         int unread = in.readableBytes();
         super.decode(context, in, out);
-        if (!handshakeFuture().isSuccess()
-                && in.readableBytes() < unread
-                && ++handshakeRecords > MAX_HANDSHAKE_RECORDS) {
+        int most = handshakeFuture().isSuccess() ? MAX_RECORDS_WITHOUT_DATA : MAX_HANDSHAKE_RECORDS;
+        if (in.readableBytes() < unread && ++recordsWithoutData > most) {
             in.skipBytes(in.readableBytes());
             NettyChannels.abort(context.channel());
         }
-        if (unsent > 0 && context.channel().bytesBeforeWritable() > unsent && ++unreadAnswers > MAX_UNREAD_ANSWERS) {
-            NettyChannels.abort(context.channel());
-        }
-    }
-
-    @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {
-        unreadAnswers = 0;
-        context.fireChannelWritabilityChanged();
     }
 
     /** A task may fail after its connection has ended. Netty would log that with a stack trace. */

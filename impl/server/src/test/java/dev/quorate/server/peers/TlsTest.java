@@ -18,8 +18,6 @@ import dev.quorate.server.admin.Connector;
 import dev.quorate.server.peers.TestAuthority.Purpose;
 import dev.quorate.testing.Await;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
@@ -152,7 +150,7 @@ class TlsTest {
     }
 
     @Test
-    void unreadAnswersToKeyUpdatesDoNotPileUp() throws IOException {
+    void aClientMaySendDataWithoutEndButNotKeyUpdates() throws IOException {
         EmbeddedChannel server = new EmbeddedChannel();
         EmbeddedChannel client = new EmbeddedChannel();
         SslHandler asking = new TlsContext(tls(ours, "client"), Optional.empty()).dialler(client, Duration.ZERO);
@@ -163,17 +161,18 @@ class TlsTest {
             carry(server, client);
         }
         assertTrue(asking.handshakeFuture().isSuccess());
-        server.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
-            @Override
-            public void flush(ChannelHandlerContext context) {}
-        });
+        for (int i = 0; i < 2000; i++) {
+            client.writeOutbound(Unpooled.wrappedBuffer(new byte[i % 100 == 0 ? 50_000 : 1]));
+            carry(client, server);
+            assertTrue(server.releaseInbound());
+        }
         int updates = 0;
-        while (server.isOpen() && updates++ < 20_000) {
+        while (server.isOpen() && updates++ < 1000) {
             asking.engine().beginHandshake();
             client.flush();
             carry(client, server);
         }
-        assertTrue(updates > 10_000 && !server.isOpen(), updates + " updates");
+        assertTrue(updates > 400 && !server.isOpen(), updates + " updates");
     }
 
     @Test
