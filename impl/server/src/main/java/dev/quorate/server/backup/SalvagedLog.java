@@ -17,6 +17,7 @@ final class SalvagedLog<N, E> {
     private final ProtocolAdapter<N, E, ?> adapter;
     private final NodeId id;
     private N beforeDamage;
+    private long lastToStay = Long.MAX_VALUE;
     private Optional<N> withLaterRecords = Optional.empty();
 
     SalvagedLog(ProtocolAdapter<N, E, ?> adapter, NodeId id) {
@@ -26,7 +27,8 @@ final class SalvagedLog<N, E> {
     }
 
     void replay(ByteBuffer record) {
-        beforeDamage = adapter.codec().replayAll(beforeDamage, new Decoder(record));
+        beforeDamage = adapter.codec().replayAll(beforeDamage, new Decoder(record.duplicate()));
+        lastToStay = adapter.codec().lastToStay(lastToStay, new Decoder(record));
     }
 
     void replayBehindDamage(ByteBuffer record) {
@@ -43,13 +45,14 @@ final class SalvagedLog<N, E> {
     }
 
     /** The index before the first entry that is missing or was overwritten. */
-    long lastUsable() {
+    long lastUsable(boolean isDamaged) {
         N node = node();
         N later = withLaterRecords.map(this::restarted).orElse(node);
         Status own = adapter.log().status(id, node);
         Status last = adapter.log().status(id, later);
         for (long index = own.snapshotIndex() + 1; index <= own.lastIndex(); index++) {
             if (adapter.features().isHole(node, index)
+                    || (isDamaged && index > lastToStay)
                     || (index > last.snapshotIndex()
                             && index <= last.lastIndex()
                             && !adapter.log()

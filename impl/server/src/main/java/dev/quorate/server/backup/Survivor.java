@@ -92,7 +92,7 @@ public final class Survivor {
         List<SnapshotReference> missed = new ArrayList<>(SnapshotStore.newestFirst(folder.disk(), path));
         Optional<Reached<S>> reached = log.lastIndex() == 0
                 ? Optional.empty()
-                : apply(adapter, node, log.snapshotIndex(), records.lastUsable(), machine, missed);
+                : apply(adapter, node, log.snapshotIndex(), records.lastUsable(isDamaged), machine, missed);
         for (SnapshotReference snapshot : missed) {
             Optional<S> state = snapshot(machine, snapshot);
             if (state.isPresent()) {

@@ -186,6 +186,21 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
         return server(epochs(s.zab()), s.zab().history(), s.zab().history());
     }
 
+    /** A leader truncates only what is not committed so far. Any record that is not of the initial history may have ended that. */
+    @Override
+    public long lastToStay(long before, Decoder in) {
+        long last = before;
+        while (in.hasMore()) {
+            if (!(RECORDS.read(in) instanceof DiskRecord.OfInitial)) {
+                last = Long.MAX_VALUE;
+            } else if (RECORDS.read(in) instanceof DiskRecord.Transactions cut
+                    && cut.transactions().isEmpty()) {
+                last = Math.min(last, cut.kept());
+            }
+        }
+        return last;
+    }
+
     private static History replay(History history, DiskRecord record, Decoder in) {
         long first = history.snapshot().lastIndex();
         if (record instanceof DiskRecord.Transactions more) {

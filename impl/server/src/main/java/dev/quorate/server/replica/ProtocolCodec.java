@@ -45,6 +45,16 @@ public interface ProtocolCodec<S, E, M> {
     }
 
     /**
+     * For salvage, if overwriting takes several records: the index of the last entry that stays once they are complete.
+     *
+     * @param before the answer for the previous record of the disk
+     * @return {@link Long#MAX_VALUE} if nothing is being overwritten after this one
+     */
+    default long lastToStay(long before, Decoder in) {
+        return Long.MAX_VALUE;
+    }
+
+    /**
      * The records that lead from the initial state to the durable part of this one. They replace all records so far. Each
      * of them is written when it is needed, and none of them grows with the log.
      */

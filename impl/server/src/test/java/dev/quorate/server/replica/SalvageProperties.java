@@ -93,8 +93,8 @@ class SalvageProperties {
             int first = text.indexOf("uncommitted");
             int last = text.lastIndexOf("uncommitted");
 
-            // Only damage to a record that overwrites an entry can keep that. Zab does so with a whole initial history.
-            int end = text.indexOf(protocol == TestAdapters.ZAB ? "meanwhile/0" : "late/4");
+            // Only damage to a record that overwrites an entry can keep that.
+            int end = text.indexOf("late/4");
             SetMultimap<String, Optional<String>> keptAfter = HashMultimap.create();
             for (int at = random.nextInt(STRIDE); at < end; at += STRIDE) {
                 MemoryDisk disk = intact.copy();
