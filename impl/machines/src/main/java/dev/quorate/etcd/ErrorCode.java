@@ -12,7 +12,7 @@ public enum ErrorCode {
     LEASE_NOT_FOUND("requested lease not found"),
     LEASE_EXISTS("lease already exists"),
     LEASE_TTL_TOO_LARGE("too large lease TTL"),
-    /** The server must open a new connection. Clients never see this error. */
+    /** The server must open a new connection. The request had no effect, and its client may repeat it. */
     CONNECTION_CLOSED("connection closed");
 
     private final String text;

@@ -37,7 +37,7 @@ record HealthPages(FrontEnd frontEnd) {
     }
 
     /** Why this server cannot serve a read; empty if it can. */
-    private CompletableFuture<String> trouble(boolean isLinearizable) {
+    CompletableFuture<String> trouble(boolean isLinearizable) {
         if (!isLinearizable) {
             return CompletableFuture.completedFuture(frontEnd.hasState() ? "" : "NO DATA");
         } else if (!frontEnd.hasLeader()) {
