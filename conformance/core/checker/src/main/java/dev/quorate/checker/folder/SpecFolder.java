@@ -124,9 +124,11 @@ public final class SpecFolder {
                 });
     }
 
-    /** The Toolbox notes the time of each change in a comment. */
+    /** The Toolbox notes the time of each change in a comment. A PlusCal algorithm is in a comment, too. */
     private static List<String> code(Path module) {
-        return ModelFile.withoutComments(ModelFile.readModule(module))
+        String text = ModelFile.readModule(module);
+        boolean hasAlgorithm = text.contains("--algorithm") || text.contains("--fair");
+        return (hasAlgorithm ? text.replaceAll("\\\\\\*.*", "") : ModelFile.withoutComments(text))
                 .lines()
                 .map(String::stripTrailing)
                 .filter(line -> !line.isEmpty())

@@ -42,6 +42,8 @@ class WhichFilesTest {
         box.check("--recursive").assertEnds(0, "Model_1/MC", "the CONFIG in");
         box.module("specs/S", spec.replace("' = 0", "' = 1"));
         box.check("--recursive").assertEnds(2, "copy of the spec is out of date");
+        box.module("specs/S", spec + " (* --algorithm A begin skip end algorithm *)");
+        box.check("--recursive").assertEnds(2, "copy of the spec is out of date");
     }
 
     @Test
