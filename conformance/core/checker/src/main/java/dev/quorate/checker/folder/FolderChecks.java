@@ -17,7 +17,6 @@ import dev.quorate.checker.model.Project;
 import dev.quorate.checker.model.Tags;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.TlcResult;
-import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.verdict.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -137,16 +136,12 @@ public final class FolderChecks {
     private static Optional<String> whyNot(Path file, Tags tags, Checks checks) {
         if (checks.tlc().simulation().isEmpty()) {
             return tags.get("skip");
-        } else if (!hasBehaviours(file)) {
+        } else if (!RecordedResult.hasBehaviours(file)) {
             return Optional.of("it has no behaviours");
         }
         return tags.get("expect")
                 .filter(result -> result.startsWith("violates"))
                 .map(result -> "it is known that it " + result);
-    }
-
-    private static boolean hasBehaviours(Path configuration) {
-        return ModelFile.code(ModelFile.readText(configuration)).matches("(?s).*(SPECIFICATION|INIT).*");
     }
 
     private void recordEachFileOnce() {
@@ -267,23 +262,11 @@ public final class FolderChecks {
                 () -> checks.check(model, new RecordedResult(checks, recording, recorded.contains(model)), progress);
         ModelOutcome outcome =
                 recording ? search.get() : settings.get(model).cache().ofPlain(model, getClass(), search);
-        if (!recorded.isEmpty() && !recorded.contains(model)) {
+        if (!recorded.isEmpty() && !recorded.contains(model) && outcome.status() != Status.BAD_INPUT) {
             outcome = outcome.with(model.file() + " has no recorded result; add it with --record");
         }
-        if (outcome.result().verdict() == Verdict.VERIFIED && outcome.result().distinct() == 0) {
-            String why = "no initial state is within the model, so only its assumptions were checked";
-            // A log whose first line contradicts Init has no behaviour that could violate a property.
-            boolean checksLog = hasBehaviours(model.file())
-                    && new ModuleFiles(model.module(), checks.library())
-                            .all().stream()
-                                    .filter(module -> !module.endsWith("Json.tla"))
-                                    .anyMatch(module ->
-                                            ModelFile.readModule(module).contains("JsonDeserialize"));
-            return checksLog
-                    ? ModelOutcome.of(
-                            model,
-                            TlcResult.invalid(why + "; see the first line of the log, or leave out INIT and NEXT"))
-                    : outcome.withNote(why);
+        if (RecordedResult.isEmpty(outcome.result())) {
+            return outcome.withNote(RecordedResult.EMPTY);
         }
         return ModelFile.unknownConstant(model, checks.library())
                 .map(outcome::withNote)

@@ -8,12 +8,15 @@ import dev.quorate.checker.model.Expectation;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Tags;
 import dev.quorate.checker.tlc.IgnoredConjunct;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.trace.Trace;
 import dev.quorate.checker.verdict.Status;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,9 +33,26 @@ import java.util.stream.Stream;
  * @param isRecorded whether the configuration states a result
  */
 record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) implements Criteria {
+    static final String EMPTY = "no initial state is within the model, so only its assumptions were checked";
+
+    static boolean isEmpty(TlcResult result) {
+        return (result.verdict() == Verdict.VERIFIED || result.message().equals(TlcResult.RANDOM))
+                && result.distinct() == 0;
+    }
+
+    static boolean hasBehaviours(Path configuration) {
+        return ModelFile.code(ModelFile.readText(configuration)).matches("(?s).*(SPECIFICATION|INIT).*");
+    }
+
     @Override
     public ModelOutcome judge(ModelOutcome found, Search search) {
         TlcResult result = found.result();
+        if (isEmpty(result) && checksLog(found.model())) {
+            // A log whose first line contradicts Init has no behaviour that could violate a property.
+            return ModelOutcome.of(
+                    found.model(),
+                    TlcResult.invalid(EMPTY + "; see the first line of the log, or leave out INIT and NEXT"));
+        }
         Optional<IgnoredConjunct.Found> ignored = new IgnoredConjunct(found.model(), checks.library(), result).find();
         if (ignored.isPresent() && ignored.get().isBroken()) {
             String why = ignored.get().place()
@@ -46,6 +66,15 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
                         conjunct.place() + ": as in TLC, safety is checked without this conjunct of the spec,"
                                 + " which may rule out the counterexample"))
                 .orElse(outcome);
+    }
+
+    private boolean checksLog(Model model) {
+        return hasBehaviours(model.file())
+                && new ModuleFiles(model.module(), checks.library())
+                        .all().stream()
+                                .filter(module -> !module.endsWith("Json.tla"))
+                                .anyMatch(module -> ModelFile.withoutComments(ModelFile.readModule(module))
+                                        .contains("JsonDeserialize"));
     }
 
     private ModelOutcome compareOrRecord(ModelOutcome found) {
