@@ -4,6 +4,7 @@ import dev.quorate.checker.engine.SpecGraph;
 import dev.quorate.checker.engine.SpecGraph.State;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.tlc.HeapReserve;
 import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcResult;
 import dev.quorate.checker.tlc.TlcResult.Details;
@@ -55,6 +56,17 @@ final class NamedSteps {
         if (path.size() == 1) {
             return names;
         }
+        try {
+            return HeapReserve.givingWay(() -> follow(path, model, library, names));
+        } catch (BadInputException | IllegalArgumentException | OutOfMemoryError e) {
+            // The spec needs a newer TLC, or has an error, too many steps, or a value that we cannot read.
+            // The trace is still right.
+            return names;
+        }
+    }
+
+    private static List<String> follow(
+            List<Map<String, Value>> path, Model model, List<Path> library, List<String> names) {
         try (SpecGraph graph = SpecGraph.open(model.module(), model.file(), library)) {
             Optional<State> at = graph.initial().stream()
                     .filter(state -> state.values().equals(path.get(0)))
@@ -71,9 +83,6 @@ final class NamedSteps {
                     at = step.map(SpecGraph.Step::to);
                 }
             }
-        } catch (BadInputException | IllegalArgumentException | OutOfMemoryError e) {
-            // The spec needs a newer TLC, or has an error, too many steps, or a value that we cannot read.
-            // The trace is still right.
         }
         return names;
     }

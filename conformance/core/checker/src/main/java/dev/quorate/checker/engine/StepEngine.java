@@ -4,6 +4,7 @@ import dev.quorate.checker.graph.Paths;
 import dev.quorate.checker.graph.Place;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.model.Model;
+import dev.quorate.checker.tlc.HeapReserve;
 import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcLoader;
 import dev.quorate.checker.tlc.TlcResult;
@@ -156,18 +157,31 @@ public final class StepEngine {
     private static Answer check(Task task, boolean comparesEverything) {
         return TimeLimit.within(
                 task.limit(),
-                () -> withSearcher(searcher -> searcher.search(task, comparesEverything)),
+                () -> search(task, comparesEverything),
                 () -> Answer.of(TlcResult.tooLate(task.limit().orElseThrow())));
     }
 
+    private static Answer search(Task task, boolean comparesEverything) {
+        try {
+            return withSearcher(searcher -> HeapReserve.givingWay(() -> searcher.search(task, comparesEverything)));
+        } catch (OutOfMemoryError e) {
+            return Answer.refused("the engine's memory is full (--memory gives it more), and TLC keeps states on disk");
+        }
+    }
+
+    /** After an error of the JVM, the copy of TLC may be in any state, and is not used again. */
     private static <T> T withSearcher(Function<Searcher, T> work) {
         TlcLoader copy = TlcLoader.borrow();
         SEARCHES.incrementAndGet();
         try {
-            return work.apply((Searcher) copy.create("dev.quorate.checker.isolated.engine.ModelSearch"));
+            T result = work.apply((Searcher) copy.create("dev.quorate.checker.isolated.engine.ModelSearch"));
+            copy.release();
+            return result;
+        } catch (RuntimeException e) {
+            copy.release();
+            throw e;
         } finally {
             SEARCHES.decrementAndGet();
-            copy.release();
         }
     }
 }

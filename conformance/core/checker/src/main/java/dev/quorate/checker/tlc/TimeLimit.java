@@ -27,11 +27,12 @@ public final class TimeLimit {
         }
     }
 
-    /** Throws {@link Over} if this thread was interrupted. */
+    /** Throws {@link Over} if this thread was interrupted. Work also gives way here, see {@link HeapReserve}. */
     public static void check() {
         if (Thread.currentThread().isInterrupted()) {
             throw new Over();
         }
+        HeapReserve.check();
     }
 
     /** Says why work was interrupted. */

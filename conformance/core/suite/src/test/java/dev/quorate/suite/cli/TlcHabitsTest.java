@@ -9,6 +9,8 @@ import dev.quorate.checker.tlc.TlcMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -183,13 +185,29 @@ class TlcHabitsTest {
 
     @Tag("long")
     @Test
-    void aLogWhoseFirstLineContradictsInitFails() {
+    void aLogWhoseFirstLineContradictsInitFails() throws IOException {
         box.write("specs/n.ndjson", "7");
         box.model(
                         "EXTENDS Json  VARIABLE n  Init == n = 0 /\\ n = ndJsonDeserialize(\"n.ndjson\")[1]  Next == n' = n",
                         "INIT Init NEXT Next")
                 .check()
                 .assertEnds(2, "the first line of the log");
+        box.check("--record").assertEnds(2, "the first line of the log");
+        assertFalse(Files.readString(box.folder().resolve("specs/S.cfg")).contains("@expect"));
+    }
+
+    @Tag("long")
+    @Test
+    void aModelThatFillsTheHeapLeavesTheOthersTheirVerdicts() throws IOException {
+        box.model(
+                "EXTENDS Naturals  VARIABLE x  Init == x \\in [1..6 -> 1..9]  Next == FALSE /\\ x' = x",
+                "INIT Init NEXT Next");
+        box.module("specs/T", "EXTENDS Naturals  VARIABLE n  Init == n = 0  Next == n' = (n + 1) % 3");
+        for (int i = 0; i < 300; i++) {
+            box.write("specs/T_" + i + ".cfg", "INIT Init NEXT Next");
+        }
+        box.checkIn(box.folder(), Map.of("JAVA_TOOL_OPTIONS", "-Xmx96m"), List.of("specs", "--fresh"))
+                .assertEnds(0, "the engine's memory is full");
     }
 
     /** The files are those of the page. */

@@ -1,5 +1,6 @@
 package dev.quorate.checker.isolated.engine;
 
+import dev.quorate.checker.tlc.TimeLimit;
 import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntOpenHashSet;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ final class Components {
         IntArrayList next = new IntArrayList();
         enter(root, path, next);
         while (!path.isEmpty()) {
+            TimeLimit.check();
             int node = path.topInt();
             int i = next.popInt();
             if (i < successors[node].size()) {

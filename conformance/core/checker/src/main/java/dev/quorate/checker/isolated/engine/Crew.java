@@ -1,6 +1,7 @@
 package dev.quorate.checker.isolated.engine;
 
 import dev.quorate.checker.engine.StepEngine.Task;
+import dev.quorate.checker.tlc.HeapReserve;
 import dev.quorate.checker.tlc.TimeLimit;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
@@ -59,10 +60,10 @@ final class Crew implements AutoCloseable {
     <T> void run(List<T> tools, Consumer<T> work) {
         List<Future<?>> others = new ArrayList<>();
         for (T tool : tools.subList(1, tools.size())) {
-            others.add(threads.submit(() -> {
+            others.add(threads.submit(HeapReserve.sharedWith(() -> {
                 EngineMode.set(true);
                 work.accept(tool);
-            }));
+            })));
         }
         work.accept(tools.get(0));
         try {

@@ -10,6 +10,7 @@ import dev.quorate.checker.isolated.SpecEvaluator;
 import dev.quorate.checker.isolated.TlcMaker;
 import dev.quorate.checker.isolated.TlcValues;
 import dev.quorate.checker.model.BadInputException;
+import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcLoader;
 import dev.quorate.checker.tlc.TlcMessages;
 import dev.quorate.checker.value.Fingerprint;
@@ -248,6 +249,7 @@ final class GraphEvaluator implements SpecGraph {
      * @param before the state before it; null for an initial state
      */
     private State stateOf(GraphState found, TLCState before) {
+        TimeLimit.check();
         TLCState state = (TLCState) found.state();
         OpDeclNode[] variables = state.getVars();
         Known[] known = new Known[variables.length];

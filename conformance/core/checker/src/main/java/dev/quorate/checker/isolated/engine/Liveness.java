@@ -313,6 +313,7 @@ final class Liveness {
         IntArrayList[] allowed = new IntArrayList[states.size()];
         int[] always = wanted.always();
         for (int node = 0; node < allowed.length; node++) {
+            TimeLimit.check();
             int from = node;
             allowed[node] = new IntArrayList();
             for (int to : successors.get(node)) {

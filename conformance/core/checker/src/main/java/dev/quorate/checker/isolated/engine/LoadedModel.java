@@ -1,5 +1,6 @@
 package dev.quorate.checker.isolated.engine;
 
+import dev.quorate.checker.tlc.TimeLimit;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -58,6 +59,7 @@ record LoadedModel(Tool tool, Symmetry symmetry, StateVec initial) {
         long start = System.nanoTime();
         AtomicInteger checked = new AtomicInteger();
         tool.getInitStates(found -> {
+            TimeLimit.check();
             states.addElement(found);
             while (System.nanoTime() - start > LONG_LISTING.toNanos() && checked.get() < states.size()) {
                 TLCState state = states.elementAt(checked.getAndIncrement());

@@ -39,10 +39,7 @@ public final class ModelSearch implements StepEngine.Searcher {
                     inLayout(task, isForRecorder, share, start, search -> answer(task, search, search.run(), start)));
         } catch (TimeLimit.Over e) {
             return undecided(TimeLimit.message(task.limit()), start);
-        } catch (OutOfMemoryError e) {
-            current = null;
-            return Answer.refused(
-                    "its states do not fit into memory (--memory gives it more), and TLC keeps them on disk");
+
         } catch (StackOverflowError e) {
             return Answer.failed(TlcMessages.of(e));
         } catch (BadInputException | EngineError e) {

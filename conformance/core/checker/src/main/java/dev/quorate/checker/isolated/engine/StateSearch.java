@@ -155,6 +155,7 @@ final class StateSearch {
     Optional<Violation> run() {
         try (Crew crew = new Crew(task)) {
             for (int i = 0; i < initial.size(); i++) {
+                TimeLimit.check();
                 expanders.get(0).begin(initial.elementAt(i), this::add);
             }
             while (!found.isEmpty()) {

@@ -1,0 +1,81 @@
+package dev.quorate.checker.tlc;
+
+import java.lang.ref.SoftReference;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * Decides who fails when the heap is full. The JVM would hit whichever thread allocates next, which may check another model or
+ * print the results. But first it must free all soft references. So a reserve lets those threads go on, while the work that
+ * can do without the heap sees that the reserve is gone, and gives way.
+ */
+public final class HeapReserve {
+    private static final int BYTES = (int) Math.min(Runtime.getRuntime().maxMemory() / 16, 16 << 20);
+
+    /** Null until some work needs it. */
+    private static final AtomicReference<SoftReference<byte[]>> LATEST = new AtomicReference<>();
+
+    /** The reserve with which a thread's work began; null if that does not give way. */
+    private static final ThreadLocal<SoftReference<byte[]>> OWN = new ThreadLocal<>();
+
+    /** Until then, all work has the latest reserve, which is faster to look up. */
+    private static volatile boolean wasRenewed;
+
+    private HeapReserve() {}
+
+    /**
+     * Does work that may fill the heap. It must call {@link TimeLimit#check} often, as TLC's evaluation does. Calls do not nest.
+     *
+     * @throws OutOfMemoryError if the heap has run full. This replaces a result or an exception, because TLC may have taken it
+     *     for an error of the spec
+     */
+    public static <T> T givingWay(Supplier<T> work) {
+        SoftReference<byte[]> own = LATEST.updateAndGet(HeapReserve::renewed);
+        OWN.set(own);
+        try {
+            return work.get();
+        } finally {
+            OWN.remove();
+            require(own);
+        }
+    }
+
+    /** Makes a part of this thread's work give way on another thread, too. */
+    public static Runnable sharedWith(Runnable part) {
+        SoftReference<byte[]> own = OWN.get();
+        return () -> {
+            OWN.set(own);
+            try {
+                part.run();
+            } finally {
+                OWN.remove();
+            }
+        };
+    }
+
+    /** Ends the work of this thread, if it must give way. */
+    static void check() {
+        if (wasRenewed || isGone(LATEST.get())) {
+            require(OWN.get());
+        }
+    }
+
+    private static SoftReference<byte[]> renewed(SoftReference<byte[]> last) {
+        if (isGone(last)) {
+            wasRenewed = true;
+        } else if (last != null) {
+            return last;
+        }
+        return new SoftReference<>(new byte[BYTES]);
+    }
+
+    private static boolean isGone(SoftReference<byte[]> reserve) {
+        return reserve != null && reserve.get() == null;
+    }
+
+    private static void require(SoftReference<byte[]> reserve) {
+        if (isGone(reserve)) {
+            throw new OutOfMemoryError("Java heap space");
+        }
+    }
+}
