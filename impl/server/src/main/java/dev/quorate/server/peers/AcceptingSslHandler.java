@@ -1,17 +1,25 @@
 package dev.quorate.server.peers;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.security.cert.Certificate;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.crypto.BadPaddingException;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
@@ -28,6 +36,15 @@ final class AcceptingSslHandler extends SslHandler {
     /** A handshake has a few. But anybody may send warnings without end, and each takes time. */
     private static final int MAX_HANDSHAKE_RECORDS = 100;
 
+    /** One record can hold hundreds of hellos, or thousands of key updates.  */
+    private static final int MAX_HANDSHAKE_BYTES = 48 << 10;
+
+    private static final int MAX_BYTES_A_MINUTE = 128 << 10;
+    private static final int RECORD_BYTES = 16 << 10;
+
+    /** Enough to close a connection. All clients may have one certificate. */
+    private static final int FREE_BYTES = 256;
+
     private static final Executor THREAD = new ThreadPoolExecutor(
             0,
             1,
@@ -39,10 +56,31 @@ final class AcceptingSslHandler extends SslHandler {
                 throw new RejectedExecutionException("too many handshakes are waiting");
             });
 
-    private long recordsWithoutData;
+    private final LoadingCache<Certificate, AtomicLong> accounts;
 
-    AcceptingSslHandler(SSLEngine engine, Executor handshakes) {
+    /** The bytes without data, during the handshake and after it. */
+    private long handshakeBytes;
+
+    private long laterBytes;
+    private int recordsWithoutData;
+    private boolean hadData;
+
+    /** Null during the handshake. */
+    private Certificate certificate;
+
+    AcceptingSslHandler(SSLEngine engine, Executor handshakes, LoadingCache<Certificate, AtomicLong> accounts) {
         super(engine, handshakes);
+        this.accounts = accounts;
+    }
+
+    /**
+     * Counts the bytes without data of each certificate for a minute. A record's cost shows only afterwards, so a limit for each
+     * connection would not stop a client that opens many.
+     */
+    static LoadingCache<Certificate, AtomicLong> accounts() {
+        return CacheBuilder.newBuilder()
+                .expireAfterWrite(Duration.ofMinutes(1))
+                .build(CacheLoader.from(() -> new AtomicLong()));
     }
 
     /**
@@ -63,7 +101,7 @@ final class AcceptingSslHandler extends SslHandler {
         context.pipeline().addAfter(context.name(), null, new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext behind, Object data) {
-                recordsWithoutData--;
+                hadData = true;
                 behind.fireChannelRead(data);
             }
         });
@@ -74,13 +112,50 @@ final class AcceptingSslHandler extends SslHandler {
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws SSLException {
 
-        int unread = in.readableBytes();
-        super.decode(context, in, out);
-        int most = handshakeFuture().isSuccess() ? MAX_RECORDS_WITHOUT_DATA : MAX_HANDSHAKE_RECORDS;
-        if (in.readableBytes() < unread && ++recordsWithoutData > most) {
-            in.skipBytes(in.readableBytes());
-            NettyChannels.abort(context.channel());
+        if (certificate == null && handshakeFuture().isSuccess()) {
+            certificate = engine().getSession().getPeerCertificates()[0];
         }
+        int unread = in.readableBytes();
+        // After a close_notify, TLS would let all further bytes pile up.
+        if (hasWastedTooMuch() || (certificate != null && engine().isInboundDone())) {
+            in.skipBytes(unread);
+            NettyChannels.abort(context.channel());
+            return;
+        }
+        hadData = false;
+        try {
+            super.decode(context, in, out);
+        } catch (SSLException e) {
+            // The error may be at the very end of the record. But damage on the way is not the owner's fault.
+            if (!(e instanceof NotSslRecordException || e.getCause() instanceof BadPaddingException)) {
+                wasted(Math.min(unread, RECORD_BYTES));
+            }
+            in.skipBytes(in.readableBytes());
+            throw e;
+        }
+        if (!hadData && in.readableBytes() < unread) {
+            wasted(unread - in.readableBytes());
+        }
+    }
+
+    private void wasted(int bytes) {
+        recordsWithoutData++;
+        if (certificate == null) {
+            handshakeBytes += bytes;
+            return;
+        }
+        laterBytes += bytes;
+        if (laterBytes > FREE_BYTES) {
+            accounts.getUnchecked(certificate).addAndGet(bytes);
+        }
+    }
+
+    private boolean hasWastedTooMuch() {
+        if (certificate == null) {
+            return recordsWithoutData > MAX_HANDSHAKE_RECORDS || handshakeBytes > MAX_HANDSHAKE_BYTES;
+        }
+        AtomicLong account = accounts.size() == 0 ? null : accounts.getIfPresent(certificate);
+        return recordsWithoutData > MAX_RECORDS_WITHOUT_DATA || (account != null && account.get() > MAX_BYTES_A_MINUTE);
     }
 
     /** A task may fail after its connection has ended. Netty would log that with a stack trace. */

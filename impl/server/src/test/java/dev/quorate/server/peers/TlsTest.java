@@ -151,17 +151,46 @@ class TlsTest {
 
     @Test
     void aClientMaySendDataWithoutEndButNotKeyUpdates() throws IOException {
+        TlsContext server = new TlsContext(tls(ours, "1"), Optional.empty());
+        int first = updatesUntilClosed(server, "client", 2000);
+        assertTrue(first > 400 && first < 1000, first + " updates");
+        for (int i = 0; i < 10; i++) {
+            updatesUntilClosed(server, "client", 0);
+        }
+        assertTrue(updatesUntilClosed(server, "client", 0) <= 1, "a new connection is no way around the limit");
+        assertEquals(first, updatesUntilClosed(server, "2", 1));
+    }
+
+    @Test
+    void nothingPilesUpAfterAClientHasEndedTls() throws IOException {
         EmbeddedChannel server = new EmbeddedChannel();
         EmbeddedChannel client = new EmbeddedChannel();
-        SslHandler asking = new TlsContext(tls(ours, "client"), Optional.empty()).dialler(client, Duration.ZERO);
-        server.pipeline().addLast(new TlsContext(tls(ours, "1"), Optional.empty()).acceptor(server, Duration.ZERO));
+        shakeHands(server, new TlsContext(tls(ours, "1"), Optional.empty()), client, "client")
+                .closeOutbound()
+                .syncUninterruptibly();
+        carry(client, server);
+        server.pipeline().fireChannelRead(Unpooled.wrappedBuffer(HexFormat.of().parseHex("170303000100")));
+        assertFalse(server.isOpen());
+    }
+
+    private SslHandler shakeHands(EmbeddedChannel server, TlsContext accepting, EmbeddedChannel client, String name)
+            throws IOException {
+        SslHandler asking = new TlsContext(tls(ours, name), Optional.empty()).dialler(client, Duration.ZERO);
+        server.pipeline().addLast(accepting.acceptor(server, Duration.ZERO));
         client.pipeline().addLast(asking);
         for (int i = 0; i < 3; i++) {
             carry(client, server);
             carry(server, client);
         }
         assertTrue(asking.handshakeFuture().isSuccess());
-        for (int i = 0; i < 2000; i++) {
+        return asking;
+    }
+
+    private int updatesUntilClosed(TlsContext accepting, String name, int messages) throws IOException {
+        EmbeddedChannel server = new EmbeddedChannel();
+        EmbeddedChannel client = new EmbeddedChannel();
+        SslHandler asking = shakeHands(server, accepting, client, name);
+        for (int i = 0; i < messages; i++) {
             client.writeOutbound(Unpooled.wrappedBuffer(new byte[i % 100 == 0 ? 50_000 : 1]));
             carry(client, server);
             assertTrue(server.releaseInbound());
@@ -172,7 +201,7 @@ class TlsTest {
             client.flush();
             carry(client, server);
         }
-        assertTrue(updates > 400 && !server.isOpen(), updates + " updates");
+        return updates;
     }
 
     @Test
