@@ -49,6 +49,9 @@ import java.util.function.Supplier;
  * each of them. A client's next request must wait for the answer to the one before.
  */
 final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
+    /** What a part of a body counts at least. The library copies the whole body after every 1,024 of them. */
+    private static final int MIN_PART_BYTES = 1024;
+
     private final Methods methods;
     private final GrpcServer server;
     private Optional<JsonCall<?>> current = Optional.empty();
@@ -78,7 +81,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
             @Override
             protected void aggregate(FullHttpMessage request, HttpContent part) throws Exception {
-                if (!incomplete.add(part.content().readableBytes())) {
+                if (!incomplete.add(Math.max(MIN_PART_BYTES, part.content().readableBytes()))) {
                     throw new IOException("the open requests take too much memory");
                 }
                 super.aggregate(request, part);
