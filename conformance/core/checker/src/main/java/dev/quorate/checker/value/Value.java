@@ -112,6 +112,16 @@ public sealed interface Value {
         }
 
         @Override
+        public boolean equals(Object other) {
+            return other instanceof Rec record && fields.equals(record.fields);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash(fields);
+        }
+
+        @Override
         public String toString() {
             return fields.entrySet().stream()
                     .map(field -> field.getKey() + " |-> " + field.getValue())
@@ -126,6 +136,16 @@ public sealed interface Value {
                 throw new IllegalArgumentException("this function is a sequence or a record: use Value.function");
             }
             mappings = Collections.unmodifiableMap(new HashMap<>(mappings));
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Fun function && mappings.equals(function.mappings);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash(mappings);
         }
 
         @Override
@@ -245,6 +265,16 @@ public sealed interface Value {
             }
         }
         return names;
+    }
+
+    /** With Java's hash of a map, the 16,384 functions from 7 names to 0..3 would share about 20. */
+    private static int hash(Map<?, Value> map) {
+        long hash = 0;
+        for (Map.Entry<?, Value> entry : map.entrySet()) {
+            hash += Fingerprint.mix(((long) entry.getKey().hashCode() << Integer.SIZE)
+                    + entry.getValue().hashCode());
+        }
+        return (int) hash;
     }
 
     private static boolean isSequence(Set<? extends Value> domain) {
