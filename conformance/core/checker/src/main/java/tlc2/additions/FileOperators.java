@@ -17,11 +17,13 @@ import dev.quorate.checker.model.ModelFile;
 import dev.quorate.checker.tlc.SourceLine;
 import dev.quorate.checker.tlc.TlcOptions;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tlc2.TLCGlobals;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Enumerable;
@@ -54,8 +57,11 @@ public final class FileOperators {
 
     private static final int MOST_ZEROS = 30;
 
-    /** The value of each log, by its text. A spec may read it again in each state. */
-    private static final Map<String, Value> LOGS = new HashMap<>();
+    /** The text of a longer log is not kept, because it would take more memory than its value. */
+    private static final int SHORT_LOG_BYTES = 1 << 20;
+
+    /** The value of each log, by its text or the version of its file. A spec may read it again in each state. */
+    private static final Map<Object, Value> LOGS = new HashMap<>();
 
     /** The folder of the spec that this copy of TLC has read last. */
     private static Path home;
@@ -151,18 +157,33 @@ public final class FileOperators {
     @Replaces(operator = "Json!ndJsonDeserialize")
     public static synchronized Value readLines(StringValue file) {
         Path path = find(file);
-        return LOGS.computeIfAbsent(ModelFile.readText(path), text -> {
-            List<String> lines = text.lines().toList();
-            List<Value> values = new ArrayList<>();
-            for (int i = 0; i < lines.size(); i++) {
-                if (!lines.get(i).isBlank()) {
-                    values.add(parse(lines.get(i), path + ":" + (i + 1)));
-                    LogLines.add(values.get(values.size() - 1), new SourceLine(path, i + 1, 1, lines.get(i)));
-                }
+        long bytes = path.toFile().length();
+        if (bytes <= SHORT_LOG_BYTES) {
+            return LOGS.computeIfAbsent(
+                    ModelFile.readText(path), text -> log(path, text.toString().lines(), true));
+        }
+        return LOGS.computeIfAbsent(List.of(path, bytes, path.toFile().lastModified()), version -> {
+            try (Stream<String> lines = Files.lines(path)) {
+                return log(path, lines, false);
+            } catch (IOException | UncheckedIOException e) {
+                // This explains what is wrong with the file.
+                return log(path, ModelFile.readText(path).lines(), true);
             }
-            ToolIO.out.println(String.format(Locale.ROOT, "read %,d lines of %s", values.size(), path));
-            return SharedValues.constant(tuple(values));
         });
+    }
+
+    private static Value log(Path path, Stream<String> text, boolean keepsText) {
+        List<Value> values = new ArrayList<>();
+        Iterator<String> lines = text.iterator();
+        for (int number = 1; lines.hasNext(); number++) {
+            String line = lines.next();
+            if (!line.isBlank()) {
+                values.add(parse(line, path + ":" + number));
+                LogLines.add(values.get(values.size() - 1), new SourceLine(path, number, 1, keepsText ? line : ""));
+            }
+        }
+        ToolIO.out.println(String.format(Locale.ROOT, "read %,d lines of %s", values.size(), path));
+        return SharedValues.constant(tuple(values));
     }
 
     private static Value parse(String text, Object place) {

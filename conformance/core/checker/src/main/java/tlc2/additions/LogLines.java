@@ -2,10 +2,14 @@ package tlc2.additions;
 
 import dev.quorate.checker.isolated.engine.Definitions;
 import dev.quorate.checker.tlc.SourceLine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.TLCState;
@@ -21,6 +25,7 @@ import tlc2.value.impl.Value;
  * with an expression like {@code Log[l]}, whose index depends on the state.
  */
 public final class LogLines {
+    private static final String GONE = "(the log has changed)";
     private static final IdentityHashMap<Value, SourceLine> LINES = new IdentityHashMap<>();
     private static final Set<SourceLine> REACHED = new HashSet<>();
 
@@ -76,6 +81,19 @@ public final class LogLines {
 
     /** The last line that the search has come to. */
     public static synchronized Optional<SourceLine> last() {
-        return Optional.ofNullable(last);
+        return Optional.ofNullable(last)
+                .map(line -> line.text().isEmpty() ? new SourceLine(line.file(), line.line(), 1, textOf(line)) : line);
+    }
+
+    /** A long log is read again. */
+    private static String textOf(SourceLine line) {
+        try (Stream<String> lines = Files.lines(line.file())) {
+            return lines.skip(line.line() - 1L)
+                    .findFirst()
+                    .filter(text -> !text.isBlank())
+                    .orElse(GONE);
+        } catch (IOException | UncheckedIOException e) {
+            return GONE;
+        }
     }
 }
