@@ -24,18 +24,19 @@ public final class HeapReserve {
     private HeapReserve() {}
 
     /**
-     * Does work that may fill the heap. It must call {@link TimeLimit#check} often, as TLC's evaluation does. Calls do not nest.
+     * Does work that may fill the heap. It must call {@link TimeLimit#check} often, as TLC's evaluation does.
      *
      * @throws OutOfMemoryError if the heap has run full. This replaces a result or an exception, because TLC may have taken it
      *     for an error of the spec
      */
     public static <T> T givingWay(Supplier<T> work) {
         SoftReference<byte[]> own = LATEST.updateAndGet(HeapReserve::renewed);
+        SoftReference<byte[]> outer = OWN.get();
         OWN.set(own);
         try {
             return work.get();
         } finally {
-            OWN.remove();
+            OWN.set(outer);
             require(own);
         }
     }

@@ -5,6 +5,7 @@ import dev.quorate.checker.model.Project;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.ref.SoftReference;
 import java.lang.reflect.Constructor;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -31,8 +32,8 @@ public final class TlcLoader extends URLClassLoader {
     private static final Pattern OWN =
             Pattern.compile("(tlc2|tla2sany|pcal|util|model|dev\\.quorate\\.\\w+\\.isolated)\\..*");
 
-    /** Copies that have no work. They are used again, because the JVM has compiled them. */
-    private static final Deque<TlcLoader> IDLE = new ConcurrentLinkedDeque<>();
+    /** Copies that have no work. They are used again, because the JVM has compiled them. Each holds its last spec's constants. */
+    private static final Deque<SoftReference<TlcLoader>> IDLE = new ConcurrentLinkedDeque<>();
 
     /** The files on the class path. For each spec, TLC asks again for dozens that none of the many jars has. */
     private static final Map<String, Optional<URL>> INHERITED = new ConcurrentHashMap<>();
@@ -46,13 +47,13 @@ public final class TlcLoader extends URLClassLoader {
 
     /** A copy that nobody else uses until it is released. */
     public static TlcLoader borrow() {
-        return Optional.ofNullable(IDLE.poll()).orElseGet(TlcLoader::new);
+        return Optional.ofNullable(IDLE.poll()).map(SoftReference::get).orElseGet(TlcLoader::new);
     }
 
     /** Lets another spec use this copy, unless it has a spec's classes, or an interruption may have left it in any state. */
     public void release() {
         if (!hasOverrides && !Thread.currentThread().isInterrupted()) {
-            IDLE.push(this);
+            IDLE.push(new SoftReference<>(this));
         }
     }
 
@@ -87,7 +88,8 @@ public final class TlcLoader extends URLClassLoader {
                 options.timeout(),
                 () -> {
                     try {
-                        return TlcLoader.<J, R>inCopy(work, function -> function.apply(job));
+                        return TlcLoader.<J, R>inCopy(
+                                work, function -> HeapReserve.givingWay(() -> function.apply(job)));
                     } catch (TimeLimit.Over e) {
                         return late.get();
                     } catch (OutOfMemoryError e) {
