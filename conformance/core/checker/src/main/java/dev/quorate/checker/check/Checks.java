@@ -122,6 +122,8 @@ public record Checks(
         try (Printout printout = new Printout(fileOf(model, ".counterexample.txt"), 500)) {
             Counterexample.lines(result).forEach(printout::add);
             return printout.lines();
+        } catch (OutOfMemoryError | StackOverflowError e) {
+            return List.of("\\* The counterexample is too large or too deep to be shown.");
         }
     }
 

@@ -112,11 +112,19 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         return model.configuration().derived().isEmpty();
     }
 
-    /** Tells a violation or an error, and saves the trace to it. */
     private ModelOutcome explained(ModelOutcome outcome) {
+        try {
+            return withStory(outcome);
+        } catch (OutOfMemoryError | StackOverflowError e) {
+            return outcome.with("the counterexample is too large or too deep to be explained");
+        }
+    }
+
+    /** Tells a violation or an error, and saves the trace to it. */
+    private ModelOutcome withStory(ModelOutcome outcome) {
         TlcResult result = hasOwnFile() ? NamedSteps.of(outcome.result(), model, checks.library()) : outcome.result();
         Failure story = new Story(model, result).tell().repeat(criteria.repeatCommand(model));
-        if (result.trace().isEmpty()) {
+        if (!result.hasStates()) {
             return outcome.with(story.toString());
         }
         try {

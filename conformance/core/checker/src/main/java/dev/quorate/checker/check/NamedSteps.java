@@ -29,7 +29,7 @@ final class NamedSteps {
     /** Adds the variable {@code event} to the states of a trace, unless the spec has it. */
     static TlcResult of(TlcResult result, Model model, List<Path> library) {
         List<Map<String, Value>> trace = result.trace();
-        if (trace.isEmpty() || trace.get(0).containsKey(Trace.EVENT)) {
+        if (!result.hasStates() || trace.get(0).containsKey(Trace.EVENT)) {
             return result;
         }
         List<Map<String, Value>> path = new ArrayList<>(trace);

@@ -286,7 +286,7 @@ public final class FolderChecks {
                     .forEach(entry -> used.add("Java overrides from " + relative(entry)));
             facts.put("used", String.join(", ", used));
         }
-        if (outcome.status() == Status.FAILED && !outcome.result().trace().isEmpty()) {
+        if (outcome.status() == Status.FAILED && outcome.result().hasStates()) {
             facts.put("counterexample", String.join("\n", checksOf(model).counterexample(model, outcome.result())));
         }
         return facts;

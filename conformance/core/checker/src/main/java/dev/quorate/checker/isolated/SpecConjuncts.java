@@ -34,8 +34,8 @@ final class SpecConjuncts implements Function<IgnoredConjunct, Optional<IgnoredC
         try {
             FP64.Init(0);
             tool = Specs.read(job.model(), job.library());
-            states = SpecAlias.states(job.result().trace());
-            return first(conjunct -> isBroken(conjunct.pred, conjunct.con, false), true)
+            states = job.result().hasStates() ? SpecAlias.states(job.result().trace()) : List.of();
+            return first(conjunct -> !states.isEmpty() && isBroken(conjunct.pred, conjunct.con, false), true)
                     .or(() -> first(SafetyProperties::isMoreThanFairness, false));
         } catch (RuntimeException e) {
             // The spec needs a newer TLC, or a search. The counterexample stands, as it would with TLC.

@@ -3,10 +3,13 @@ package dev.quorate.checker.model;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.util.Iterator;
+import java.util.stream.Stream;
 
 /** Writes a file under another name, and then renames it. So nobody sees a file that is half written. */
 public final class AtomicFile {
@@ -14,19 +17,34 @@ public final class AtomicFile {
 
     /** Writes a file, and creates its folder. If this fails, the file does not exist or keeps its old content. */
     public static void write(Path file, String text) {
+        write(file, Stream.of(text));
+    }
+
+    /** The same for a text in pieces, which need not fit into memory together. */
+    public static void write(Path file, Stream<String> text) {
         try {
             if (isSpecial(file)) {
-                Files.writeString(file, text);
+                writeInPlace(file, text);
                 return;
             }
             Files.createDirectories(file.toAbsolutePath().getParent());
-            Files.writeString(partial(file), text);
+            // The time may run out while the pieces are made.
+            partial(file).toFile().deleteOnExit();
+            writeInPlace(partial(file), text);
             if (Files.exists(file) && Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {
                 Files.setPosixFilePermissions(partial(file), Files.getPosixFilePermissions(file));
             }
             commit(file);
         } catch (IOException e) {
             throw new UncheckedIOException(file + ": cannot write the file: " + e.getMessage(), e);
+        }
+    }
+
+    private static void writeInPlace(Path file, Stream<String> text) throws IOException {
+        try (Writer out = Files.newBufferedWriter(file)) {
+            for (Iterator<String> pieces = text.iterator(); pieces.hasNext(); ) {
+                out.write(pieces.next());
+            }
         }
     }
 

@@ -13,6 +13,7 @@ import dev.quorate.checker.tlc.TlcResult.Details;
 import dev.quorate.checker.tlc.TlcResult.Verdict;
 import dev.quorate.checker.value.Value;
 import dev.quorate.checker.value.ValueParser;
+import dev.quorate.checker.value.ValuePool;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,6 +109,9 @@ public final class TlcOutput {
     private final List<Map<String, Value>> trace = new ArrayList<>();
     private OptionalInt loop = OptionalInt.empty();
 
+    /** Null if the trace does not fit into memory. */
+    private ValuePool pool = new ValuePool();
+
     /** The last text of each of the messages that are only looked up. */
     private final Map<Integer, String> told = new HashMap<>();
 
@@ -177,6 +181,9 @@ public final class TlcOutput {
     }
 
     private void message(int code, int messageClass, String text) {
+        if (pool == null && (code == STUTTERING || code == BACK_TO_STATE)) {
+            printed.accept(text);
+        }
         switch (code) {
             case STATE -> addState(text);
             case PARSED -> {
@@ -301,7 +308,7 @@ public final class TlcOutput {
                             (double) number(told.get(STEPS)) / walks.behaviours())
                     : "";
             return result.onlyTested("random behaviours" + length + ", with " + walks);
-        } else if (checksLiveness && isMerged) {
+        } else if (checksLiveness && isMerged && distinct > 0) {
             String why =
                     "a VIEW or a SYMMETRY may have merged or split states, and then TLC can miss a violation of liveness";
             return options.acceptsView()
@@ -356,7 +363,27 @@ public final class TlcOutput {
 
     private void addState(String text) {
         headings.add(text.lines().findFirst().orElse(""));
-        trace.add(state(text.substring(text.indexOf('\n') + 1)));
+        if (pool == null) {
+            text.lines().forEach(printed);
+            trace.add(Map.of());
+            return;
+        }
+
+        trace.add(pool.share(state(text.substring(text.indexOf('\n') + 1))));
+        if (pool.isFull()) {
+            printTrace();
+        }
+    }
+
+    /** Of a trace that is too large, only the length and the loop are kept. */
+    private void printTrace() {
+        pool = null;
+        printed.accept(TlcMessages.warning("the counterexample is too large to be explained (--memory gives it more)"));
+        for (int i = 0; i < trace.size(); i++) {
+            printed.accept(headings.get(i));
+            trace.get(i).forEach((name, value) -> printed.accept("/\\ " + name + " = " + value));
+        }
+        trace.replaceAll(state -> Map.of());
     }
 
     /** TLC's trace may end before a state in which a constraint, the VIEW or a temporal property cannot be evaluated. */

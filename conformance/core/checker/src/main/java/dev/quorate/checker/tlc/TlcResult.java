@@ -168,6 +168,11 @@ public record TlcResult(
         return with(trace, new Details(details.places, details.actions, details.printed, Optional.of(actions)));
     }
 
+    /** Whether there is a trace with values. The states of one that did not fit into memory are empty. */
+    public boolean hasStates() {
+        return !trace.stream().allMatch(Map::isEmpty);
+    }
+
     /** The same result, but if nothing is violated, it counts only as tested. */
     public TlcResult onlyTested(String why) {
         return verdict == Verdict.VERIFIED

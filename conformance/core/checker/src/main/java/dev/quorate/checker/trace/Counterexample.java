@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 public final class Counterexample {
     /** A shorter value is easier to read than its difference from the one before. */
     private static final int SHORT = 40;
+
+    /** All keywords begin with two capitals. */
+    private static final Pattern NAME = Pattern.compile("(?![A-Z]{2})[A-Za-z]\\w*");
 
     private Counterexample() {}
 
@@ -99,6 +103,7 @@ public final class Counterexample {
         }
         Map<Value, Value> old = before.asMappings();
         return after.asMappings().entrySet().stream()
+                .filter(each -> !each.getValue().equals(old.get(each.getKey())))
                 .flatMap(each -> exceptions(path + selector(each.getKey()), old.get(each.getKey()), each.getValue()))
                 .sorted();
     }
@@ -126,9 +131,8 @@ public final class Counterexample {
                 : value.toString();
     }
 
-    /** All keywords begin with two capitals. */
     private static boolean isName(String field) {
-        return field.matches("(?![A-Z]{2})[A-Za-z]\\w*");
+        return NAME.matcher(field).matches();
     }
 
     private static String selector(Value argument) {

@@ -19,6 +19,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Reads and writes traces in ITF, the Informal Trace Format of Apalache (its ADR-015).
@@ -45,12 +46,12 @@ public final class Itf {
 
     /** Writes a trace to a file. If this fails, the file does not exist or keeps its old content. */
     public static void write(Trace trace, Path file) {
-        AtomicFile.write(file, print(trace));
+        AtomicFile.write(file, new ItfPrinter(trace).pieces());
     }
 
     /** Converts a trace to text. */
     public static String print(Trace trace) {
-        return new ItfPrinter(trace).print();
+        return new ItfPrinter(trace).pieces().collect(Collectors.joining());
     }
 
     /**

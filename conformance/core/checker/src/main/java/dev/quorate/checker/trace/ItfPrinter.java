@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Formats a trace so that it is easy to read and to compare with `git diff`. Each variable of a state is on a line of
@@ -27,7 +29,15 @@ final class ItfPrinter {
         }
     }
 
-    String print() {
+    /** The text, with one state in each piece. */
+    Stream<String> pieces() {
+        int size = trace.states().size();
+        Stream<String> states =
+                IntStream.range(0, size).mapToObj(i -> state(trace.states().get(i), i) + (i + 1 < size ? ",\n" : "\n"));
+        return Stream.concat(Stream.concat(Stream.of(head()), states), Stream.of("  ]\n}\n"));
+    }
+
+    private String head() {
         Trace.Header header = trace.header();
         List<String> meta = new ArrayList<>();
         meta.add("\"format\": \"ITF\"");
@@ -44,12 +54,7 @@ final class ItfPrinter {
                 .append("\n  },\n");
         out.append("  \"vars\": ").append(strings(trace.variables())).append(",\n");
         trace.loop().ifPresent(index -> out.append("  \"loop\": ").append(index).append(",\n"));
-        out.append("  \"states\": [\n");
-        for (int i = 0; i < trace.states().size(); i++) {
-            out.append(state(trace.states().get(i), i))
-                    .append(i + 1 < trace.states().size() ? ",\n" : "\n");
-        }
-        return out.append("  ]\n}\n").toString();
+        return out.append("  \"states\": [\n").toString();
     }
 
     private String state(Trace.State state, int index) {

@@ -194,6 +194,11 @@ class TlcHabitsTest {
                 .assertEnds(2, "the first line of the log");
         box.check("--record").assertEnds(2, "the first line of the log");
         assertFalse(Files.readString(box.folder().resolve("specs/S.cfg")).contains("@expect"));
+        box.model("""
+EXTENDS Json  VARIABLE n  Live == <>(n = 1)  View == n = 0
+Spec == n = 0 /\\ n = ndJsonDeserialize("n.ndjson")[1] /\\ [][n' = n]_n""", "SPECIFICATION Spec PROPERTY Live VIEW View")
+                .check("--accept-view")
+                .assertEnds(2, "the first line of the log");
     }
 
     @Tag("long")
@@ -210,6 +215,18 @@ class TlcHabitsTest {
                 .assertEnds(0, "the engine's memory is full");
     }
 
+    /** The states of the first fit into the heap if they share their parts. Those of the second never do. */
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"0, state after step 600", "Len(x), too large to be explained"})
+    void aLongCounterexampleKeepsItsVerdict(String field, String told) throws IOException {
+        box.model("""
+EXTENDS Naturals, Sequences  VARIABLE x  Init == x = <<>>  Inv == Len(x) < 600
+Next == x' = [i \\in 1..Len(x) + 1 |-> [a |-> i, b |-> %s]]""".formatted(field), "INIT Init NEXT Next INVARIANT Inv");
+        box.checkIn(box.folder(), Map.of("JAVA_TOOL_OPTIONS", "-Xmx64m"), List.of("specs"))
+                .assertEnds(1, "violates Inv", "after 600 steps", told);
+    }
+
     /** The files are those of the page. */
     @Tag("long")
     @Test
@@ -224,6 +241,11 @@ class TlcHabitsTest {
                 "specs/lock.ndjson",
                 log.replaceFirst("\"release\", \"client\": \"ann\"", "\"release\", \"client\": \"bob\""));
         box.check().assertEnds(1, "violates Accepted", "lock.ndjson:3:1");
+
+        // The text of a long log is not kept.
+        Path wrong = box.folder().resolve("specs/lock.ndjson");
+        Files.writeString(wrong, Files.readString(wrong) + "\n".repeat(2 << 20));
+        box.check().assertEnds(1, "lock.ndjson:3:1", "\"release\", \"client\": \"bob\"");
 
         // The page's way for specs with steps that are not logged.
         box.write(

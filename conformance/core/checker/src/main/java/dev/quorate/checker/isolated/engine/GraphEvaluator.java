@@ -15,6 +15,7 @@ import dev.quorate.checker.tlc.TlcLoader;
 import dev.quorate.checker.tlc.TlcMessages;
 import dev.quorate.checker.value.Fingerprint;
 import dev.quorate.checker.value.Value;
+import dev.quorate.checker.value.ValuePool;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,6 +45,8 @@ final class GraphEvaluator implements SpecGraph {
 
     /** The values of each variable, by fingerprint. Most states share most of their values. */
     private final List<Map<Long, Known>> values;
+
+    private final ValuePool pool = new ValuePool();
 
     /** The answer to the last question, because the disabled actions are usually asked for next. */
     private Found last;
@@ -259,7 +262,7 @@ final class GraphEvaluator implements SpecGraph {
             long of = TlcValues.fingerprint(value);
             known[i] = values.get(i).computeIfAbsent(of, unknown -> {
                 Object whole = TlcMaker.whole(value, null);
-                return new Known(whole, TlcValues.toValue(whole));
+                return new Known(whole, pool.share(TlcValues.toValue(whole)));
             });
             fingerprint += Fingerprint.pair(Fingerprint.ofInt(i), of);
         }

@@ -10,6 +10,7 @@ import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcResult.Violation;
 import dev.quorate.checker.value.Fingerprint;
 import dev.quorate.checker.value.Value;
+import dev.quorate.checker.value.ValuePool;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -174,9 +175,7 @@ final class StateSearch {
         return liveness.check()
                 .map(lasso -> new Violation(
                         TEMPORAL,
-                        lasso.states().stream()
-                                .map(number -> layout.values(live.state(number)))
-                                .toList(),
+                        values(lasso.states().stream().map(live::state).toList()),
                         OptionalInt.of(lasso.loop())));
     }
 
@@ -273,8 +272,20 @@ final class StateSearch {
             if (last != null) {
                 path.add(last);
             }
-            return new Violation(property, path.stream().map(layout::values).toList(), OptionalInt.empty());
+            return new Violation(property, values(path), OptionalInt.empty());
         });
+    }
+
+    private List<Map<String, Value>> values(List<int[]> path) {
+        ValuePool pool = new ValuePool();
+        List<Map<String, Value>> values = new ArrayList<>();
+        for (int[] state : path) {
+            values.add(pool.share(layout.values(state)));
+            if (pool.isFull()) {
+                throw new OutOfMemoryError();
+            }
+        }
+        return values;
     }
 
     /** The path on which a state was found first. */
