@@ -7,7 +7,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.security.cert.Certificate;
@@ -39,8 +38,12 @@ final class AcceptingSslHandler extends SslHandler {
     /** One record can hold hundreds of hellos, or thousands of key updates.  */
     private static final int MAX_HANDSHAKE_BYTES = 48 << 10;
 
-    private static final int MAX_BYTES_A_MINUTE = 128 << 10;
-    private static final int RECORD_BYTES = 16 << 10;
+    private static final int MAX_BYTES_A_MINUTE = 8 << 10;
+
+    /** The first bytes of an encrypted record, and its greatest length (RFC 8446, 5.2). */
+    private static final int ENCRYPTED = 0x170303;
+
+    private static final int MAX_RECORD_BYTES = (16 << 10) + 256;
 
     /** Enough to close a connection. All clients may have one certificate. */
     private static final int FREE_BYTES = 256;
@@ -123,12 +126,13 @@ final class AcceptingSslHandler extends SslHandler {
             return;
         }
         hadData = false;
+        int length = encryptedLength(in);
         try {
             super.decode(context, in, out);
         } catch (SSLException e) {
             // The error may be at the very end of the record. But damage on the way is not the owner's fault.
-            if (!(e instanceof NotSslRecordException || e.getCause() instanceof BadPaddingException)) {
-                wasted(Math.min(unread, RECORD_BYTES));
+            if (length <= MAX_RECORD_BYTES && !(e.getCause() instanceof BadPaddingException)) {
+                wasted(length);
             }
             in.skipBytes(in.readableBytes());
             throw e;
@@ -136,6 +140,12 @@ final class AcceptingSslHandler extends SslHandler {
         if (!hadData && in.readableBytes() < unread) {
             wasted(unread - in.readableBytes());
         }
+    }
+
+    /** The length of the next record; 0 if that is not encrypted. */
+    private static int encryptedLength(ByteBuf in) {
+        int at = in.readerIndex();
+        return in.readableBytes() >= 5 && in.getMedium(at) == ENCRYPTED ? in.getUnsignedShort(at + 3) : 0;
     }
 
     private void wasted(int bytes) {

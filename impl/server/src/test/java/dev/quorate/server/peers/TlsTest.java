@@ -19,6 +19,7 @@ import dev.quorate.server.peers.TestAuthority.Purpose;
 import dev.quorate.testing.Await;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -153,12 +155,23 @@ class TlsTest {
     void aClientMaySendDataWithoutEndButNotKeyUpdates() throws IOException {
         TlsContext server = new TlsContext(tls(ours, "1"), Optional.empty());
         int first = updatesUntilClosed(server, "client", 2000);
-        assertTrue(first > 400 && first < 1000, first + " updates");
-        for (int i = 0; i < 10; i++) {
-            updatesUntilClosed(server, "client", 0);
-        }
+        assertTrue(first > 100 && first < 400, first + " updates");
+
         assertTrue(updatesUntilClosed(server, "client", 0) <= 1, "a new connection is no way around the limit");
         assertEquals(first, updatesUntilClosed(server, "2", 1));
+    }
+
+    @Test
+    void damageOnTheWayShutsNoCertificateOut() throws IOException {
+        TlsContext accepting = new TlsContext(tls(ours, "1"), Optional.empty());
+        for (String header : List.of("1703034000", "1703034100", "170303f000", "1603034000", "1709094000")) {
+            EmbeddedChannel server = new EmbeddedChannel();
+            shakeHands(server, accepting, new EmbeddedChannel(), "client");
+            server.pipeline()
+                    .fireChannelRead(Unpooled.wrappedBuffer(HexFormat.of().parseHex(header), new byte[1 << 16]));
+            assertThrows(DecoderException.class, server::checkException, header);
+        }
+        assertTrue(updatesUntilClosed(accepting, "client", 1) > 100);
     }
 
     @Test
