@@ -1,6 +1,5 @@
 package dev.quorate.server.peers;
 
-import com.google.common.cache.LoadingCache;
 import dev.quorate.core.NodeId;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
@@ -38,7 +37,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
@@ -62,7 +60,6 @@ public final class TlsContext {
     private static final Pattern PRIVATE_KEY =
             Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]*)-----END PRIVATE KEY-----");
 
-    private final LoadingCache<Certificate, AtomicLong> accounts = AcceptingSslHandler.accounts();
     private final Tls files;
     private final Optional<NodeId> owner;
     private List<Object> versions;
@@ -185,7 +182,7 @@ public final class TlsContext {
     }
 
     SslHandler acceptor(Channel channel, Duration handshake, Executor computing) {
-        SslHandler handler = new AcceptingSslHandler(loaded.server().newEngine(channel.alloc()), computing, accounts);
+        SslHandler handler = new AcceptingSslHandler(loaded.server().newEngine(channel.alloc()), computing);
         return configure(handler, handshake, "http/1.1", "h2");
     }
 

@@ -19,7 +19,6 @@ import dev.quorate.server.peers.TestAuthority.Purpose;
 import dev.quorate.testing.Await;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -29,7 +28,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -153,57 +151,10 @@ class TlsTest {
 
     @Test
     void aClientMaySendDataWithoutEndButNotKeyUpdates() throws IOException {
-        TlsContext server = new TlsContext(tls(ours, "1"), Optional.empty());
-        int first = updatesUntilClosed(server, "client", 2000);
-        assertTrue(first > 100 && first < 400, first + " updates");
-
-        assertTrue(updatesUntilClosed(server, "client", 0) <= 1, "a new connection is no way around the limit");
-        assertEquals(first, updatesUntilClosed(server, "2", 1));
-    }
-
-    @Test
-    void damageOnTheWayShutsNoCertificateOut() throws IOException {
-        TlsContext accepting = new TlsContext(tls(ours, "1"), Optional.empty());
-        for (String header : List.of("1703034000", "1703034100", "170303f000", "1603034000", "1709094000")) {
-            EmbeddedChannel server = new EmbeddedChannel();
-            shakeHands(server, accepting, new EmbeddedChannel(), "client");
-            server.pipeline()
-                    .fireChannelRead(Unpooled.wrappedBuffer(HexFormat.of().parseHex(header), new byte[1 << 16]));
-            assertThrows(DecoderException.class, server::checkException, header);
-        }
-        assertTrue(updatesUntilClosed(accepting, "client", 1) > 100);
-    }
-
-    @Test
-    void nothingPilesUpAfterAClientHasEndedTls() throws IOException {
         EmbeddedChannel server = new EmbeddedChannel();
         EmbeddedChannel client = new EmbeddedChannel();
-        shakeHands(server, new TlsContext(tls(ours, "1"), Optional.empty()), client, "client")
-                .closeOutbound()
-                .syncUninterruptibly();
-        carry(client, server);
-        server.pipeline().fireChannelRead(Unpooled.wrappedBuffer(HexFormat.of().parseHex("170303000100")));
-        assertFalse(server.isOpen());
-    }
-
-    private SslHandler shakeHands(EmbeddedChannel server, TlsContext accepting, EmbeddedChannel client, String name)
-            throws IOException {
-        SslHandler asking = new TlsContext(tls(ours, name), Optional.empty()).dialler(client, Duration.ZERO);
-        server.pipeline().addLast(accepting.acceptor(server, Duration.ZERO));
-        client.pipeline().addLast(asking);
-        for (int i = 0; i < 3; i++) {
-            carry(client, server);
-            carry(server, client);
-        }
-        assertTrue(asking.handshakeFuture().isSuccess());
-        return asking;
-    }
-
-    private int updatesUntilClosed(TlsContext accepting, String name, int messages) throws IOException {
-        EmbeddedChannel server = new EmbeddedChannel();
-        EmbeddedChannel client = new EmbeddedChannel();
-        SslHandler asking = shakeHands(server, accepting, client, name);
-        for (int i = 0; i < messages; i++) {
+        SslHandler asking = shakeHands(server, client);
+        for (int i = 0; i < 2000; i++) {
             client.writeOutbound(Unpooled.wrappedBuffer(new byte[i % 100 == 0 ? 50_000 : 1]));
             carry(client, server);
             assertTrue(server.releaseInbound());
@@ -214,7 +165,29 @@ class TlsTest {
             client.flush();
             carry(client, server);
         }
-        return updates;
+        assertTrue(updates > 200 && !server.isOpen(), updates + " updates");
+    }
+
+    @Test
+    void nothingPilesUpAfterAClientHasEndedTls() throws IOException {
+        EmbeddedChannel server = new EmbeddedChannel();
+        EmbeddedChannel client = new EmbeddedChannel();
+        shakeHands(server, client).closeOutbound().syncUninterruptibly();
+        carry(client, server);
+        server.pipeline().fireChannelRead(Unpooled.wrappedBuffer(HexFormat.of().parseHex("170303000100")));
+        assertFalse(server.isOpen());
+    }
+
+    private SslHandler shakeHands(EmbeddedChannel server, EmbeddedChannel client) throws IOException {
+        SslHandler asking = new TlsContext(tls(ours, "client"), Optional.empty()).dialler(client, Duration.ZERO);
+        server.pipeline().addLast(new TlsContext(tls(ours, "1"), Optional.empty()).acceptor(server, Duration.ZERO));
+        client.pipeline().addLast(asking);
+        for (int i = 0; i < 3; i++) {
+            carry(client, server);
+            carry(server, client);
+        }
+        assertTrue(asking.handshakeFuture().isSuccess());
+        return asking;
     }
 
     @Test
