@@ -1,5 +1,6 @@
 package dev.quorate.harness.page;
 
+import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Catalog;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.trace.Trace;
@@ -81,10 +82,16 @@ public final class Sources {
                 .map(model -> operators(model.module()))
                 .orElse(Map.of());
         Optional<Binding<?, ?, ?>> binding = Binding.of(spec);
-        Optional<Path> protocol = binding.map(
-                        bound -> bound.protocol(trace.header().constants()).getClass())
-                .map(type -> code.resolve(type.getName().replace('.', '/') + ".java"))
-                .filter(Files::isRegularFile);
+        Optional<Path> protocol;
+        try {
+            protocol = binding.map(
+                            bound -> bound.protocol(trace.header().constants()).getClass())
+                    .map(type -> code.resolve(type.getName().replace('.', '/') + ".java"))
+                    .filter(Files::isRegularFile);
+        } catch (BadInputException e) {
+            // A user's spec has the name of one of ours, but other constants.
+            return Map.of();
+        }
         Set<String> messages =
                 binding.map(bound -> subclasses(bound.messageType())).orElse(Set.of());
         Set<String> names = new TreeSet<>(eventsOf(trace));

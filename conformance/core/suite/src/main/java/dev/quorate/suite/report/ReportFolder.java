@@ -28,6 +28,9 @@ public final class ReportFolder {
     private static final String JUNIT = "junit.xml";
     private static final String SARIF = "quorate.sarif";
 
+    /** Making a page takes many times the size of its trace in memory. */
+    private static final long MAX_TRACE_BYTES = Runtime.getRuntime().maxMemory() / 100;
+
     private final Path folder;
     private final TracePage pages;
     private final Instant start;
@@ -88,6 +91,10 @@ public final class ReportFolder {
         if (file.toFile().lastModified() < start.toEpochMilli()) {
             return;
         }
+        if (file.toFile().length() > MAX_TRACE_BYTES) {
+            // The result still has the counterexample as text, and names the file.
+            return;
+        }
         boolean isModel = result.kind() == Kind.MODEL;
         String page = "failures/" + (isModel ? "" : "simulation/") + result.id() + ".html";
         try {
@@ -102,8 +109,9 @@ public final class ReportFolder {
                                                     "simulation of " + result.id(),
                                                     new TracePage.Other(Files.readString(file), true))));
             links.put(result, page);
-        } catch (BadInputException e) {
-            // A page needs the variable "event", which a spec without Java code may lack.
+        } catch (BadInputException | StackOverflowError e) {
+            // A page needs the variable "event", which a spec without Java code may lack, and values that are not too
+            // deep.
         } catch (IOException e) {
             throw new UncheckedIOException(file + ": cannot read the log: " + e.getMessage(), e);
         }
