@@ -18,9 +18,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** The road from any model to its verdict: search, name what is violated, judge, explain. */
@@ -29,12 +31,17 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
 
     /** Runs all phases of a check within the time limit. An error of the engine becomes the outcome. */
     ModelOutcome run() {
+        AtomicReference<ModelOutcome> unexplained = new AtomicReference<>();
         try {
             return TimeLimit.within(
                     checks.tlc().timeout(),
-                    this::judged,
-                    () -> ModelOutcome.of(
-                            model, TlcResult.tooLate(checks.tlc().timeout().orElseThrow())));
+                    () -> judged(unexplained::set),
+                    () -> unexplained.get() == null
+                            ? ModelOutcome.of(
+                                    model,
+                                    TlcResult.tooLate(checks.tlc().timeout().orElseThrow()))
+                            : withoutTrace(unexplained.get())
+                                    .with("the time limit has left no time to explain the counterexample"));
         } catch (EngineError e) {
             return ModelOutcome.of(model, e);
         } catch (OutOfMemoryError e) {
@@ -43,7 +50,15 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         }
     }
 
-    private ModelOutcome judged() {
+    /** Printing a trace would take time, too. */
+    private static ModelOutcome withoutTrace(ModelOutcome outcome) {
+        TlcResult result = outcome.result();
+        return outcome.withResult(
+                result.withTrace(Collections.nCopies(result.trace().size(), Map.of()), List.of()));
+    }
+
+    /** @param failed receives a violation or an error before it is explained, which may take longer than the search */
+    private ModelOutcome judged(Consumer<ModelOutcome> failed) {
         try {
             ConfigurationSyntax.check(model.file(), model.text());
         } catch (BadInputException e) {
@@ -56,6 +71,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
                 || !List.of(Verdict.VIOLATED, Verdict.ERROR).contains(result.verdict())) {
             return outcome;
         }
+        failed.accept(outcome);
         // No list has all that a newer TLC can evaluate.
         return result.verdict() == Verdict.ERROR
                         && checks.usesBundledTlc()
@@ -136,10 +152,13 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         ModelOutcome told = outcome.withResult(result.withTrace(
                         outcome.result().trace(), result.details().actions()))
                 .with(story.toString());
-        return hasOwnFile()
-                ? Alias.show(model, checks.library(), result, checks.tlc())
-                        .map(told::with)
-                        .orElse(told)
-                : told;
+        return hasOwnFile() ? withAlias(told, result) : told;
+    }
+
+    private ModelOutcome withAlias(ModelOutcome told, TlcResult result) {
+        try (Printout alias = new Printout(checks.fileOf(model, ".alias.txt"), 50)) {
+            Alias.show(model, checks.library(), result, checks.tlc(), alias::add);
+            return alias.lines().isEmpty() ? told : told.with(String.join("\n", alias.lines()));
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.checker.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import tla2sany.semantic.OpDeclNode;
 import tlc2.additions.NewKeywords;
@@ -14,27 +15,29 @@ import tlc2.util.FP64;
 import tlc2.util.IdThread;
 import tlc2.value.IValue;
 
-/** Evaluates an {@link Alias}, in a copy of TLC. */
-final class SpecAlias implements Function<Alias, String> {
+/** Evaluates an {@link Alias}, in a copy of TLC. The result says why that has failed. */
+final class SpecAlias implements Function<Alias, Optional<String>> {
     @Override
-    public String apply(Alias alias) {
+    public Optional<String> apply(Alias alias) {
         try {
             FP64.Init(0);
             Tool tool = Specs.read(alias.model(), alias.library());
             List<TLCState> states = states(alias.result().trace());
             int last = states.size() - 1;
-            StringBuilder text = new StringBuilder("alias     " + alias.name());
             for (int i = 0; i <= last; i++) {
                 // As in TLC, an alias may use the next state, and ask for the level.
                 TLCState next =
                         states.get(i < last ? i + 1 : alias.result().loop().orElse(last));
                 IdThread.setCurrentState(states.get(i));
                 Object shown = NewKeywords.evaluate(tool, alias.name(), states.get(i), next);
-                text.append("\n%8d  %s".formatted(i, TlcValues.toValue(TlcMaker.whole(shown, null))));
+                if (i == 0) {
+                    alias.lines().accept("alias     " + alias.name());
+                }
+                alias.lines().accept("%8d  %s".formatted(i, TlcValues.toValue(TlcMaker.whole(shown, null))));
             }
-            return text.toString();
+            return Optional.empty();
         } catch (RuntimeException e) {
-            return alias.notShown(String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+            return Optional.of(String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
         } finally {
             IdThread.resetCurrentState();
         }

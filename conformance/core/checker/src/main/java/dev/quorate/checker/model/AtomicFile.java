@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.Iterator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes a file under another name, and then renames it. So nobody sees a file that is half written. */
@@ -24,13 +25,13 @@ public final class AtomicFile {
     public static void write(Path file, Stream<String> text) {
         try {
             if (isSpecial(file)) {
-                writeInPlace(file, text);
+                Files.writeString(file, text.collect(Collectors.joining()));
                 return;
             }
             Files.createDirectories(file.toAbsolutePath().getParent());
             // The time may run out while the pieces are made.
             partial(file).toFile().deleteOnExit();
-            writeInPlace(partial(file), text);
+            writePieces(partial(file), text);
             if (Files.exists(file) && Files.getFileAttributeView(file, PosixFileAttributeView.class) != null) {
                 Files.setPosixFilePermissions(partial(file), Files.getPosixFilePermissions(file));
             }
@@ -40,7 +41,7 @@ public final class AtomicFile {
         }
     }
 
-    private static void writeInPlace(Path file, Stream<String> text) throws IOException {
+    private static void writePieces(Path file, Stream<String> text) throws IOException {
         try (Writer out = Files.newBufferedWriter(file)) {
             for (Iterator<String> pieces = text.iterator(); pieces.hasNext(); ) {
                 out.write(pieces.next());

@@ -368,7 +368,6 @@ public final class TlcOutput {
             trace.add(Map.of());
             return;
         }
-
         trace.add(pool.share(state(text.substring(text.indexOf('\n') + 1))));
         if (pool.isFull()) {
             printTrace();

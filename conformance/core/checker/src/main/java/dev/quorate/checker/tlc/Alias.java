@@ -5,6 +5,7 @@ import dev.quorate.checker.model.ModelFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Shows a counterexample as the ALIAS of its configuration asks. The counterexample itself keeps the spec's variables, so
@@ -12,24 +13,26 @@ import java.util.Optional;
  *
  * @param name the definition that maps each state to a record
  */
-public record Alias(String name, Model model, List<Path> library, TlcResult result) {
+public record Alias(String name, Model model, List<Path> library, TlcResult result, Consumer<String> lines) {
     /**
-     * One line for each state, or one that says why the alias cannot be evaluated.
-     *
-     * @return empty if there is no ALIAS, or if an official TLC has already applied it
+     * Gives one line for each state, or says why the alias cannot be evaluated. It gives none if there is no ALIAS, or if an
+     * official TLC has already applied it.
      */
-    public static Optional<String> show(Model model, List<Path> library, TlcResult result, TlcOptions options) {
+    public static void show(
+            Model model, List<Path> library, TlcResult result, TlcOptions options, Consumer<String> lines) {
         if (!options.jars().isEmpty()) {
-            return Optional.empty();
+            return;
         }
-        return ModelFile.alias(model.file())
-                .map(name -> new Alias(name, model, library, result))
-                .map(alias -> TlcLoader.run(
-                        "dev.quorate.checker.isolated.SpecAlias", alias, TlcOptions.DEFAULT, alias::notShown));
+        ModelFile.alias(model.file())
+                .map(name -> new Alias(name, model, library, result, lines))
+                .ifPresent(alias -> TlcLoader.run(
+                                "dev.quorate.checker.isolated.SpecAlias", alias, TlcOptions.DEFAULT, Optional::of)
+                        .map(alias::notShown)
+                        .ifPresent(lines));
     }
 
     /** The line for an alias that cannot be evaluated. That does not change the verdict. */
-    public String notShown(String why) {
+    private String notShown(String why) {
         return "alias     %s is not shown: %s".formatted(name, why);
     }
 }

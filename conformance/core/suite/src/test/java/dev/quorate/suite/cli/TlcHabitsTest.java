@@ -221,9 +221,12 @@ Spec == n = 0 /\\ n = ndJsonDeserialize("n.ndjson")[1] /\\ [][n' = n]_n""", "SPE
     @CsvSource({"0, state after step 600", "Len(x), too large to be explained"})
     void aLongCounterexampleKeepsItsVerdict(String field, String told) throws IOException {
         box.model("""
-EXTENDS Naturals, Sequences  VARIABLE x  Init == x = <<>>  Inv == Len(x) < 600
-Next == x' = [i \\in 1..Len(x) + 1 |-> [a |-> i, b |-> %s]]""".formatted(field), "INIT Init NEXT Next INVARIANT Inv");
-        box.checkIn(box.folder(), Map.of("JAVA_TOOL_OPTIONS", "-Xmx64m"), List.of("specs"))
+EXTENDS Naturals, Sequences  VARIABLE x  Init == x = <<>>  Inv == Len(x) < 600  Shown == [x |-> x]
+Next == x' = [i \\in 1..Len(x) + 1 |-> [a |-> i, b |-> %s]]""".formatted(field), "INIT Init NEXT Next INVARIANT Inv ALIAS Shown");
+        box.checkIn(
+                        box.folder(),
+                        Map.of("JAVA_TOOL_OPTIONS", "-Xmx64m -Dquorate.home=elsewhere"),
+                        List.of("specs", "--report", "report", "--json", "results.json"))
                 .assertEnds(1, "violates Inv", "after 600 steps", told);
     }
 

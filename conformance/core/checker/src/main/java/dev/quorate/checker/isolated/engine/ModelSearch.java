@@ -39,7 +39,6 @@ public final class ModelSearch implements StepEngine.Searcher {
                     inLayout(task, isForRecorder, share, start, search -> answer(task, search, search.run(), start)));
         } catch (TimeLimit.Over e) {
             return undecided(TimeLimit.message(task.limit()), start);
-
         } catch (StackOverflowError e) {
             return Answer.failed(TlcMessages.of(e));
         } catch (BadInputException | EngineError e) {
