@@ -115,7 +115,7 @@ public final class EtcdMachine implements ClientMachine<Submission, Answer, Stat
     }
 
     @Override
-    public View view(State state, long applied) {
+    public View view(State state, long applied, long tickMicros) {
         Leases leases = state.leases();
         return new View(
                 applied,

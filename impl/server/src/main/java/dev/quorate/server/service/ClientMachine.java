@@ -59,8 +59,12 @@ public interface ClientMachine<C, A, S> extends Machine<S, Executed<C, A>> {
 
     Applied<S, Executed<C, A>> execute(S state, C command);
 
-    /** The keeper and the sessions of a state, with timeouts in microseconds. Takes constant time. */
-    View view(S state, long applied);
+    /**
+     * The keeper and the sessions of a state, with timeouts in microseconds. Takes constant time.
+     *
+     * @param tickMicros for how long a server serves clients without contact to the leader. A timeout may include that
+     */
+    View view(S state, long applied, long tickMicros);
 
     /** The state after a takeover. */
     S keep(S state, long keeper, long term);
@@ -89,11 +93,11 @@ public interface ClientMachine<C, A, S> extends Machine<S, Executed<C, A>> {
         Optional<Decision> decision = old.isPresent() ? old : CommandFormat.DECISIONS.read(command);
         if (decision.isEmpty()) {
             return execute(state, decode(command));
-        } else if (!Forwarding.isValid(decision.get(), view(state, 0))) {
+        } else if (!Forwarding.isValid(decision.get(), view(state, 0, 0))) {
             return execute(state, nothing());
         } else if (decision.get() instanceof Decision.TakeOver next) {
             Set<Long> sessions =
-                    old.isPresent() ? Set.of() : view(state, 0).sessions().keySet();
+                    old.isPresent() ? Set.of() : view(state, 0, 0).sessions().keySet();
             S kept = keep(state, next.keeper(), next.term());
             return execute(withSilent(kept, silent -> silent.withAll(sessions)), nothing());
         } else if (decision.get() instanceof Decision.Checkpoint checkpoint) {

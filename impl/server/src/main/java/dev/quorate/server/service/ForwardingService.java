@@ -145,8 +145,8 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
      *
      * @param rules the state machine of the clients' protocol
      * @param status the status of the replica after its last turn
-     * @param tickMillis a session's timeout is at least two ticks. So clients are cut off after one tick without a leader,
-     *     before another leader can end their sessions. For a stall of this server, see {@link Listener#contact}
+     * @param tickMillis clients are cut off after one tick without a leader, and a session of ZooKeeper lasts that much
+     *     longer than its timeout. For a stall of this server, see {@link Listener#contact}
      * @param quota maximum size of the state
      * @param memory see {@link Replica.Options#memory}
      * @param random the source of random numbers. It must not repeat those of an earlier process
@@ -492,7 +492,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     }
 
     private View view() {
-        return rules.view(machine.state(), machine.applied());
+        return rules.view(machine.state(), machine.applied(), timeout);
     }
 
     /** Hears what the replica applies. */

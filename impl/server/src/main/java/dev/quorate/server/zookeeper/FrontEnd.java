@@ -211,9 +211,8 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
         contact = turnBegan - microsAgo * 1000;
     }
 
-    /** Whether this server has had contact with the leader within this time. */
-    boolean hasContact(int withinMillis) {
-        return host.nanos() - TimeUnit.MILLISECONDS.toNanos(withinMillis) <= contact;
+    long lastContact() {
+        return contact;
     }
 
     private void show(Transaction transaction, Outcome outcome, State applied) {

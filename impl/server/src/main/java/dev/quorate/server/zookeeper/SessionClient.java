@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.jute.Record;
 import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.ReconfigRequest;
@@ -56,6 +57,7 @@ final class SessionClient {
     private final ClientPort port;
     private final ReadRequests reads;
     private final WatchRequests watches;
+    private final SignsOfLife signs;
 
     private List<Identity> identities = List.of();
     private Optional<Answer.Connected> session = Optional.empty();
@@ -86,6 +88,9 @@ final class SessionClient {
         this.connection = connection;
         reads = new ReadRequests(frontEnd, this, connection);
         watches = new WatchRequests(frontEnd, this);
+        signs = new SignsOfLife(
+                TimeUnit.MILLISECONDS.toNanos(port.config.tickMillis()),
+                frontEnd.host().nanos());
     }
 
     /**
@@ -106,12 +111,11 @@ final class SessionClient {
     void showLife() throws IOException {
         moving.ifPresent(frontEnd::touch);
         if (session.isPresent()) {
-            // A client takes each answer as a sign that its session lasts for two more thirds of its timeout.
-            if (!frontEnd.hasContact(
-                    Math.max(port.config.tickMillis(), session.get().timeout() / 3))) {
+            frontEnd.touch(session());
+            signs.add(frontEnd.host().nanos(), frontEnd.lastContact());
+            if (!mayAnswer()) {
                 throw new IOException(NO_CONTACT);
             }
-            frontEnd.touch(session());
             noteLife();
         }
     }
@@ -122,6 +126,20 @@ final class SessionClient {
      */
     boolean isMoving() {
         return moving.isPresent();
+    }
+
+    private boolean mayAnswer() {
+        long timeout = TimeUnit.MILLISECONDS.toNanos(session.orElseThrow().timeout());
+        return signs.mayAnswer(frontEnd.host().nanos(), timeout, frontEnd.lastContact());
+    }
+
+    /** A reply may be ready long after its request, and an event needs none. */
+    private void sendInTime(List<Record> packet) {
+        if (mayAnswer()) {
+            connection.send(packet);
+        } else {
+            connection.fail(new IOException(NO_CONTACT));
+        }
     }
 
     private void noteLife() {
@@ -151,7 +169,8 @@ final class SessionClient {
         int timeout = Math.max(port.config.minTimeout(), Math.min(port.config.maxTimeout(), request.getTimeOut()));
         connection.pause();
         frontEnd.addConnecting(this);
-        long deadline = frontEnd.host().nanos() + TimeUnit.MILLISECONDS.toNanos(timeout) * 2 / 3;
+        int millis = timeout / 3 + Math.min(timeout / 3, port.config.tickMillis());
+        long deadline = frontEnd.host().nanos() + TimeUnit.MILLISECONDS.toNanos(millis);
         frontEnd.submit(
                 request.getSessionId() == 0
                         ? new Transaction.OpenSession(frontEnd.newPassword(), timeout)
@@ -273,7 +292,7 @@ final class SessionClient {
             told = Math.max(told, zxid);
             zxid = told;
         }
-        connection.send(body.packet(header.getXid(), zxid));
+        sendInTime(body.packet(header.getXid(), zxid));
     }
 
     private void replyAndEnd(Place place, RequestHeader header, ReplyBody last) {
@@ -385,7 +404,7 @@ final class SessionClient {
     void notify(Change change, long zxid) {
         if (connection.isOpen() && isVisible(change)) {
             connection.reserve(change.path().length());
-            connection.send(List.of(
+            sendInTime(List.of(
                     new ReplyHeader(EVENT, zxid, 0),
                     new WatcherEvent(change.kind().number(), CONNECTED, change.path())));
         }

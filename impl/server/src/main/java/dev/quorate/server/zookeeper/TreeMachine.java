@@ -138,12 +138,16 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
     }
 
     @Override
-    public View view(State state, long applied) {
+    public View view(State state, long applied, long tickMicros) {
         Sessions all = state.sessions();
         return new View(
                 applied,
                 new View.Keeper(all.keeper(), all.term()),
-                Maps.transformValues(all.byId(), one -> new View.Session(one.connection(), one.timeout() * 1000L)),
+                Maps.transformValues(
+                        all.byId(),
+                        one -> new View.Session(
+                                one.connection(),
+                                SignsOfLife.patience(one.timeout() * 1_000_000L, tickMicros * 1000) / 1000)),
                 new View.Silences(all.silent().clock(), all.silent().since()));
     }
 

@@ -104,7 +104,7 @@ class LeftoversTest {
                 openSession(follower);
             }
             cluster.isolate(old);
-            pingFor(6);
+            pingFor(9);
             cluster.heal();
             pingFor(2);
             if (!cluster.id(cluster.leader()).equals(next)) {
@@ -123,7 +123,7 @@ class LeftoversTest {
     void aSignOfLifeThatGetsLostIsSentAgain(TestAdapters engines) {
         start(engines, 1);
         openSession(follower);
-        for (int i = 0; i < 6; i++) {
+        for (int i = 0; i < 9; i++) {
             cluster.isolate(follower);
             sessions.forEach(cluster.at(follower).service::touch);
             cluster.at(follower).service.sync(() -> {});

@@ -284,9 +284,9 @@ class TreeTest {
             alive.create("/alive", CreateMode.EPHEMERAL);
             silent.finish();
             alive.finish();
-            passWith(alive, 3);
-            assertTrue(port.exists("/silent"), "the timeout is 4 s");
-            passWith(alive, 7);
+            passWith(alive, 5);
+            assertTrue(port.exists("/silent"), "the timeout is 4 s, and the leader waits another tick");
+            passWith(alive, 5);
             assertFalse(port.exists("/silent"));
             assertTrue(port.exists("/alive"));
             assertEquals(

@@ -56,7 +56,7 @@ class DecisionsTest {
         }
 
         View view() {
-            return machine.view(state, 0);
+            return machine.view(state, 0, 0);
         }
 
         Expire expiry(long keeper) {
@@ -96,7 +96,9 @@ class DecisionsTest {
     @ParameterizedTest
     @MethodSource("logs")
     void onlyTheLastKeeperEndsASession(Log<?> log) throws IOException {
-        assertEquals(4_000_000, log.view().sessions().get(SESSION).timeout());
+        assertEquals(
+                log.machine instanceof TreeMachine ? 4_200_000 : 4_000_000,
+                log.view().sessions().get(SESSION).timeout());
         log.decide(new TakeOver(2, 11));
         log.decide(log.expiry(1));
         log.assertSessions(SESSION);

@@ -163,7 +163,7 @@ class QuotaProperties {
             state = machine.withSilent(
                     state,
                     silent -> silent.at(1000)
-                            .withAll(machine.view(state, 0).sessions().keySet()));
+                            .withAll(machine.view(state, 0, 0).sessions().keySet()));
             check("the state", state);
             ByteArrayOutputStream file = new ByteArrayOutputStream();
             new Backup<>("test", machine, state).snapshot().write(machine, Channels.newChannel(file));

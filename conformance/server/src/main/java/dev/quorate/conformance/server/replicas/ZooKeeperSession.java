@@ -151,8 +151,8 @@ final class ZooKeeperSession implements ClientSession {
     }
 
     /**
-     * A server answers a ping before the leader has heard of it, so one answer promises nothing. But a client whose pings
-     * have been answered for a whole timeout must still have its session: it has no other way to learn of the loss.
+     * A client that pings regularly counts on its session for two thirds of the timeout after each answer. It has no other way
+     * to learn of the loss.
      */
     @Override
     public void keepAlive(LongConsumer promised) {
@@ -162,7 +162,7 @@ final class ZooKeeperSession implements ClientSession {
                     header(in);
                     seriesFrom = sent - seriesTo > KEEP_ALIVE ? sent : seriesFrom;
                     seriesTo = sent;
-                    promised.accept(sent - seriesFrom >= TIMEOUT ? sent + 2 * KEEP_ALIVE : 0);
+                    promised.accept(sent - seriesFrom >= TIMEOUT ? sent + TIMEOUT * 2 / 3 : 0);
                 },
                 header(PING));
     }
