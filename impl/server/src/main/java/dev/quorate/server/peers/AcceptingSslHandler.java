@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.List;
@@ -31,6 +32,9 @@ final class AcceptingSslHandler extends SslHandler {
     /** One record can hold hundreds of hellos. */
     private static final int MAX_HANDSHAKE_BYTES = 48 << 10;
 
+    /** Netty reads a connection 16 times in a row. With one byte in each record, that takes as long as an election timeout. */
+    private static final int MANY_RECORDS_IN_A_READ = 256;
+
     private static final Executor THREAD = new ThreadPoolExecutor(
             0,
             1,
@@ -45,6 +49,7 @@ final class AcceptingSslHandler extends SslHandler {
     private int handshakeRecords;
     private int handshakeBytes;
     private int bytesWithoutData;
+    private int recordsInRead;
     private boolean hadData;
 
     AcceptingSslHandler(SSLEngine engine, Executor handshakes) {
@@ -87,6 +92,7 @@ final class AcceptingSslHandler extends SslHandler {
             NettyChannels.abort(context.channel());
             return;
         }
+        recordsInRead++;
         hadData = false;
         super.decode(context, in, out);
         int wasted = hadData ? 0 : unread - in.readableBytes();
@@ -114,7 +120,14 @@ final class AcceptingSslHandler extends SslHandler {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
+        recordsInRead = 0;
         super.channelRead(context, bytes);
+        if (recordsInRead > MANY_RECORDS_IN_A_READ) {
+            context.channel()
+                    .config()
+                    .<MaxMessagesRecvByteBufAllocator>getRecvByteBufAllocator()
+                    .maxMessagesPerRead(1);
+        }
         if (!handshakeFuture().isDone() && actualReadableBytes() > MAX_WAITING_BYTES) {
             NettyChannels.close(context);
         }
