@@ -23,12 +23,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
  * The gRPC service behind {@code quorate admin}. It is on the port for other servers, which every server has, even one
  * without data or without a leader. Anybody who can connect may look; everything else is for operators.
  */
-record AdminService(ServerParts parts) {
+record AdminService(ServerParts parts, Executor replicaLoop) {
     private static final int MAX_REQUEST_BYTES = 64 << 10;
 
     /** Anybody may connect, so nobody keeps a connection. Clients open a new one by themselves. */
@@ -51,7 +53,13 @@ record AdminService(ServerParts parts) {
         parts.operators.take(
                 request.getValue().toByteArray(),
                 asked -> guard(call, asked),
+                this::betweenTurns,
                 answer -> call.reply(BytesValue.of(ByteString.copyFrom(answer))));
+    }
+
+    /** Waits, so that no requests pile up on the replica's loop, and an exception fails the call. */
+    private void betweenTurns(Runnable task) {
+        CompletableFuture.runAsync(task, replicaLoop).join();
     }
 
     private Optional<Response> guard(Call call, Request request) {
@@ -74,6 +82,11 @@ record AdminService(ServerParts parts) {
 
     /** Why the caller is not an operator. Without TLS and without a superuser, nobody has an identity, and all are. */
     private Optional<String> refusal(Call call, Request request) {
+        // Before the members are read: a server that is removed between the two must get the answer that lets it ask
+        // again.
+        boolean wasRemoved = call.certificate()
+                .filter(owner -> owner.server() && parts.view().wasRemoved(owner.names()))
+                .isPresent();
         Map<NodeId, Member> members = parts.membership.roster().present();
         Optional<String> folder = call.header(Connector.FOLDER);
         Optional<String> superuser = parts.config.superuser();
@@ -82,9 +95,7 @@ record AdminService(ServerParts parts) {
                         .noneMatch(one -> Long.toString(one.folder()).equals(folder.get()))) {
             // Not a refusal for good: the caller may be new, or another cluster may have taken over this address.
             throw new StatusException(Code.FAILED_PRECONDITION, "the server that asks is not a member of this cluster");
-        } else if (call.certificate()
-                .filter(owner -> owner.server() && parts.view().wasRemoved(owner.names()))
-                .isPresent()) {
+        } else if (wasRemoved) {
             return Optional.of("this is the certificate of a server that was removed");
         } else if (superuser.isPresent() && isEqual(superuser.get(), hashedPassword(call))) {
             return Optional.empty();

@@ -8,6 +8,7 @@ import dev.quorate.server.admin.Response.Condition;
 import dev.quorate.server.members.Member;
 import dev.quorate.server.members.Membership;
 import dev.quorate.server.members.Roster;
+import dev.quorate.server.peers.Introduction;
 import dev.quorate.server.replica.Configuration;
 import dev.quorate.server.replica.Configuration.Role;
 import dev.quorate.server.replica.Input;
@@ -94,9 +95,10 @@ record MemberRequests(Membership membership, Turns replica, Supplier<? extends C
 
     private Response.MemberStatus status(NodeId id, Optional<Configuration> now) {
         Map<NodeId, Member> known = membership.roster().present();
-        String address = membership.applicants().containsKey(id)
-                ? membership.applicants().get(id).address()
-                : Optional.ofNullable(known.get(id)).map(Member::address).orElse("");
+        String address = Optional.ofNullable(membership.applicants().get(id))
+                .map(Introduction::address)
+                .or(() -> Optional.ofNullable(known.get(id)).map(Member::address))
+                .orElse("");
         Role role = now.map(current -> current.role(id)).orElse(known.containsKey(id) ? Role.VOTER : Role.REMOVED);
         return new Response.MemberStatus(id, address, role, condition(id, now));
     }

@@ -6,14 +6,22 @@ import dev.quorate.server.admin.Response.Cause;
 import dev.quorate.server.admin.Wire;
 import dev.quorate.server.wire.Decoder.MalformedException;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Answers the requests of operators. */
 record OperatorRequests(MemberRequests members, BackupRequests backups, Supplier<Response.ServerStatus> standing) {
-    /** @param guard gives the answer to a request that must not be carried out, such as that of a stranger */
-    void take(byte[] payload, Function<Request, Optional<Response>> guard, Consumer<byte[]> answer) {
+    /**
+     * @param guard gives the answer to a request that must not be carried out, such as that of a stranger
+     * @param betweenTurns carries the request out, so that it sees one state of the replica
+     */
+    void take(
+            byte[] payload,
+            Function<Request, Optional<Response>> guard,
+            Executor betweenTurns,
+            Consumer<byte[]> answer) {
         try {
             Request request = Wire.request(payload);
             boolean onlyLooks = request instanceof Request.Status || request instanceof Request.Members;
@@ -21,7 +29,7 @@ record OperatorRequests(MemberRequests members, BackupRequests backups, Supplier
             if (instead.isPresent()) {
                 answer.accept(Wire.write(instead.get()));
             } else {
-                take(request, response -> answer.accept(Wire.write(response)));
+                betweenTurns.execute(() -> take(request, response -> answer.accept(Wire.write(response))));
             }
         } catch (MalformedException e) {
             answer.accept(Wire.write(new Response.Refused(Cause.INVALID, "malformed request: " + e.getMessage())));

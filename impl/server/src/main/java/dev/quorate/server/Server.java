@@ -28,6 +28,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -78,10 +79,13 @@ public final class Server implements AutoCloseable {
         parts = new ServerParts(config, host());
         undo.push(() -> parts.storage.close());
         replica = parts.participant;
-        admin = new AdminService(parts).start();
+        // An operator may ask before the transport is known here.
+        CompletableFuture<Executor> loop = new CompletableFuture<>();
+        admin = new AdminService(parts, task -> loop.join().execute(task)).start();
         undo.push(admin::close);
         transport = openTransport();
         undo.push(transport::close);
+        loop.complete(transport.thread());
         metrics.watch(parts, transport, admin);
         http = openHttp();
         undo.push(() -> http.ifPresent(HttpPages::close));

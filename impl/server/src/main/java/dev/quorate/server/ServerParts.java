@@ -288,7 +288,7 @@ public final class ServerParts {
 
     /** Answers the request of an operator, without a socket. */
     public void asked(byte[] request, Consumer<byte[]> answer) {
-        operators.take(request, any -> Optional.empty(), answer);
+        operators.take(request, any -> Optional.empty(), Runnable::run, answer);
     }
 
     /** Connects to the other servers. Must be called before the first turn. */

@@ -29,7 +29,7 @@ public final class GrpcPort implements AutoCloseable {
     private static final long LOOK_MILLIS = 20;
     private static final int PATIENCE_SECONDS = 3;
 
-    /** No heartbeat needs this thread. With short turns, a cold server would read a busy client's renewals too late. */
+    /** No other server waits for this thread. With short turns, a cold server would read a busy client's renewals too late. */
     private static final long FRAMES_NANOS = 250_000_000;
 
     private final Methods methods;

@@ -216,7 +216,7 @@ public final class Membership implements Service, Transport.Handler {
         });
     }
 
-    // Called by the network's thread.
+    // Called by the network's threads.
 
     @Override
     public void received(NodeId from, byte[] payload) {

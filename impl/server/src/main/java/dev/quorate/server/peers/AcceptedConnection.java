@@ -27,6 +27,7 @@ final class AcceptedConnection extends ChannelInboundHandlerAdapter {
 
     private String peer = "";
     private String reason = "the peer closed it";
+    private boolean hasSaidHello;
     private boolean isRefused;
 
     private AcceptedConnection(Transport transport, Channel channel) {
@@ -45,8 +46,7 @@ final class AcceptedConnection extends ChannelInboundHandlerAdapter {
             oldest.pipeline().fireExceptionCaught(new IOException("too many others are in their handshake"));
             NettyChannels.abort(oldest);
         }
-        transport.tls.ifPresent(tls -> channel.pipeline()
-                .addLast(tls.acceptor(channel, limits.handshake(), AcceptingSslHandler.background(channel))));
+        transport.tls.ifPresent(tls -> channel.pipeline().addLast(tls.acceptor(channel, limits.handshake())));
         AcceptedConnection connection = new AcceptedConnection(transport, channel);
         channel.pipeline().addLast(new ProtocolDetection(grpc), connection.heartbeat, connection.decoder, connection);
     }
@@ -61,7 +61,7 @@ final class AcceptedConnection extends ChannelInboundHandlerAdapter {
         Frame frame = (Frame) message;
         if (incoming.isEmpty()) {
             frame.expect(FrameType.HELLO);
-            welcome(context, Hello.decode(frame.payload()));
+            admit(context, Hello.decode(frame.payload()));
         } else if (frame.type() != FrameType.PING) {
             frame.expect(FrameType.DATA);
             transport.counters.received(frame.payload().length);
@@ -69,22 +69,47 @@ final class AcceptedConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void welcome(ChannelHandlerContext context, Hello hello) throws RefusedException {
-        Transport.Config here = transport.config;
-        Admission.check(here, hello, context.channel());
+    /** Moves the connection of a peer from the port's thread to the transport's. */
+    private void admit(ChannelHandlerContext context, Hello hello) throws RefusedException {
+        if (hasSaidHello) {
+            throw new RefusedException(Refusal.Reason.MALFORMED, "a second hello");
+        }
+        hasSaidHello = true;
+        Admission.check(transport.config, hello, context.channel());
+        peerOf(hello);
+
+        // Nothing on the old thread may touch the connection afterwards.
+        transport.counters.handshakes.remove(context.channel());
+        heartbeat.stop();
+        NettyChannels.move(context.channel(), transport.thread(), () -> {
+            try {
+                if (!isRefused) {
+                    welcome(context, hello);
+                }
+            } catch (RefusedException | RuntimeException e) {
+                exceptionCaught(context, e);
+            }
+        });
+    }
+
+    private Incoming peerOf(Hello hello) throws RefusedException {
         NodeId node = new NodeId(hello.from());
         RefusedException.throwIf(transport.handler.introduced(node, hello.introduction()));
         Incoming known = transport.incoming.get(node);
         if (known == null) {
             throw Admission.unknown(hello.from(), transport.incoming.keySet());
         }
-        RefusedException.throwIf(known.claim(context.channel(), heartbeat, hello.instance()));
+        return known;
+    }
+
+    private void welcome(ChannelHandlerContext context, Hello hello) throws RefusedException {
+        Transport.Config here = transport.config;
         // The node may have been replaced meanwhile. If it is replaced from now on, this connection is reset.
-        RefusedException.throwIf(transport.handler.introduced(node, hello.introduction()));
+        Incoming known = peerOf(hello);
+        RefusedException.throwIf(known.claim(context.channel(), heartbeat, hello.instance()));
 
         incoming = Optional.of(known);
-        transport.counters.handshakes.remove(context.channel());
-        peer = "node " + node + " at " + address;
+        peer = "node " + hello.from() + " at " + address;
         transport.log.info("peer came", "accepted a connection from " + peer);
         int frameBytes = here.limits().peerFrameBytes();
         NettyChannels.send(context, new Welcome(here.self(), frameBytes, transport.handler.introduction()).frame());

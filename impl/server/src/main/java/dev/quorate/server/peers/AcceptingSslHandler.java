@@ -1,28 +1,16 @@
 package dev.quorate.server.peers;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /** A server's side of TLS, which limits what the other side can make it compute and store. */
 final class AcceptingSslHandler extends SslHandler {
-    private static final int MAX_WAITING = 256;
-
-    /** Netty goes on reading while a handshake waits. Before an answer, a client of gRPC sends half of this at most. */
-    private static final int MAX_WAITING_BYTES = 128 << 10;
-
     /** Key updates and warnings take time that no other limit sees, and TLS answers the former even if the client does not read. */
     private static final int MAX_BYTES_WITHOUT_DATA = 12 << 10;
 
@@ -32,19 +20,8 @@ final class AcceptingSslHandler extends SslHandler {
     /** One record can hold hundreds of hellos. */
     private static final int MAX_HANDSHAKE_BYTES = 48 << 10;
 
-    /** Netty reads a connection 16 times in a row. With one byte in each record, that takes as long as an election timeout. */
+    /** Netty reads a connection 16 times in a row. With one byte in each record, the others would wait for seconds. */
     private static final int MANY_RECORDS_IN_A_READ = 256;
-
-    private static final Executor THREAD = new ThreadPoolExecutor(
-            0,
-            1,
-            1,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(MAX_WAITING),
-            new DefaultThreadFactory("quorate-handshakes", true),
-            (task, pool) -> {
-                throw new RejectedExecutionException("too many handshakes are waiting");
-            });
 
     private int handshakeRecords;
     private int handshakeBytes;
@@ -52,21 +29,8 @@ final class AcceptingSslHandler extends SslHandler {
     private int recordsInRead;
     private boolean hadData;
 
-    AcceptingSslHandler(SSLEngine engine, Executor handshakes) {
-        super(engine, handshakes);
-    }
-
-    /**
-     * Computes a handshake on another thread. Each takes milliseconds, and beginning one needs no certificate. On the replica's
-     * thread, a few hundred of them would depose a leader.
-     */
-    static Executor background(Channel channel) {
-        return task -> THREAD.execute(() -> {
-            // A task holds the engine's lock, which closing needs, too.
-            if (channel.isActive()) {
-                task.run();
-            }
-        });
+    AcceptingSslHandler(SSLEngine engine) {
+        super(engine);
     }
 
     @Override
@@ -110,14 +74,6 @@ final class AcceptingSslHandler extends SslHandler {
                 || bytesWithoutData > MAX_BYTES_WITHOUT_DATA;
     }
 
-    /** A task may fail after its connection has ended. Netty would log that with a stack trace. */
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) throws Exception {
-        if (!context.isRemoved()) {
-            super.exceptionCaught(context, cause);
-        }
-    }
-
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
         recordsInRead = 0;
@@ -127,9 +83,6 @@ final class AcceptingSslHandler extends SslHandler {
                     .config()
                     .<MaxMessagesRecvByteBufAllocator>getRecvByteBufAllocator()
                     .maxMessagesPerRead(1);
-        }
-        if (!handshakeFuture().isDone() && actualReadableBytes() > MAX_WAITING_BYTES) {
-            NettyChannels.close(context);
         }
     }
 }

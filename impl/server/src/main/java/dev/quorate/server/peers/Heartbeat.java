@@ -34,7 +34,7 @@ final class Heartbeat extends ChannelInboundHandlerAdapter {
 
     /** Starts after the handshake. Called on the channel's thread. */
     void start() {
-        ticks.cancel(false);
+        stop();
         long period = limits.heartbeat().toNanos();
         ticks = context.executor().scheduleWithFixedDelay(this::tick, period, period, TimeUnit.NANOSECONDS);
     }
@@ -53,6 +53,10 @@ final class Heartbeat extends ChannelInboundHandlerAdapter {
     /** Netty removes the handlers of a connection that has ended. */
     @Override
     public void handlerRemoved(ChannelHandlerContext removed) {
+        stop();
+    }
+
+    void stop() {
         if (ticks != null) {
             ticks.cancel(false);
         }

@@ -6,6 +6,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundInvoker;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
@@ -80,6 +82,18 @@ public final class NettyChannels {
         if (channel.isOpen()) {
             channel.pipeline().firstContext().close();
         }
+    }
+
+    /** Hands a connection over to another thread, and goes on there, unless it has ended meanwhile. */
+    static void move(Channel channel, EventLoop thread, Runnable then) {
+        // The channel's own promise calls its listener on the thread that the channel has by then.
+        ChannelPromise arrived = channel.newPromise().addListener(registered -> {
+            if (registered.isSuccess() && channel.isActive()) {
+                then.run();
+            }
+        });
+        // In a task of its own, because the old thread may still be telling the handlers that the connection has left.
+        channel.deregister().addListener(left -> channel.eventLoop().execute(() -> thread.register(arrived)));
     }
 
     static void later(EventExecutor executor, Runnable task, long nanos) {

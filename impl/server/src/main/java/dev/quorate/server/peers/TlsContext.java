@@ -9,7 +9,6 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.netty.util.concurrent.ImmediateExecutor;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +32,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -178,11 +176,7 @@ public final class TlsContext {
 
     /** Agrees to HTTP/2, because clients of gRPC demand that in the handshake. */
     public SslHandler acceptor(Channel channel, Duration handshake) {
-        return acceptor(channel, handshake, ImmediateExecutor.INSTANCE);
-    }
-
-    SslHandler acceptor(Channel channel, Duration handshake, Executor computing) {
-        SslHandler handler = new AcceptingSslHandler(loaded.server().newEngine(channel.alloc()), computing);
+        SslHandler handler = new AcceptingSslHandler(loaded.server().newEngine(channel.alloc()));
         return configure(handler, handshake, "http/1.1", "h2");
     }
 

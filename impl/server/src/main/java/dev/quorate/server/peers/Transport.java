@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +21,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The network of a node: one port for peers and operators, and an outgoing connection to each peer. A payload to a peer
  * is lost if there is no connection, if the queue is full, or if the connection breaks. Payloads on one connection
- * arrive in order. Runs on one event loop. No method blocks except {@link #open} and {@link #close}.
+ * arrive in order. No method blocks except {@link #open} and {@link #close}.
+ *
+ * <p>The connections of peers share one event loop. All others stay on the port's own thread, so reading from a stranger, an operator
+ * or a removed server takes no time from that loop.
  */
 public final class Transport implements Peers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Transport.class);
@@ -33,6 +37,7 @@ public final class Transport implements Peers, AutoCloseable {
     final Map<NodeId, Incoming> incoming = new ConcurrentSkipListMap<>();
 
     private final Port port;
+    private final EventLoop loop;
     private final Map<NodeId, PeerLink> links = new ConcurrentSkipListMap<>();
 
     /** Tells this process from others with the same name. */
@@ -93,7 +98,7 @@ public final class Transport implements Peers, AutoCloseable {
 
         /**
          * A node has introduced itself as this one, and its certificate fits. It may be a node that is not a peer.
-         * Returns why the connection is refused, or empty if it is accepted.
+         * Returns why the connection is refused, or empty if it is accepted. The port's thread calls this, too.
          */
         default Optional<Refusal> introduced(NodeId node, Introduction introduction) {
             return Optional.empty();
@@ -115,7 +120,8 @@ public final class Transport implements Peers, AutoCloseable {
         tls = config.tls().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new TlsContext(config.tls().get(), Optional.of(config.self())));
-        port = new Port(1, "quorate-net-" + config.self());
+        port = new Port(1, "quorate-port-" + config.self());
+        loop = NettyChannels.threads(1, "quorate-net-" + config.self()).next();
     }
 
     /**
@@ -127,8 +133,13 @@ public final class Transport implements Peers, AutoCloseable {
     public static Transport open(Config config, Handler handler, Consumer<Channel> grpc) throws IOException {
         Transport transport = new Transport(config, handler);
         config.peers().keySet().forEach(peer -> transport.incoming.put(peer, new Incoming(peer, handler)));
-        transport.port.listen(
-                config.bind(), transport.tls, channel -> AcceptedConnection.begin(transport, channel, grpc));
+        try {
+            transport.port.listen(
+                    config.bind(), transport.tls, channel -> AcceptedConnection.begin(transport, channel, grpc));
+        } catch (IOException e) {
+            transport.close();
+            throw e;
+        }
         config.peers().forEach((peer, address) -> transport.connect(peer, List.of(address)));
         return transport;
     }
@@ -147,7 +158,7 @@ public final class Transport implements Peers, AutoCloseable {
             known.moved(addresses);
             return;
         }
-        PeerLink link = new PeerLink(this, peer, addresses, port.thread());
+        PeerLink link = new PeerLink(this, peer, addresses, loop);
         links.put(peer, link);
         link.start();
     }
@@ -224,9 +235,9 @@ public final class Transport implements Peers, AutoCloseable {
         return Optional.ofNullable(links.get(peer));
     }
 
-    /** The thread that serves all connections. */
+    /** The thread that serves the connections of peers. */
     public EventLoop thread() {
-        return port.thread();
+        return loop;
     }
 
     /** The address that this node listens on. */
@@ -246,5 +257,6 @@ public final class Transport implements Peers, AutoCloseable {
     public void close() {
         links.values().forEach(PeerLink::close);
         port.close();
+        loop.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

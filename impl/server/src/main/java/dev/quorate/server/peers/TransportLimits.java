@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param peerFrameBytes maximum payload between peers
  * @param peerQueueBytes maximum number of bytes queued for a peer; further payloads are dropped
- * @param handshakes maximum number of connections that are in their handshake or are being refused
+ * @param handshakes maximum number of connections that have not introduced a member, also while they are being refused
  * @param handshake how long a handshake may take, including TLS
  * @param heartbeat how often each side sends a sign of life
  * @param silence a connection is closed if nothing has arrived for this long

@@ -60,6 +60,10 @@ class TransportFuzzProperties {
         try (Raw dialler = new Raw(node.address())) {
             if (random.nextInt(4) > 0) {
                 dialler.send(hello(random).frame());
+                // A peer waits for the answer.
+                if (random.nextInt(4) > 0) {
+                    dialler.read();
+                }
             }
             for (int i = 0; i < FRAMES; i++) {
                 dialler.send(random.nextInt(FRAMES) == 0 ? spoilt(random) : encode(right(random)));

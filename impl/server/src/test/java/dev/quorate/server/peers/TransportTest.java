@@ -23,6 +23,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,6 +49,29 @@ class TransportTest {
             }
             assertEquals(20_000, n1.statistics().sent.sum());
             assertEquals(20_000, n2.statistics().received.sum());
+        }
+    }
+
+    @Test
+    void aStrangerTakesNoTimeFromThePeers() throws IOException {
+        CompletableFuture<Boolean> entered = new CompletableFuture<>();
+        CompletableFuture<Boolean> mayLeave = new CompletableFuture<>();
+        try (Transport n2 = Transport.open(config(N2, anyPort(), Map.of(N1, nowhere())), two, slow -> {
+                    entered.complete(true);
+                    mayLeave.join();
+                });
+                Transport n1 = Nodes.open(config(N1, anyPort(), Map.of(N2, n2.address())), one)) {
+            one.awaitEvent("connected 2", 1);
+            try (Socket stranger =
+                    new Socket(n2.address().getAddress(), n2.address().getPort())) {
+                stranger.getOutputStream().write(bytes("PRI "));
+                Await.until("the stranger occupies a thread", entered::isDone);
+                assertTrue(n1.send(N2, bytes("heartbeat")));
+                n1.flush();
+                assertEquals("1:heartbeat", two.next());
+            } finally {
+                mayLeave.complete(true);
+            }
         }
     }
 
