@@ -1,7 +1,11 @@
 package dev.quorate.checker.model;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -9,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.Iterator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes a file under another name, and then renames it. So nobody sees a file that is half written. */
@@ -25,7 +28,7 @@ public final class AtomicFile {
     public static void write(Path file, Stream<String> text) {
         try {
             if (isSpecial(file)) {
-                Files.writeString(file, text.collect(Collectors.joining()));
+                writePieces(file, text);
                 return;
             }
             Files.createDirectories(file.toAbsolutePath().getParent());
@@ -42,7 +45,8 @@ public final class AtomicFile {
     }
 
     private static void writePieces(Path file, Stream<String> text) throws IOException {
-        try (Writer out = Files.newBufferedWriter(file)) {
+        // Unlike Files' own writer, this one accepts half a character, which SubSeq can cut from a string.
+        try (Writer out = new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), UTF_8))) {
             for (Iterator<String> pieces = text.iterator(); pieces.hasNext(); ) {
                 out.write(pieces.next());
             }
