@@ -3,6 +3,8 @@ package tlc2.corrections;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.TLCState;
@@ -55,6 +57,16 @@ public final class LazyArguments {
         }
     }
 
+    /** Replaces the test for ENABLED, in which TLC remembers nothing. That makes a recursion take exponential time. */
+    public static boolean forgetsIn(int control) {
+        return false;
+    }
+
+    /** Replaces an expression's level, for the same reason: TLC does not remember one that reads a state while it is assigned. */
+    public static int level(LevelNode expression) {
+        return LevelConstants.ConstantLevel;
+    }
+
     /** Replaces {@code LazyValue.setValue}. */
     public static void remember(LazyValue lazy, Value value, TLCState now, TLCState next) {
         if (SharedValues.isConstant(lazy)) {
@@ -81,7 +93,11 @@ public final class LazyArguments {
         // Only once, because another worker may store one.
         Value stored = lazy.getValue();
         if (stored instanceof Remembered known) {
-            return isPartOf(known.now, now) && isPartOf(known.next, next) ? known.value : null;
+            int level = ((LevelNode) lazy.expr).getLevel();
+            return agree(known.now, now, level >= LevelConstants.VariableLevel)
+                            && agree(known.next, next, level >= LevelConstants.ActionLevel)
+                    ? known.value
+                    : null;
         }
         return stored;
     }
@@ -103,6 +119,11 @@ public final class LazyArguments {
         }
     }
 
+    /** A lazy function reads its own copy of a state later. So that copy must not lack a variable that is assigned by now. */
+    private static boolean agree(TLCState then, TLCState now, boolean mayRead) {
+        return isPartOf(then, now) && (!mayRead || isPartOf(now, then));
+    }
+
     /** TLC assigns the variables of a {@code TLCStateMut} in place while it looks for states. */
     private static TLCState snapshot(TLCState state) {
         return state instanceof TLCStateMut && state != TLCState.Empty ? state.copy() : state;
@@ -110,7 +131,7 @@ public final class LazyArguments {
 
     /**
      * Whether each variable with a value in one state has that value in another. Values are compared by identity, which
-     * is fast and does not look at hidden values. The other variables do not matter: reading one would have failed.
+     * is fast and does not look at hidden values.
      */
     static boolean isPartOf(TLCState part, TLCState whole) {
         if (part == whole || part == TLCState.Empty) {

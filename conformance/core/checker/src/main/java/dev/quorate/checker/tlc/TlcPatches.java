@@ -58,6 +58,8 @@ public final class TlcPatches {
             // 798
             call(TOOL + "evalApplImpl(", LAZY + "setValue", ARGUMENTS + "remember", "s0", "s1"),
             call(TOOL + "evalApplImpl(", LAZY + "getValue", ARGUMENTS + "recall", "s0", "s1"),
+            call(TOOL + "evalApplImpl(", "tlc2/tool/EvalControl.isEnabled", ARGUMENTS + "forgetsIn"),
+            call(TOOL + "evalApplImpl(", "tla2sany/semantic/LevelNode.getLevel", ARGUMENTS + "level"),
             call(TOOL + "getNextStatesApplImpl(", LAZY + "getValue", ARGUMENTS + "recallAsAction", "s0", "s1"),
             call(TOOL + "getInitStatesAppl(", LAZY + "getValue", ARGUMENTS + "recallInInit", "ps"),
             // 725

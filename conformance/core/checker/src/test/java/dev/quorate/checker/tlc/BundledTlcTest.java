@@ -161,6 +161,27 @@ public class BundledTlcTest {
             assertStates(2, initial + " /\\ x = y", "UNCHANGED <<x, y>>");
         }
 
+        /** Each call uses its argument four times, and 4^20 evaluations would not end. */
+        @ParameterizedTest
+        @CsvSource(
+                delimiter = ';',
+                value = {
+                    "Same(20, x) = 0; TRUE",
+                    "TRUE; Same(20, x') = 1",
+                    "TRUE; ENABLED (Same(20, x) = x)",
+                    "TRUE; ENABLED (x' \\in 0..2 /\\ Same(20, x') = 2)",
+                    "TRUE; ~ENABLED (x' \\in 0..2 /\\ Same(20, x') # x')"
+                })
+        void aRecursionEvaluatesEachArgumentOnce(String inInit, String inNext) throws IOException {
+            assertStates(2, "x = 0 /\\ y = 0 /\\ " + inInit, "x' = 1 /\\ y' = y /\\ " + inNext);
+        }
+
+        @Test
+        void aLazyFunctionSeesWhatIsAssignedAfterItsFirstUse() throws IOException {
+            String both = "LET Op(f) == x' = f[1] /\\ y' = f[2] IN Op([i \\in 1..2 |-> IF i = 1 THEN 0 ELSE x'])";
+            assertStates(1, both.replace("'", ""), both);
+        }
+
         @Test
         void aLazyFunctionAsAGuardKeepsItsExceptsAndItsState1145() throws IOException {
             assertStates(3, "x = 0 /\\ [[i \\in Nat |-> FALSE] EXCEPT ![1] = TRUE][1] /\\ y = 0", """
@@ -372,6 +393,8 @@ public class BundledTlcTest {
                     Tries(u, isSmall) == u \\in {3, 1, 2, 0} /\\ (IF isSmall THEN TRUE ELSE FALSE) /\\ isSmall
                     Guarded(u) == Tries(u, u \\in 1..2)
                     Changes(v, step) == v + 0 = 0 /\\ <<step>>_v
+                    RECURSIVE Same(_, _)
+                    Same(n, v) == IF n = 0 THEN v ELSE Same(n - 1, (v + v) - (v + 0 * v))
                     Init == %s
                     Next ==
                     %s""";
