@@ -153,8 +153,11 @@ public final class Membership implements Service, Transport.Handler {
 
     /** Connects to the other members. Must be called before the first turn, when there is a network. */
     public void connect() {
-        roster.present().forEach((id, member) -> {
-            if (!id.equals(self)) {
+        roster.members().forEach((id, member) -> {
+            if (member.isRemoved()) {
+                // The start command may still name it.
+                network.disconnect(id);
+            } else if (!id.equals(self)) {
                 network.connect(id, member.address());
             }
         });

@@ -83,7 +83,7 @@ final class AcceptedConnection extends ChannelInboundHandlerAdapter {
         heartbeat.stop();
         NettyChannels.move(context.channel(), transport.thread(), () -> {
             try {
-                if (!isRefused) {
+                if (!isRefused && context.channel().isActive()) {
                     welcome(context, hello);
                 }
             } catch (RefusedException | RuntimeException e) {

@@ -17,8 +17,12 @@ final class DialledConnection extends ChannelInboundHandlerAdapter {
     private final Hello hello;
     private final Heartbeat heartbeat;
     private final FrameDecoder decoder = new FrameDecoder(Frame.HANDSHAKE_BYTES);
+    private boolean isWelcome;
+    private volatile Optional<Throwable> failure = Optional.empty();
+
+    // Only the transport's thread writes these.
     private boolean isEstablished;
-    private Optional<Throwable> failure = Optional.empty();
+    private boolean hasEnded;
 
     DialledConnection(Transport transport, PeerLink link) {
         this.transport = transport;
@@ -60,22 +64,40 @@ final class DialledConnection extends ChannelInboundHandlerAdapter {
             transport.handler.refused(link.peer, refusal);
             throw new RefusedException(refusal);
         }
-        frame.expect(isEstablished ? FrameType.PING : FrameType.WELCOME);
-        if (!isEstablished) {
+        frame.expect(isWelcome ? FrameType.PING : FrameType.WELCOME);
+        if (!isWelcome) {
             Welcome welcome = Welcome.decode(frame.payload());
             Admission.checkNode(hello.to(), welcome.node());
             Admission.checkCertificate(context.channel(), link.peer);
             RefusedException.throwIf(transport.handler.introduced(link.peer, welcome.introduction()));
-            isEstablished = true;
+            isWelcome = true;
             decoder.limit(hello.frameBytes());
-            heartbeat.start();
-            link.up(context.channel(), Math.min(hello.frameBytes(), welcome.frameBytes()));
+            heartbeat.stop();
+            NettyChannels.move(context.channel(), transport.thread(), () -> establish(context, welcome));
         }
+    }
+
+    private void establish(ChannelHandlerContext context, Welcome welcome) {
+        if (!context.channel().isActive()) {
+            channelInactive(context);
+            return;
+        }
+        // The node may have been replaced meanwhile.
+        Optional<Refusal> refusal = transport.handler.introduced(link.peer, welcome.introduction());
+        if (refusal.isPresent()) {
+            exceptionCaught(context, new RefusedException(refusal.get()));
+            return;
+        }
+        isEstablished = true;
+        heartbeat.start();
+        link.up(context.channel(), Math.min(hello.frameBytes(), welcome.frameBytes()));
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        link.drain();
+        if (isEstablished) {
+            link.drain();
+        }
     }
 
     @Override
@@ -87,6 +109,15 @@ final class DialledConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
+        if (!transport.thread().inEventLoop()) {
+            transport.thread().execute(() -> channelInactive(context));
+        } else if (!hasEnded) {
+            hasEnded = true;
+            tellLink();
+        }
+    }
+
+    private void tellLink() {
         if (isEstablished) {
             link.down(failure.map(ConnectionErrors::of).orElse("the peer closed it"));
         } else {

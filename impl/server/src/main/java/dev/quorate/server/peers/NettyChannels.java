@@ -84,14 +84,10 @@ public final class NettyChannels {
         }
     }
 
-    /** Hands a connection over to another thread, and goes on there, unless it has ended meanwhile. */
+    /** Hands a connection over to another thread, and goes on there. If it has ended meanwhile, its handlers may not be told. */
     static void move(Channel channel, EventLoop thread, Runnable then) {
         // The channel's own promise calls its listener on the thread that the channel has by then.
-        ChannelPromise arrived = channel.newPromise().addListener(registered -> {
-            if (registered.isSuccess() && channel.isActive()) {
-                then.run();
-            }
-        });
+        ChannelPromise arrived = channel.newPromise().addListener(registered -> then.run());
         // In a task of its own, because the old thread may still be telling the handlers that the connection has left.
         channel.deregister().addListener(left -> channel.eventLoop().execute(() -> thread.register(arrived)));
     }

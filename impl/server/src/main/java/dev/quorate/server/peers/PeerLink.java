@@ -125,12 +125,19 @@ final class PeerLink {
     }
 
     private void connect(InetSocketAddress next) {
-        if (next.isUnresolved()) {
+        if (closed) {
+            return;
+        } else if (next.isUnresolved()) {
             failed(new UnknownHostException(next.getHostString()));
             return;
         }
         DialledConnection connection = new DialledConnection(transport, this);
-        NettyChannels.connect(loop, next, transport.config.limits().handshake(), connection::setUp, this::failed);
+        NettyChannels.connect(
+                transport.port.thread(),
+                next,
+                transport.config.limits().handshake(),
+                connection::setUp,
+                cause -> loop.execute(() -> failed(cause)));
     }
 
     /** The handshake has succeeded. */

@@ -176,12 +176,12 @@ public final class TlsContext {
 
     /** Agrees to HTTP/2, because clients of gRPC demand that in the handshake. */
     public SslHandler acceptor(Channel channel, Duration handshake) {
-        SslHandler handler = new AcceptingSslHandler(loaded.server().newEngine(channel.alloc()));
+        SslHandler handler = new LimitedSslHandler(loaded.server().newEngine(channel.alloc()));
         return configure(handler, handshake, "http/1.1", "h2");
     }
 
     public SslHandler dialler(Channel channel, Duration handshake, String... protocols) {
-        return configure(loaded.client().newHandler(channel.alloc()), handshake, protocols);
+        return configure(new LimitedSslHandler(loaded.client().newEngine(channel.alloc())), handshake, protocols);
     }
 
     /** The owner of the certificate at the other end of a channel. Empty without TLS. */

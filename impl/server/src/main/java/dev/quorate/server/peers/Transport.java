@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * is lost if there is no connection, if the queue is full, or if the connection breaks. Payloads on one connection
  * arrive in order. No method blocks except {@link #open} and {@link #close}.
  *
- * <p>The connections of peers share one event loop. All others stay on the port's own thread, so reading from a stranger, an operator
- * or a removed server takes no time from that loop.
+ * <p>The connections of peers share one event loop. Until a peer is admitted, its connection stays on the port's own thread,
+ * like all others. So reading from a stranger, an operator or a removed server takes no time from that loop.
  */
 public final class Transport implements Peers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Transport.class);
@@ -36,7 +36,7 @@ public final class Transport implements Peers, AutoCloseable {
     final RateLimitedLog log = new RateLimitedLog(LOG, System::nanoTime);
     final Map<NodeId, Incoming> incoming = new ConcurrentSkipListMap<>();
 
-    private final Port port;
+    final Port port;
     private final EventLoop loop;
     private final Map<NodeId, PeerLink> links = new ConcurrentSkipListMap<>();
 

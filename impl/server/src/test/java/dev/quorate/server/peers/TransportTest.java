@@ -23,7 +23,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,6 +74,44 @@ class TransportTest {
                 assertEquals("1:heartbeat", two.next());
             } finally {
                 mayLeave.complete(true);
+            }
+        }
+    }
+
+    @Test
+    void aRefusedNodeNeverReachesTheLoopWhoeverDials() {
+        Set<Thread> readers = ConcurrentHashMap.newKeySet();
+        Set<NodeId> refused = ConcurrentHashMap.newKeySet();
+        Recorder strict = new Recorder() {
+            @Override
+            public Optional<Refusal> introduced(NodeId node, Introduction introduction) {
+                readers.add(Thread.currentThread());
+                refused.add(node);
+                return Optional.of(new Refusal(Refusal.Reason.FOLDER, "removed"));
+            }
+        };
+        try (Transport n3 = Nodes.open(config(N3, anyPort(), Map.of(N2, nowhere())), one);
+                Transport n2 = Nodes.open(config(N2, anyPort(), Map.of(N3, n3.address())), strict);
+                Transport n1 = Nodes.open(config(N1, anyPort(), Map.of(N2, n2.address())), two)) {
+            Await.until("both were refused", () -> refused.size() == 2 && !n1.isConnected(N2));
+            assertTrue(readers.stream().noneMatch(n2.thread()::inEventLoop));
+        }
+    }
+
+    @Test
+    void aLinkDialsAgainIfItsConnectionEndsRightAfterTheWelcome() throws IOException {
+        try (ServerSocket peer = new ServerSocket(0, 1, anyPort().getAddress());
+                Transport n1 = Nodes.open(
+                        config(N1, anyPort(), Map.of(N2, Transport.Config.local(peer.getLocalPort()))), one)) {
+            peer.setSoTimeout(10_000);
+            for (int i = 0; i < 8; i++) {
+                try (Raw connection = new Raw(peer.accept())) {
+                    connection.read();
+                    connection.send(new Welcome(N2, 1000, Introduction.NONE).frame());
+                    if (i % 2 == 1) {
+                        Await.until("it is connected", () -> n1.isConnected(N2));
+                    }
+                }
             }
         }
     }

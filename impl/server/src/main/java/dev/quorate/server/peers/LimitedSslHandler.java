@@ -9,10 +9,13 @@ import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
-/** A server's side of TLS, which limits what the other side can make it compute and store. */
-final class AcceptingSslHandler extends SslHandler {
+/** TLS that limits what the other side can make it compute and store. */
+final class LimitedSslHandler extends SslHandler {
     /** Key updates and warnings take time that no other limit sees, and TLS answers the former even if the client does not read. */
     private static final int MAX_BYTES_WITHOUT_DATA = 12 << 10;
+
+    /** A client also gets session tickets, which contain whole chains of certificates. */
+    private static final int MAX_TICKET_BYTES = 48 << 10;
 
     /** A handshake has a few. But anybody may send warnings without end, and each takes time. */
     private static final int MAX_HANDSHAKE_RECORDS = 100;
@@ -23,14 +26,16 @@ final class AcceptingSslHandler extends SslHandler {
     /** Netty reads a connection 16 times in a row. With one byte in each record, the others would wait for seconds. */
     private static final int MANY_RECORDS_IN_A_READ = 256;
 
+    private final int ticketBytes;
     private int handshakeRecords;
     private int handshakeBytes;
     private int bytesWithoutData;
     private int recordsInRead;
     private boolean hadData;
 
-    AcceptingSslHandler(SSLEngine engine) {
+    LimitedSslHandler(SSLEngine engine) {
         super(engine);
+        ticketBytes = engine.getUseClientMode() ? MAX_TICKET_BYTES : 0;
     }
 
     @Override
@@ -71,7 +76,7 @@ final class AcceptingSslHandler extends SslHandler {
     private boolean hasWastedTooMuch() {
         return handshakeRecords > MAX_HANDSHAKE_RECORDS
                 || handshakeBytes > MAX_HANDSHAKE_BYTES
-                || bytesWithoutData > MAX_BYTES_WITHOUT_DATA;
+                || bytesWithoutData > MAX_BYTES_WITHOUT_DATA + ticketBytes;
     }
 
     @Override
