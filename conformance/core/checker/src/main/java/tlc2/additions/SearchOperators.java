@@ -18,6 +18,7 @@ import tlc2.tool.EvalControl;
 import tlc2.tool.EvalException;
 import tlc2.tool.ModelChecker;
 import tlc2.tool.TLCState;
+import tlc2.tool.TLCStateFun;
 import tlc2.tool.TLCStateInfo;
 import tlc2.tool.coverage.CostModel;
 import tlc2.tool.impl.Tool;
@@ -77,6 +78,10 @@ public final class SearchOperators {
 
     /** Replaces the copy of a state that a lazy function or set keeps. It would look like a successor. */
     public static TLCState copy(TLCState state) {
+        if (state instanceof TLCStateFun) {
+            // It never changes, and remembered arguments know it by its identity.
+            return state;
+        }
         TLCState copy = state.copy();
         if ((TLCGlobals.mainChecker != null || TLCGlobals.simulator != null) && isExplored(state)) {
             copy.uid = COPY_OF_EXPLORED;

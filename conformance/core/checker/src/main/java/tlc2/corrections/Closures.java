@@ -71,7 +71,7 @@ public final class Closures {
         for (SymbolNode name : names) {
             if (name != null && !isVariable(name) && context.lookup(name) instanceof LazyValue lazy) {
                 if (!moved.containsKey(lazy)) {
-                    moved.put(lazy, new LazyValue(lazy.expr, enter(lazy.con, moved), false, lazy.getCostModel()));
+                    moved.put(lazy, new LazyValue(lazy.expr, enter(lazy.con, moved), true, lazy.getCostModel()));
                 }
                 inside = inside.cons(name, moved.get(lazy));
             }

@@ -93,7 +93,8 @@ public final class LazyArguments {
         // Only once, because another worker may store one.
         Value stored = lazy.getValue();
         if (stored instanceof Remembered known) {
-            int level = ((LevelNode) lazy.expr).getLevel();
+            // A draw must outlast the assignments of its step.
+            int level = Randoms.isDraw(lazy) ? LevelConstants.ConstantLevel : ((LevelNode) lazy.expr).getLevel();
             return agree(known.now, now, level >= LevelConstants.VariableLevel)
                             && agree(known.next, next, level >= LevelConstants.ActionLevel)
                     ? known.value

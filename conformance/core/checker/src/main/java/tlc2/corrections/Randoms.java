@@ -36,8 +36,10 @@ public final class Randoms {
     private static boolean isSimulation;
     private static boolean wasEverDrawn;
 
-    /** For each argument that was looked at, whether its text draws a value and has no prime. */
-    private static final Map<SemanticNode, Boolean> DRAWS = new ConcurrentHashMap<>();
+    /** For each argument that was looked at, what its text contains. */
+    private static final Map<SemanticNode, Text> TEXTS = new ConcurrentHashMap<>();
+
+    private record Text(boolean draws, boolean hasPrimes) {}
 
     private Randoms() {}
 
@@ -54,7 +56,7 @@ public final class Randoms {
     /** Called for each spec. */
     public static void forget() {
         wasEverDrawn = false;
-        DRAWS.clear();
+        TEXTS.clear();
     }
 
     /** Called for each random value. */
@@ -69,22 +71,27 @@ public final class Randoms {
         isDrawn = false;
     }
 
+    static boolean isDraw(LazyValue argument) {
+        return wasEverDrawn
+                && TEXTS.computeIfAbsent(argument.expr, Randoms::read).draws();
+    }
+
     /** Whether an argument is random, and does not depend on the next state. */
     static boolean isDrawWithoutPrimes(LazyValue argument) {
-        return wasEverDrawn
-                && DRAWS.computeIfAbsent(argument.expr, Randoms::drawsWithoutPrimes)
+        return isDraw(argument)
+                && !TEXTS.get(argument.expr).hasPrimes()
                 && argument.expr instanceof ExprNode expression
                 && Specs.getLevel(expression, argument.con) < LevelConstants.ActionLevel;
     }
 
-    private static boolean drawsWithoutPrimes(SemanticNode expression) {
+    private static Text read(SemanticNode expression) {
         List<String> names = Instances.usedBy(Stream.of(expression), true).stream()
                 .filter(SymbolNode.class::isInstance)
                 .map(name -> ((SymbolNode) name).getName().toString())
                 .toList();
-        return names.stream().anyMatch(name -> name.matches("(.*!)?Random(Element|Subset|SetOfSubsets|SubsetSet)"))
-                && !names.contains("'")
-                && !names.contains("UNCHANGED");
+        return new Text(
+                names.stream().anyMatch(name -> name.matches("(.*!)?Random(Element|Subset|SetOfSubsets|SubsetSet)")),
+                names.contains("'") || names.contains("UNCHANGED"));
     }
 
     /** Whether each worker must evaluate a constant definition for itself. With a random one, they would disagree. */

@@ -64,6 +64,15 @@ public class BundledTlcTest {
         }
 
         @Test
+        void aDrawThatReadsTheNewStateOutlastsItsAssignments() throws IOException {
+            String spec = """
+EXTENDS Naturals, TLC  VARIABLES x, y, z  Both(a, b, r) == a = r /\\ b = r  Inv == y = z
+Init == x \\in 50..60 /\\ Both(y, z, RandomElement(1..x))
+Next == x' = x /\\ Both(y', z', RandomElement(1..x'))""";
+            assertVerdict(Verdict.TESTED, check(spec, "INIT Init NEXT Next INVARIANT Inv"));
+        }
+
+        @Test
         void anErrorWithExitStatusZeroIsNoSuccess1440() {
             assertEquals(Verdict.ERROR, check(model(CASES, "Bug1440Tlc")).verdict());
         }
@@ -169,6 +178,7 @@ public class BundledTlcTest {
                     "Same(20, x) = 0; TRUE",
                     "TRUE; Same(20, x') = 1",
                     "TRUE; ENABLED (Same(20, x) = x)",
+                    "TRUE; ENABLED (Turned(20, <<x, 2>>) = <<x, 2>>)",
                     "TRUE; ENABLED (x' \\in 0..2 /\\ Same(20, x') = 2)",
                     "TRUE; ~ENABLED (x' \\in 0..2 /\\ Same(20, x') # x')"
                 })
@@ -358,6 +368,18 @@ public class BundledTlcTest {
         }
 
         @Test
+        void aRecursionInAnInstanceMayAskWhatIsEnabled() throws IOException {
+            Files.writeString(folder.resolve("Part.tla"), """
+---- MODULE Part ----
+EXTENDS Naturals  VARIABLE c  RECURSIVE Ask(_, _)
+Ask(n, v) == IF n = 0 THEN ENABLED (c' = v) ELSE Ask(n - 1, (v + v) - (v + v))
+====""");
+            String spec =
+                    "VARIABLE x  Init == x = 0  Next == x' = x  I == INSTANCE Part WITH c <- x  Inv == I!Ask(20, x)";
+            assertVerdict(Verdict.VERIFIED, check(spec, "INIT Init NEXT Next INVARIANT Inv"));
+        }
+
+        @Test
         void anOldValueBelongsToTheExceptAroundIt() throws IOException {
             assertFacts("[<<1>> EXCEPT ![1] = LET F(k) == @ + k IN [<<7>> EXCEPT ![1] = F(@ + x)]] = << <<8>> >>");
         }
@@ -393,7 +415,8 @@ public class BundledTlcTest {
                     Tries(u, isSmall) == u \\in {3, 1, 2, 0} /\\ (IF isSmall THEN TRUE ELSE FALSE) /\\ isSmall
                     Guarded(u) == Tries(u, u \\in 1..2)
                     Changes(v, step) == v + 0 = 0 /\\ <<step>>_v
-                    RECURSIVE Same(_, _)
+                    RECURSIVE Same(_, _), Turned(_, _)
+                    Turned(n, f) == IF n = 0 THEN f ELSE Turned(n - 1, [i \\in DOMAIN f |-> f[3 - i] + 0 * f[i]])
                     Same(n, v) == IF n = 0 THEN v ELSE Same(n - 1, (v + v) - (v + 0 * v))
                     Init == %s
                     Next ==
@@ -428,13 +451,13 @@ public class BundledTlcTest {
             assertVerdict(Verdict.VERIFIED, check(spec.toString(), configuration.toString()));
         }
 
-        private TlcResult check(String spec, String configuration) throws IOException {
+        TlcResult check(String spec, String configuration) throws IOException {
             Files.writeString(folder.resolve("Case.tla"), "---- MODULE Case ----\n" + spec + "\n====\n");
             Files.writeString(folder.resolve("Case.cfg"), configuration + "\n");
             return check(model(folder, "Case"));
         }
 
-        private static void assertVerdict(Verdict expected, TlcResult result) {
+        static void assertVerdict(Verdict expected, TlcResult result) {
             assertEquals(expected, result.verdict(), result.message());
         }
     }
