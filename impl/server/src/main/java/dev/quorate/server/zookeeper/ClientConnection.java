@@ -1,5 +1,6 @@
 package dev.quorate.server.zookeeper;
 
+import com.google.common.collect.Iterables;
 import dev.quorate.server.peers.NettyChannels;
 import dev.quorate.server.peers.SharedMemory;
 import dev.quorate.server.peers.TlsContext;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.jute.Record;
+import org.apache.zookeeper.proto.WatcherEvent;
 
 /**
  * The connection of a client. It limits how much memory a client can take: while many requests wait for their replies, or
@@ -88,6 +90,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** How much of it was here when that count began. */
     private int progress;
 
+    /** Whether a part of a packet has arrived lately. The client's pings are behind it. */
+    private boolean isUploading;
+
     /** The memory of the packets that wait. */
     private long packetBytes;
 
@@ -143,7 +148,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private void showLife() {
         try {
             if (!ending) {
+                boolean wasSilent = client.isSilent();
                 client.showLife();
+                if (wasSilent) {
+                    write();
+                }
             }
         } catch (IOException e) {
             fail(e);
@@ -240,6 +249,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** A packet of this length has begun to arrive, and this many of its bytes are here. */
     void expect(int length, int arrived) {
+        isUploading = true;
         if (arrived >= progress + PROGRESS_BYTES) {
             progress = arrived;
             heldUp = 0;
@@ -277,9 +287,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
      */
     private void vouch() {
         vouching = false;
-        if (!channel.config().isAutoRead() || client.isMoving()) {
+        if (!channel.config().isAutoRead() || client.isMoving() || isUploading) {
             showLife();
         }
+        isUploading = false;
         boolean isSlow = (awaitedBytes > 0 && channel.config().isAutoRead()) || !unread.isEmpty();
         if (isSlow && port.inputMemory.isHeldUpBy(this) && ++heldUp > MAX_HELD_UP) {
             fail(new IOException("the client is too slow, and its long request keeps others waiting"));
@@ -316,8 +327,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         write();
     }
 
+    /** Only an event waits, because a simple client sends no pings while it expects a reply. */
+    private boolean awaitsPing() {
+        return !ending && Iterables.getLast(unread.getFirst().records()) instanceof WatcherEvent && client.isSilent();
+    }
+
     private void write() {
-        while (channel.isWritable() && !unread.isEmpty()) {
+        while (channel.isWritable() && !unread.isEmpty() && !awaitsPing()) {
             sent++;
             port.statistics.sent++;
             port.limitUnread(-1);

@@ -133,6 +133,14 @@ final class SessionClient {
         return signs.mayAnswer(frontEnd.host().nanos(), timeout, frontEnd.lastContact());
     }
 
+    /** See {@link SignsOfLife#isSilent}. */
+    boolean isSilent() {
+        return session.isPresent()
+                && signs.isSilent(
+                        frontEnd.host().nanos(),
+                        TimeUnit.MILLISECONDS.toNanos(session.get().timeout()));
+    }
+
     /** A reply may be ready long after its request, and an event needs none. */
     private void sendInTime(List<Record> packet) {
         if (mayAnswer()) {

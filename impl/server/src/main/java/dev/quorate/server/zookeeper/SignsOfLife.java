@@ -52,6 +52,11 @@ final class SignsOfLife {
         return now - tick <= contact || now - tick - timeout / 3 <= confirmedBy(contact);
     }
 
+    /** Whether the client's pings have stopped arriving. Whatever it received now would let it believe too long. */
+    boolean isSilent(long now, long timeout) {
+        return now - tick - timeout / 3 > last;
+    }
+
     private long confirmedBy(long contact) {
         if (last <= contact) {
             return last;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.primitives.Ints;
 import dev.quorate.server.service.OneServer;
 import dev.quorate.testing.Await;
 import dev.quorate.zookeeper.Acl;
@@ -20,6 +21,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -368,8 +370,39 @@ class ClientPortTest {
             other.send(1, OpCode.EXISTS, new ExistsRequest("/a", true));
             other.header();
             other.read(new ExistsResponse());
-            assertEquals(-1, other.header().getXid());
+            assertEquals(-1, other.pingUntilMore().getXid());
             assertEquals(new WatcherEvent(2, 3, "/a"), other.read(new WatcherEvent()));
+        }
+    }
+
+    /** Each event would let the client believe in its session for longer. */
+    @Test
+    void aClientWhosePingsAreLostGetsNoEvents() throws IOException, InterruptedException {
+        try (RawClient silent = new RawClient(port.address())) {
+            silent.connect(new ConnectRequest(0, 0, 1_500, 0, new byte[16], false));
+            silent.send(1, OpCode.EXISTS, new ExistsRequest("/a", true));
+            silent.skip();
+            Thread.sleep(700);
+            try (RawClient writer = client()) {
+                writer.send(1, OpCode.CREATE, create("/a", 0));
+                writer.skip();
+            }
+            assertEquals(0, silent.rest().length);
+        }
+    }
+
+    @Test
+    void anUploadMayTakeLongerThanTheTimeoutOfItsSession() throws IOException, InterruptedException {
+        byte[] packet = RawClient.bytes(
+                new RequestHeader(1, OpCode.CREATE.number), new CreateRequest("/a", new byte[30_000], OPEN, 1));
+        try (RawClient slow = new RawClient(port.address())) {
+            slow.connect(new ConnectRequest(0, 0, 2_000, 0, new byte[16], false));
+            slow.write(Ints.toByteArray(packet.length));
+            for (int at = 0; at < packet.length; at += 1000) {
+                slow.write(Arrays.copyOfRange(packet, at, Math.min(packet.length, at + 1000)));
+                Thread.sleep(100);
+            }
+            assertEquals(0, slow.skip().getErr());
         }
     }
 

@@ -86,6 +86,17 @@ final class RawClient implements Closeable {
         return read(new ReplyHeader());
     }
 
+    /** The same, but it pings until then. */
+    ReplyHeader pingUntilMore() throws IOException {
+        while (true) {
+            send(-2, OpCode.PING);
+            ReplyHeader header = header();
+            if (header.getXid() != -2) {
+                return header;
+            }
+        }
+    }
+
     /** Reads the next reply or event, and returns its header. */
     ReplyHeader skip() throws IOException {
         byte[] packet = new byte[in.readInt()];
