@@ -40,6 +40,8 @@ import java.util.stream.Collectors;
  * Without a recorded result, a model must violate nothing.
  */
 public final class FolderChecks {
+    private static final String NO_CACHE = "TLCCache saves time only with --tla2tools";
+
     private final boolean recording;
 
     /** What the user has named, by absolute paths. */
@@ -242,7 +244,11 @@ public final class FolderChecks {
         if (modules.stale().isPresent()) {
             return ModelOutcome.stale(model, modules.stale().get());
         }
-        ModelOutcome outcome = searched(model, progress);
+        boolean lacksCache = modules.asksForCache() && checksOf(model).usesBundledTlc();
+        ModelOutcome outcome = searched(model, lacksCache ? line -> progress.accept(line + "; " + NO_CACHE) : progress);
+        if (lacksCache) {
+            outcome = outcome.withNote(NO_CACHE);
+        }
         if (outcome.status() == Status.BAD_INPUT && modules.algorithmError().isPresent()) {
             return ModelOutcome.of(
                     model, TlcResult.invalid(modules.algorithmError().get()));

@@ -260,6 +260,11 @@ public final class ModuleTexts {
                         "%s\nCONSTANT %s = %s\n".formatted(model, UNDEFINED, UNDEFINED));
     }
 
+    /** Whether a module seems to call {@code TLCCache}. */
+    public boolean asksForCache() {
+        return modules.values().stream().anyMatch(module -> module.text().contains("TLCCache("));
+    }
+
     /** Whether an algorithm has the option with which the translator adds {@code PROPERTY Termination} to a configuration. */
     public boolean asksForTermination() {
         return modules.values().stream()
