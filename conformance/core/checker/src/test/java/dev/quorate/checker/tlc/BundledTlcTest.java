@@ -380,6 +380,17 @@ Ask(n, v) == IF n = 0 THEN ENABLED (c' = v) ELSE Ask(n - 1, (v + v) - (v + v))
         }
 
         @Test
+        void aChainOfDefinitionsInAnInvariantIsEvaluatedOnce() throws IOException {
+            StringBuilder lets = new StringBuilder("LET a0 == x");
+            StringBuilder calls = new StringBuilder("LET F0(v) == v = 0");
+            for (int i = 0; i < 20; i++) {
+                lets.append(" a%d == (a%d + a%<d) + (a%<d + a%<d)".formatted(i + 1, i));
+                calls.append(" F%d(v) == F%d((v + v) + (v + v))".formatted(i + 1, i));
+            }
+            assertFacts(lets + " IN a20 = 0\n" + calls + " IN F20(x)");
+        }
+
+        @Test
         void anOldValueBelongsToTheExceptAroundIt() throws IOException {
             assertFacts("[<<1>> EXCEPT ![1] = LET F(k) == @ + k IN [<<7>> EXCEPT ![1] = F(@ + x)]] = << <<8>> >>");
         }

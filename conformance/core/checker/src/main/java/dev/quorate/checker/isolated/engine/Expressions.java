@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,11 +19,14 @@ import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
@@ -38,6 +42,13 @@ final class Expressions {
     /** Each branch of an action takes memory. TLC tries one value after the other, and may stop at the first. */
     private static final int MOST_BRANCHES = 100_000;
 
+    /** Operators that go through no set, by the parser's names. */
+    private static final Set<String> CHEAP = Set.of("""
+$FcnApply $RcdSelect $Tuple $RcdConstructor $SetEnumerate $Except $Pair $Seq $IfThenElse $Case $ConjList $DisjList
+\\land \\lor \\lnot => = /= < > \\leq \\geq + - * \\div % .. ' \\in \\notin DOMAIN Len Head""".split("\\s"));
+
+    private static final int CHEAP_STEPS = 100;
+
     /** Increases whenever a conjunct of a {@link Formula} reads a cell for the first time. */
     final AtomicInteger readings = new AtomicInteger();
 
@@ -47,7 +58,7 @@ final class Expressions {
     private final Tool tool;
     private final Layout layout;
     private final Map<SemanticNode, Boolean> constants = new ConcurrentHashMap<>();
-    private final Map<SemanticNode, Boolean> loops = new ConcurrentHashMap<>();
+
     private volatile Filters filters;
 
     Expressions(Tool tool, Layout layout) {
@@ -130,23 +141,31 @@ final class Expressions {
                 .noneMatch(symbol -> symbol.getKind() == ASTConstants.VariableDeclKind);
     }
 
-    /** Whether an evaluation may go through a set, or recurse. */
-    boolean hasLoop(SemanticNode expression) {
-        return loops.computeIfAbsent(expression, any -> {
-            List<SemanticNode> parts = new ArrayList<>();
-            Definitions.visit(tool, List.of(expression), this::isEvaluated, parts::add);
-            return parts.stream().anyMatch(Expressions::isLoop);
-        });
+    /** Whether an evaluation surely takes little time, even if no argument is remembered. */
+    boolean isCheap(SemanticNode expression, Context context) {
+        return stepsLeft(expression, context, CHEAP_STEPS) > 0;
     }
 
-    private boolean isEvaluated(SemanticNode part) {
-        return part instanceof SymbolNode name && tool.lookup(name, Context.Empty, false) instanceof Value;
-    }
-
-    private static boolean isLoop(SemanticNode part) {
-        return part instanceof OpApplNode binder
-                ? binder.getBdedQuantBounds() != null && binder.getBdedQuantBounds().length > 0
-                : part instanceof OpDefNode definition && definition.getInRecursive();
+    private int stepsLeft(SemanticNode expression, Context context, int steps) {
+        if (steps <= 0 || expression instanceof SubstInNode) {
+            return 0;
+        } else if (expression instanceof LetInNode let) {
+            return stepsLeft(let.getBody(), context, steps - 1);
+        }
+        if (!(expression instanceof OpApplNode call)) {
+            return expression instanceof LabelNode ? 0 : steps - 1;
+        }
+        int left = steps - 1;
+        Object meaning = tool.lookup(call.getOperator(), context, false);
+        if (meaning instanceof LazyValue argument) {
+            return stepsLeft(argument.expr, argument.con, left);
+        } else if (meaning instanceof OpDefNode definition && definition.getBody() != null && !isBuiltIn(definition)) {
+            return stepsLeft(definition.getBody(), tool.getOpContext(definition, call.getArgs(), context, false), left);
+        }
+        for (ExprOrOpArgNode argument : call.getArgs()) {
+            left = CHEAP.contains(operatorOf(call)) ? stepsLeft(argument, context, left) : 0;
+        }
+        return left;
     }
 
     /** The value of an operator's constant argument; null if it has none. TLC evaluates only arguments that it needs. */

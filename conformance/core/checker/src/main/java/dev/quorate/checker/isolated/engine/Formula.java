@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.EvalControl;
@@ -290,7 +289,8 @@ final class Formula {
     private void split(Worker worker, SemanticNode formula, Context context, List<Conjunct> found) {
         Tool tool = expressions.tool();
         if (formula instanceof LetInNode let
-                && Stream.of(let.getLets()).noneMatch(each -> each.getArity() == 0 && isCostly(each))) {
+                && Stream.of(let.getLets())
+                        .noneMatch(each -> each.getArity() == 0 && isCostly(each.getBody(), context))) {
             Context inside = context;
             for (OpDefNode definition : let.getLets()) {
                 if (definition.getArity() == 0) {
@@ -313,7 +313,7 @@ final class Formula {
                 && definition.getBody() != null
                 && definition.getArity() == application.getArgs().length
                 && !Expressions.isBuiltIn(definition)
-                && Stream.of(application.getArgs()).noneMatch(this::isCostly)) {
+                && Stream.of(application.getArgs()).noneMatch(each -> isCostly(each, context))) {
             split(
                     worker,
                     definition.getBody(),
@@ -325,8 +325,8 @@ final class Formula {
     }
 
     /** TLC evaluates an argument or a definition of a LET once. After a split, it would do so at each use. */
-    private boolean isCostly(SemanticNode argument) {
-        return !(argument instanceof OpArgNode) && expressions.hasLoop(argument);
+    private boolean isCostly(SemanticNode argument, Context context) {
+        return !expressions.isCheap(argument, context);
     }
 
     private void splitMembership(OpApplNode in, Context context, List<Conjunct> found) {
