@@ -81,6 +81,9 @@ final class DialledConnection extends ChannelInboundHandlerAdapter {
         if (!context.channel().isActive()) {
             channelInactive(context);
             return;
+        } else if (link.isClosed()) {
+            NettyChannels.close(context);
+            return;
         }
         // The node may have been replaced meanwhile.
         Optional<Refusal> refusal = transport.handler.introduced(link.peer, welcome.introduction());

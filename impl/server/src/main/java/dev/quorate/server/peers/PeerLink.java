@@ -140,6 +140,11 @@ final class PeerLink {
                 cause -> loop.execute(() -> failed(cause)));
     }
 
+    /** Only for the loop's thread. */
+    boolean isClosed() {
+        return closed;
+    }
+
     /** The handshake has succeeded. */
     void up(Channel dialled, int frameBytes) {
         channel = Optional.of(dialled);
@@ -148,9 +153,6 @@ final class PeerLink {
         outbox.open(frameBytes);
         transport.log.info("link up", "connected to node " + peer + " at " + address);
         tell(transport.handler::connected);
-        if (closed) {
-            NettyChannels.close(dialled);
-        }
     }
 
     /** The established connection has ended. */

@@ -93,6 +93,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** Whether a part of a packet has arrived lately. The client's pings are behind it. */
     private boolean isUploading;
 
+    /** Whether no reply was added since nothing was unread. */
+    private boolean hasOnlyEvents;
+
     /** The memory of the packets that wait. */
     private long packetBytes;
 
@@ -303,6 +306,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (!channel.isActive()) {
             return;
         }
+        hasOnlyEvents = (hasOnlyEvents || unread.isEmpty()) && Iterables.getLast(records) instanceof WatcherEvent;
         unread.add(new Unread(records, reservedForNext));
         reservedForNext = 0;
         port.limitUnread(1);
@@ -327,9 +331,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         write();
     }
 
-    /** Only an event waits, because a simple client sends no pings while it expects a reply. */
+    /** Only events wait, because a simple client sends no pings while it expects a reply. */
     private boolean awaitsPing() {
-        return !ending && Iterables.getLast(unread.getFirst().records()) instanceof WatcherEvent && client.isSilent();
+        return !ending && hasOnlyEvents && client.isSilent();
     }
 
     private void write() {

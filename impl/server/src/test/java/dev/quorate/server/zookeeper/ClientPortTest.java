@@ -361,6 +361,7 @@ class ClientPortTest {
     }
 
     @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aSilentClientLosesItsSession() throws IOException {
         try (RawClient silent = new RawClient(port.address());
                 RawClient other = client()) {
