@@ -28,6 +28,7 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
+import tla2sany.semantic.ThmOrAssumpDefNode;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -45,7 +46,7 @@ final class Expressions {
     /** Operators that go through no set, by the parser's names. */
     private static final Set<String> CHEAP = Set.of("""
 $FcnApply $RcdSelect $Tuple $RcdConstructor $SetEnumerate $Except $Pair $Seq $IfThenElse $Case $ConjList $DisjList
-\\land \\lor \\lnot => = /= < > \\leq \\geq + - * \\div % .. ' \\in \\notin DOMAIN Len Head""".split("\\s"));
+\\land \\lor \\lnot \\equiv => = /= < > \\leq \\geq + - -. * \\div % .. ' \\in \\notin DOMAIN Len Head""".split("\\s"));
 
     private static final int CHEAP_STEPS = 100;
 
@@ -157,7 +158,9 @@ $FcnApply $RcdSelect $Tuple $RcdConstructor $SetEnumerate $Except $Pair $Seq $If
         }
         int left = steps - 1;
         Object meaning = tool.lookup(call.getOperator(), context, false);
-        if (meaning instanceof LazyValue argument) {
+        if (meaning instanceof ThmOrAssumpDefNode) {
+            return 0;
+        } else if (meaning instanceof LazyValue argument) {
             return stepsLeft(argument.expr, argument.con, left);
         } else if (meaning instanceof OpDefNode definition && definition.getBody() != null && !isBuiltIn(definition)) {
             return stepsLeft(definition.getBody(), tool.getOpContext(definition, call.getArgs(), context, false), left);

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import tla2sany.semantic.ExprNode;
@@ -45,6 +46,10 @@ final class Relation {
     private static final Set<String> COMPARISONS =
             Set.of("=", "/=", "\\in", "\\notin", "\\lnot", "<", ">", "\\leq", "\\geq");
 
+    /** Nested quantifiers multiply their branches, and each takes memory. After this many, a quantifier stays whole. */
+    private static final int MANY_BRANCHES = 250_000;
+
+    private final AtomicLong created = new AtomicLong();
     private final Expressions expressions;
     private final Tool tool;
     private final Layout layout;
@@ -106,6 +111,7 @@ final class Relation {
 
         Leaf(Conjunction formula) {
             super(formula.first, false, false);
+            created.incrementAndGet();
             this.formula = formula;
         }
 
@@ -228,6 +234,7 @@ final class Relation {
         private volatile Branch[] rest;
 
         Guarded(Worker worker, Conjunction formula) {
+            created.incrementAndGet();
             guard = Formula.ofStates(worker, formula.first, formula.context);
             others = formula.others();
         }
@@ -306,7 +313,9 @@ final class Relation {
     }
 
     private void splitExists(Worker worker, Conjunction formula, OpApplNode exists, List<Branch> found) {
-        if (expressions.isConstant(exists.getBdedQuantBounds())) {
+        if (recorder == null && created.get() > MANY_BRANCHES) {
+            found.add(new Leaf(formula));
+        } else if (expressions.isConstant(exists.getBdedQuantBounds())) {
             for (Context each : expressions.contexts(exists, formula.context, TLCState.Empty)) {
                 Expressions.namesOf(exists).forEach(name -> Expressions.shared(each.lookup(name)));
                 split(worker, formula.with(exists.getArgs()[0], each), found);
