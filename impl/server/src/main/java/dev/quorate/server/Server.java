@@ -85,6 +85,8 @@ public final class Server implements AutoCloseable {
         undo.push(admin::close);
         transport = openTransport();
         undo.push(transport::close);
+        // Once more, because its connections must end while their thread runs.
+        undo.push(admin::close);
         loop.complete(transport.thread());
         metrics.watch(parts, transport, admin);
         http = openHttp();
