@@ -202,7 +202,8 @@ public final class Failure {
     public Failure trace(Path file, String command) {
         Path here = Path.of("").toAbsolutePath();
         Path absolute = file.toAbsolutePath().normalize();
-        return trace(command + " " + (absolute.startsWith(here) ? here.relativize(absolute) : absolute));
+        String path = (absolute.startsWith(here) ? here.relativize(absolute) : absolute).toString();
+        return trace(command + " " + (path.contains(" ") ? '"' + path + '"' : path));
     }
 
     /** Adds the place in a trace or log, which is never broken into lines. */
