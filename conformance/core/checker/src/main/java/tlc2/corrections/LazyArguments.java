@@ -67,6 +67,25 @@ public final class LazyArguments {
         return LevelConstants.ConstantLevel;
     }
 
+    /** Replaces the look-up of a name, for the same reason: TLC remembers nothing below a prime, where there is no next state. */
+    public static Object lookUp(
+            Tool tool, SymbolNode name, Context context, TLCState now, boolean cutoff, TLCState next, int control) {
+        Object meaning = tool.lookup(name, context, now, cutoff);
+        if (next != null || !(meaning instanceof LazyValue lazy) || lazy.isUncachable()) {
+            return meaning;
+        }
+        if (lazy.getValue() instanceof Remembered known && known.next != null) {
+            // That value is from outside the prime. It stays, because it may be random.
+            return lazy;
+        }
+        Value value = recall(lazy, now, null);
+        if (value == null) {
+            value = tool.eval(lazy.expr, lazy.con, now, null, control, lazy.getCostModel());
+            remember(lazy, value, now, null);
+        }
+        return value;
+    }
+
     /** Replaces {@code LazyValue.setValue}. */
     public static void remember(LazyValue lazy, Value value, TLCState now, TLCState next) {
         if (SharedValues.isConstant(lazy)) {

@@ -60,6 +60,7 @@ public final class TlcPatches {
             call(TOOL + "evalApplImpl(", LAZY + "getValue", ARGUMENTS + "recall", "s0", "s1"),
             call(TOOL + "evalApplImpl(", "tlc2/tool/EvalControl.isEnabled", ARGUMENTS + "forgetsIn"),
             call(TOOL + "evalApplImpl(", "tla2sany/semantic/LevelNode.getLevel", ARGUMENTS + "level"),
+            call(TOOL + "evalApplImpl(", TOOL + "lookup", ARGUMENTS + "lookUp", "s1", "control"),
             call(TOOL + "getNextStatesApplImpl(", LAZY + "getValue", ARGUMENTS + "recallAsAction", "s0", "s1"),
             call(TOOL + "getInitStatesAppl(", LAZY + "getValue", ARGUMENTS + "recallInInit", "ps"),
             // 725

@@ -178,6 +178,7 @@ Next == x' = x /\\ Both(y', z', RandomElement(1..x'))""";
                     "Same(20, x) = 0; TRUE",
                     "TRUE; Same(20, x') = 1",
                     "TRUE; ENABLED (Same(20, x) = x)",
+                    "TRUE; Same(20, x)' = 1 /\\ UNCHANGED Same(20, y)",
                     "TRUE; ENABLED (Turned(20, <<x, 2>>) = <<x, 2>>)",
                     "TRUE; ENABLED (x' \\in 0..2 /\\ Same(20, x') = 2)",
                     "TRUE; ~ENABLED (x' \\in 0..2 /\\ Same(20, x') # x')"
@@ -388,6 +389,17 @@ Ask(n, v) == IF n = 0 THEN ENABLED (c' = v) ELSE Ask(n - 1, (v + v) - (v + v))
                 calls.append(" F%d(v) == F%d((v + v) + (v + v))".formatted(i + 1, i));
             }
             assertFacts(lets + " IN a20 = 0\n" + calls + " IN F20(x)");
+        }
+
+        @Test
+        void aRecursionMayFilterASetOfMessages() throws IOException {
+            String spec = """
+EXTENDS Naturals, FiniteSets  VARIABLE msgs  RECURSIVE Tally(_)
+Max(S) == CHOOSE m \\in S : \\A k \\in S : k <= m
+Tally(S) == IF S = {} THEN 0 ELSE Cardinality({m \\in msgs : m.from = Max(S)}) + Tally(S \\ {Max(S)})
+Init == msgs = {}  Next == \\E n \\in 1..5 : msgs' = msgs \\cup {[from |-> n]}
+Inv == Tally(1..14) = Cardinality(msgs)""";
+            assertVerdict(Verdict.VERIFIED, check(spec, "INIT Init NEXT Next INVARIANT Inv"));
         }
 
         @Test

@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LevelConstants;
@@ -97,23 +98,25 @@ final class Filters {
         if (own == null) {
             return null;
         }
+        // Arguments remember their values, so each evaluation needs its own.
+        Supplier<Context> fresh = key.contains("(") ? () -> extract(text, own, new ArrayList<>()) : () -> own;
         Filter.Test test = superset != null
                 ? (element, before, after) ->
-                        evaluate(superset, own, before, after).member(element)
-                : (element, before, after) ->
-                        ignores(user, own.cons(user.getBdedQuantSymbolLists()[0][0], element), before, after);
+                        evaluate(superset, fresh.get(), before, after).member(element)
+                : (element, before, after) -> ignores(
+                        user, () -> fresh.get().cons(user.getBdedQuantSymbolLists()[0][0], element), before, after);
         return known.size() < MOST_FILTERS
                 ? known.computeIfAbsent(key, unknown -> new Filter(sets, test))
                 : known.get(key);
     }
 
-    private boolean ignores(OpApplNode quantifier, Context element, TLCState before, TLCState after) {
+    private boolean ignores(OpApplNode quantifier, Supplier<Context> element, TLCState before, TLCState after) {
         ExprOrOpArgNode body = quantifier.getArgs()[0];
-        boolean holds = ((BoolValue) evaluate(body, element, before, after)).val;
+        boolean holds = ((BoolValue) evaluate(body, element.get(), before, after)).val;
         if (!Expressions.operatorOf(quantifier).equals("$BoundedForall")) {
             return !holds;
         }
-        return holds && holdsOnce(quantifier, element, before);
+        return holds && holdsOnce(quantifier, element.get(), before);
     }
 
     /** As a part of an action, TLC continues once for each way in which the body holds, and counts each step. */
@@ -152,7 +155,7 @@ final class Filters {
                     return null;
                 }
                 key.add(")");
-                own = own.cons(symbol, new LazyValue(lazy.expr, inner, false, CostModel.DO_NOT_RECORD));
+                own = own.cons(symbol, new LazyValue(lazy.expr, inner, true, CostModel.DO_NOT_RECORD));
             } else if (meaning instanceof Value value && isPlain(value)) {
                 key.addAll(List.of(symbol.getUid(), TlcValues.fingerprint(value)));
                 value.deepNormalize();
