@@ -58,6 +58,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** After its requests have taken this long, a connection lets the others go first. */
     private static final long TURN_NANOS = 10_000_000;
 
+    private static final long RETRY_MILLIS = 100;
+
     final ReplyQueue replies;
 
     private final ClientPort port;
@@ -70,6 +72,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private boolean continuing;
     private boolean ending;
     private boolean vouching;
+    private boolean retrying;
     private long busyNanos;
 
     /** The number of packets. */
@@ -151,11 +154,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private void showLife() {
         try {
             if (!ending) {
-                boolean wasSilent = client.isSilent();
                 client.showLife();
-                if (wasSilent) {
-                    write();
-                }
             }
         } catch (IOException e) {
             fail(e);
@@ -286,11 +285,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /**
      * While this server does not read a client's pings, it keeps the session alive. If the client is dead, the silence ends the
-     * connection first.
+     * connection first. The client in C sends none while a request waits.
      */
     private void vouch() {
         vouching = false;
-        if (!channel.config().isAutoRead() || client.isMoving() || isUploading) {
+        if (!channel.config().isAutoRead() || client.isMoving() || isUploading || !packets.isEmpty()) {
             showLife();
         }
         isUploading = false;
@@ -331,13 +330,26 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         write();
     }
 
-    /** Only events wait, because a simple client sends no pings while it expects a reply. */
-    private boolean awaitsPing() {
-        return !ending && hasOnlyEvents && client.isSilent();
+    /** Whether the next packet must wait; see {@link SignsOfLife}. If so, it is tried again soon. */
+    private boolean holdsBack() {
+        if (ending || client.mayAnswer(!hasOnlyEvents)) {
+            return false;
+        } else if (!retrying) {
+            retrying = true;
+            var unused = channel.eventLoop().schedule(this::retry, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        }
+        return true;
+    }
+
+    private void retry() {
+        retrying = false;
+        if (isOpen()) {
+            write();
+        }
     }
 
     private void write() {
-        while (channel.isWritable() && !unread.isEmpty() && !awaitsPing()) {
+        while (channel.isWritable() && !unread.isEmpty() && !holdsBack()) {
             sent++;
             port.statistics.sent++;
             port.limitUnread(-1);

@@ -113,7 +113,7 @@ final class SessionClient {
         if (session.isPresent()) {
             frontEnd.touch(session());
             signs.add(frontEnd.host().nanos(), frontEnd.lastContact());
-            if (!mayAnswer()) {
+            if (!mayStay()) {
                 throw new IOException(NO_CONTACT);
             }
             noteLife();
@@ -128,22 +128,25 @@ final class SessionClient {
         return moving.isPresent();
     }
 
-    private boolean mayAnswer() {
+    private boolean mayStay() {
         long timeout = TimeUnit.MILLISECONDS.toNanos(session.orElseThrow().timeout());
-        return signs.mayAnswer(frontEnd.host().nanos(), timeout, frontEnd.lastContact());
+        return signs.mayStay(frontEnd.host().nanos(), timeout, frontEnd.lastContact());
     }
 
-    /** See {@link SignsOfLife#isSilent}. */
-    boolean isSilent() {
-        return session.isPresent()
-                && signs.isSilent(
+    /** @param isReply a simple client sends no pings while it expects one. So it waits only for the leader, not for a ping */
+    boolean mayAnswer(boolean isReply) {
+        long contact = frontEnd.lastContact();
+        return session.isEmpty()
+                || (isReply && !signs.isUnconfirmed(contact))
+                || signs.mayAnswer(
                         frontEnd.host().nanos(),
-                        TimeUnit.MILLISECONDS.toNanos(session.get().timeout()));
+                        TimeUnit.MILLISECONDS.toNanos(session.get().timeout()),
+                        contact);
     }
 
     /** A reply may be ready long after its request, and an event needs none. */
     private void sendInTime(List<Record> packet) {
-        if (mayAnswer()) {
+        if (mayStay()) {
             connection.send(packet);
         } else {
             connection.fail(new IOException(NO_CONTACT));

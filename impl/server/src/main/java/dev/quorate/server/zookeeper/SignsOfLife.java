@@ -48,13 +48,17 @@ final class SignsOfLife {
 
     /** Whether the client may get a reply or an event. */
     boolean mayAnswer(long now, long timeout, long contact) {
-        // The first also serves a client that was late with its ping.
-        return now - tick <= contact || now - tick - timeout / 3 <= confirmedBy(contact);
+        return now - tick - timeout / 3 <= confirmedBy(contact);
     }
 
-    /** Whether the client's pings have stopped arriving. Whatever it received now would let it believe too long. */
-    boolean isSilent(long now, long timeout) {
-        return now - tick - timeout / 3 > last;
+    /** Whether it may stay connected. A client that was late with its ping waits until the leader has confirmed that. */
+    boolean mayStay(long now, long timeout, long contact) {
+        return now - tick <= contact || mayAnswer(now, timeout, contact);
+    }
+
+    /** Whether a sign is still on its way to the leader. */
+    boolean isUnconfirmed(long contact) {
+        return last > contact;
     }
 
     private long confirmedBy(long contact) {
