@@ -114,7 +114,7 @@ public final class LazyArguments {
         if (stored instanceof Remembered known) {
             // A draw must outlast the assignments of its step.
             int level = Randoms.isDraw(lazy) ? LevelConstants.ConstantLevel : ((LevelNode) lazy.expr).getLevel();
-            return agree(known.now, now, level >= LevelConstants.VariableLevel)
+            return agree(known.now, now, next == null || level >= LevelConstants.VariableLevel)
                             && agree(known.next, next, level >= LevelConstants.ActionLevel)
                     ? known.value
                     : null;

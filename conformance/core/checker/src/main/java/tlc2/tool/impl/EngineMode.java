@@ -35,16 +35,47 @@ public final class EngineMode {
         return IS_ON.get();
     }
 
-    /** The states that the conjunction of some formulas leads to, as TLC finds them. Variables may be left unassigned. */
-    public static StateVec nextStates(Tool tool, List<Action> conjuncts, TLCState now) {
+    /**
+     * The states that the conjunction of some formulas leads to, as TLC finds them. Variables may be left unassigned.
+     *
+     * @param enough it stops after this many. TLC repeats a step for each way in which a condition holds, and there may be billions
+     */
+    public static StateVec nextStates(Tool tool, List<Action> conjuncts, TLCState now, int enough) {
         ActionItemList rest = ActionItemList.Empty;
         for (int i = conjuncts.size() - 1; i > 0; i--) {
             rest = rest.cons(conjuncts.get(i), i);
         }
         Action first = conjuncts.get(0);
-        StateVec found = new StateVec(0);
-        tool.getNextStates(first, first.pred, rest, first.con, now, TLCState.Empty.createEmpty(), found, first.cm);
-        return found;
+        Steps found = new Steps(new StateVec(0), enough);
+        try {
+            tool.getNextStates(first, first.pred, rest, first.con, now, TLCState.Empty.createEmpty(), found, first.cm);
+        } catch (Enough stop) {
+            // The only way to end TLC's search.
+        }
+        return found.states;
+    }
+
+    private record Steps(StateVec states, int enough) implements INextStateFunctor {
+        @Override
+        public Object addElement(TLCState now, Action action, TLCState next) {
+            return addElement(next);
+        }
+
+        @Override
+        public Object addElement(TLCState next) {
+            if (states.addElement(next).size() == enough) {
+                throw new Enough();
+            }
+            return states;
+        }
+    }
+
+    private static final class Enough extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Enough() {
+            super(null, null, false, false);
+        }
     }
 
     /** A definition of a LET around an action. Only its value is remembered; as an action, TLC evaluates it again. */

@@ -402,6 +402,17 @@ Inv == Tally(1..14) = Cardinality(msgs)""";
             assertVerdict(Verdict.VERIFIED, check(spec, "INIT Init NEXT Next INVARIANT Inv"));
         }
 
+        @ParameterizedTest
+        @ValueSource(strings = {"INVARIANT Inv", "INVARIANT DeadEnds", "PROPERTY Fills"})
+        void aConditionMayHoldInBillionsOfWays(String goal) throws IOException {
+            String spec = """
+EXTENDS Naturals  VARIABLE msgs  Fine(k) == \\A i \\in 1..5 : \\E j \\in 1..200 : k > 0
+Next == \\E n \\in 1..5 : msgs' = msgs \\cup {[from |-> n]}  Inv == \\A m \\in msgs : Fine(m.from)
+                    DeadEnds == \\A m \\in msgs : TRUE \\/ (Fine(m.from) /\\ FALSE)
+Spec == msgs = {} /\\ [][Next]_msgs /\\ WF_msgs(Inv /\\ msgs' = {})  Fills == []<>(msgs = {})""";
+            assertVerdict(Verdict.VERIFIED, check(spec, "SPECIFICATION Spec " + goal));
+        }
+
         @Test
         void anOldValueBelongsToTheExceptAroundIt() throws IOException {
             assertFacts("[<<1>> EXCEPT ![1] = LET F(k) == @ + k IN [<<7>> EXCEPT ![1] = F(@ + x)]] = << <<8>> >>");

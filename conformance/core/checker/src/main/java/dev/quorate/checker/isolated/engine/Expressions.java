@@ -32,6 +32,7 @@ import tla2sany.semantic.ThmOrAssumpDefNode;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
+import tlc2.tool.impl.EngineMode;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.LazyValue;
@@ -183,14 +184,15 @@ $FcnApply $RcdSelect $Tuple $RcdConstructor $SetEnumerate $Except $Pair $Seq $If
 
     /**
      * How often TLC continues after a constant conjunct of an action: never if it is false, and perhaps several times if
-     * it is a disjunction.
+     * it is a disjunction. It counts up to two.
      *
      * @return empty if it turns out to read or assign a variable. An instance may give a constant operator any meaning.
      */
     OptionalInt solutions(Worker worker, SemanticNode constant, Context context) {
         return worker
                 .blindfold()
-                .evaluate((hidden, next) -> tool.getNextStates(new Action(constant, context), hidden))
+                .evaluate((hidden, next) ->
+                        EngineMode.nextStates(tool, List.of(new Action(constant, context)), hidden, 2))
                 .stream()
                 .filter(found -> IntStream.range(0, found.size())
                         .mapToObj(found::elementAt)

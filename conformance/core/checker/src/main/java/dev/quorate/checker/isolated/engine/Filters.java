@@ -3,9 +3,11 @@ package dev.quorate.checker.isolated.engine;
 import dev.quorate.checker.isolated.TlcValues;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -18,6 +20,7 @@ import tlc2.tool.Action;
 import tlc2.tool.EvalControl;
 import tlc2.tool.TLCState;
 import tlc2.tool.coverage.CostModel;
+import tlc2.tool.impl.EngineMode;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.BoolValue;
@@ -43,6 +46,9 @@ final class Filters {
 
     /** The expressions that go through a set, by the expression for that set. */
     private final IdentityHashMap<SemanticNode, OpApplNode> users = new IdentityHashMap<>();
+
+    /** The expressions that TLC may take as parts of the next-state action. Others it only finds true or false. */
+    private final Set<SemanticNode> inActions = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final Map<SemanticNode, List<SymbolNode>> symbols = new ConcurrentHashMap<>();
     private final Map<List<Object>, Filter> known = new ConcurrentHashMap<>();
@@ -70,6 +76,24 @@ final class Filters {
         });
         // The name of a subexpression, such as TypeOK!1, leads to a set without its user.
         users.keySet().removeIf(set -> visits.get(set) > visits.get(users.get(set)));
+        findActions();
+    }
+
+    private void findActions() {
+        Set<SemanticNode> conditions = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<SemanticNode> actions = Stream.of(tool.getActions())
+                .map(action -> action.pred)
+                .distinct()
+                .toList();
+        Definitions.visit(tool, actions, conditions::contains, node -> {
+            inActions.add(node);
+            switch (Expressions.operatorOf(node)) {
+                case "=", "/=", "\\in", "\\lnot", "ENABLED" ->
+                    Collections.addAll(conditions, ((OpApplNode) node).getArgs());
+                case "$IfThenElse", "=>" -> conditions.add(((OpApplNode) node).getArgs()[0]);
+                default -> {}
+            }
+        });
     }
 
     /** T, for {@code S \subseteq T} and {@code S \in SUBSET T}; otherwise null. */
@@ -116,14 +140,16 @@ final class Filters {
         if (!Expressions.operatorOf(quantifier).equals("$BoundedForall")) {
             return !holds;
         }
-        return holds && holdsOnce(quantifier, element.get(), before);
+        return holds && (!inActions.contains(quantifier) || holdsOnce(quantifier, element.get(), before));
     }
 
     /** As a part of an action, TLC continues once for each way in which the body holds, and counts each step. */
     private boolean holdsOnce(OpApplNode forAll, Context element, TLCState state) {
         ExprOrOpArgNode body = forAll.getArgs()[0];
         return body.getLevel() <= LevelConstants.VariableLevel
-                && tool.getNextStates(new Action(body, element), state).size() == 1;
+                && EngineMode.nextStates(tool, List.of(new Action(body, element)), state, 2)
+                                .size()
+                        == 1;
     }
 
     private Value evaluate(SemanticNode expression, Context context, TLCState before, TLCState after) {

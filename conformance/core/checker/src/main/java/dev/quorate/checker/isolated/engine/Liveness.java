@@ -30,6 +30,9 @@ import tlc2.tool.liveness.TBGraphNode;
  * class then searches for such a cycle in the strongly connected components of the product of graph and tableau.
  */
 final class Liveness {
+    /** With this many steps, TLC knows sooner whether an action is enabled: it stops at the first. */
+    private static final int MANY_STEPS = 256;
+
     private final Worker worker;
     private final Relation next;
     private final LiveGraph graph;
@@ -94,6 +97,7 @@ final class Liveness {
         private final Predicate byTlc;
         private final BitSet known = new BitSet();
         private final BitSet enabled = new BitSet();
+        private boolean wasRefused;
 
         Enabled(Relation steps, List<Cell> cells, Predicate byTlc) {
             this.steps = steps;
@@ -105,7 +109,7 @@ final class Liveness {
         public boolean holds(int state, int same) {
             if (!known.get(state)) {
                 known.set(state);
-                enabled.set(state, isEnabled(state));
+                enabled.set(state, wasRefused ? byTlc.holds(state, state) : isEnabled(state));
             }
             return enabled.get(state);
         }
@@ -121,6 +125,7 @@ final class Liveness {
                 }
             } catch (EngineRefusal e) {
                 // For example, the action leaves a variable without a value in this state.
+                wasRefused = true;
                 return byTlc.holds(number, number);
             }
             return found;
@@ -236,7 +241,9 @@ final class Liveness {
                     && !expressions.isSubstituted(List.of(enabled.action(), enabled.subscript()), enabled.context())) {
                 Action action = new Action(enabled.action(), enabled.context());
                 return new Enabled(
-                        expressions.isNext(action) ? next : new Relation(worker, List.of(action), null), cells, whole);
+                        expressions.isNext(action) ? next : new Relation(worker, List.of(action), null, MANY_STEPS),
+                        cells,
+                        whole);
             }
         }
         return whole;

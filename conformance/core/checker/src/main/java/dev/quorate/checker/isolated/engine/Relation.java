@@ -55,6 +55,7 @@ final class Relation {
     private final Layout layout;
     private final Branch[] branches;
     private final Recorder recorder;
+    private final int tooManySteps;
 
     /**
      * Splits the disjunction of some actions.
@@ -62,6 +63,12 @@ final class Relation {
      * @param recorder records each local step; null if they are not needed
      */
     Relation(Worker worker, List<Action> actions, Recorder recorder) {
+        this(worker, actions, recorder, Integer.MAX_VALUE);
+    }
+
+    /** @param tooManySteps a branch with this many is refused */
+    Relation(Worker worker, List<Action> actions, Recorder recorder, int tooManySteps) {
+        this.tooManySteps = tooManySteps;
         this.recorder = recorder;
         expressions = worker.expressions;
         tool = expressions.tool();
@@ -129,7 +136,10 @@ final class Relation {
                 conjuncts.add(new Action(left.first, left.context));
             }
             TLCState from = worker.tracker.before();
-            StateVec next = EngineMode.nextStates(tool, conjuncts, from);
+            StateVec next = EngineMode.nextStates(tool, conjuncts, from, tooManySteps);
+            if (next.size() == tooManySteps) {
+                throw new EngineRefusal("an action has too many steps");
+            }
             Move[] moves = new Move[next.size()];
             for (int i = 0; i < moves.length; i++) {
                 moves[i] = move(worker.tracker, from, next.elementAt(i), formula.first);
