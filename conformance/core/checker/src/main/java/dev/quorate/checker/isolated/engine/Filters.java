@@ -85,7 +85,7 @@ final class Filters {
                 .map(action -> action.pred)
                 .distinct()
                 .toList();
-        Definitions.visit(tool, actions, conditions::contains, node -> {
+        Definitions.visit(tool, actions, conditions::remove, node -> {
             inActions.add(node);
             switch (Expressions.operatorOf(node)) {
                 case "=", "/=", "\\in", "\\lnot", "ENABLED" ->
@@ -140,16 +140,17 @@ final class Filters {
         if (!Expressions.operatorOf(quantifier).equals("$BoundedForall")) {
             return !holds;
         }
-        return holds && (!inActions.contains(quantifier) || holdsOnce(quantifier, element.get(), before));
+        return holds && holdsOnce(quantifier, element, before);
     }
 
     /** As a part of an action, TLC continues once for each way in which the body holds, and counts each step. */
-    private boolean holdsOnce(OpApplNode forAll, Context element, TLCState state) {
+    private boolean holdsOnce(OpApplNode forAll, Supplier<Context> element, TLCState state) {
         ExprOrOpArgNode body = forAll.getArgs()[0];
         return body.getLevel() <= LevelConstants.VariableLevel
-                && EngineMode.nextStates(tool, List.of(new Action(body, element)), state, 2)
-                                .size()
-                        == 1;
+                && (!inActions.contains(forAll)
+                        || EngineMode.nextStates(tool, List.of(new Action(body, element.get())), state, 2)
+                                        .size()
+                                == 1);
     }
 
     private Value evaluate(SemanticNode expression, Context context, TLCState before, TLCState after) {
