@@ -112,6 +112,12 @@ final class KubeApiServer implements AutoCloseable {
                 .sslContext(tls)
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
+        // It answers before it is ready, and exits if a write fails until then.
+        await(
+                "kube-apiserver is ready",
+                () -> send(requestFor("/readyz"), BodyHandlers.discarding())
+                        .filter(answer -> answer.statusCode() == HttpURLConnection.HTTP_OK)
+                        .isPresent());
     }
 
     /** Waits until a condition holds. Fails at once if the server ends. */
@@ -195,8 +201,11 @@ final class KubeApiServer implements AutoCloseable {
     }
 
     private HttpRequest.Builder request(String query) {
-        return HttpRequest.newBuilder(
-                        URI.create("https://127.0.0.1:" + port + "/api/v1/namespaces/default/configmaps?" + query))
+        return requestFor("/api/v1/namespaces/default/configmaps?" + query);
+    }
+
+    private HttpRequest.Builder requestFor(String path) {
+        return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + path))
                 .header("Authorization", "Bearer " + TOKEN)
                 .header("Content-Type", "application/json");
     }
