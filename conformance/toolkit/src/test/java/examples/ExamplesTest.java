@@ -103,8 +103,12 @@ class ExamplesTest {
         }
     }
 
-    /** Threads that start at the same time do not always show the bug in the same step. */
+    /** Threads that start at the same time do not always show the bug in the same step, or again. */
     private static String story(String example, String text) {
-        return example.equals("queue") ? text.replaceAll("(?s)event.*?differs", "differs") : text;
+        return example.equals("queue")
+                ? text.replaceAll("(?s)event.*?differs", "differs")
+                        .replaceAll("\\s+", " ")
+                        .replace("the code is not deterministic: only once, ", "")
+                : text;
     }
 }

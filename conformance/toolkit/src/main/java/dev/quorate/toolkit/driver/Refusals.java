@@ -63,7 +63,8 @@ final class Refusals {
     List<String> behind(Divergence found) {
         if (setting.mayRefuse()
                 || found.kind() != Divergence.Kind.REPEATABLE
-                || withoutExcuse(found).isPresent()) {
+                || withoutExcuse(found).isPresent()
+                || !needsRefusal(found)) {
             return List.of();
         }
         List<Event> events = Shrinker.events(found);
@@ -83,6 +84,20 @@ final class Refusals {
                 "the code does less than the spec allows: it refuses "
                         + (refused.isEmpty() ? "several of these steps" : String.join(" or ", refused)),
                 "If it may do so, test it with asRefinement()");
+    }
+
+    /** A run may also follow the spec because threads have not shown their bug this time. */
+    private boolean needsRefusal(Divergence found) {
+        try (Run run = new Run(setting, found.initial())) {
+            boolean hasRefused = false;
+            for (Event event : Shrinker.events(found)) {
+                hasRefused |= setting.moves().isPossible(run.position(), event)
+                        && run.step(event, Refusal.ALLOWED) == Run.Outcome.REFUSED;
+            }
+            return hasRefused || !run.doubts().isEmpty();
+        } catch (Divergence wrong) {
+            return false;
+        }
     }
 
     /** Whether these events, or a few more, show that the one at an index was not refused. */

@@ -2,6 +2,7 @@ package dev.quorate.toolkit.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.toolkit.Quorate;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -188,6 +190,23 @@ class SpecTest {
                           Clear
                           Clear, which the spec does not enable here
                 differs   x: the spec 1, the code 9""", spec(REGISTER, FEW), Moody::new);
+    }
+
+    @Test
+    void aBugThatStopsShowingIsNoRefusal() throws IOException {
+        AtomicInteger failures = new AtomicInteger();
+        class Racy extends Register {
+            @Override
+            void choose() {
+                if (x == 0) {
+                    x = failures.incrementAndGet() <= 2 ? 9 : 1;
+                }
+            }
+        }
+        Spec spec = spec(REGISTER, FEW);
+        String story = assertThrows(ConformanceError.class, () -> spec.isFollowedBy(Racy::new))
+                .getMessage();
+        assertTrue(story.contains("the code 9") && !story.contains("only once") && !story.contains("refuses"), story);
     }
 
     @Test
