@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
+import java.security.ProviderException;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -26,6 +27,7 @@ final class LimitedSslHandler extends SslHandler {
     /** Netty reads a connection 16 times in a row. With one byte in each record, the others would wait for seconds. */
     private static final int MANY_RECORDS_IN_A_READ = 256;
 
+    private final KeyLimit keys = new KeyLimit();
     private final int ticketBytes;
     private int handshakeRecords;
     private int handshakeBytes;
@@ -44,6 +46,8 @@ final class LimitedSslHandler extends SslHandler {
             @Override
             public void channelRead(ChannelHandlerContext behind, Object data) {
                 hadData = true;
+                // The application may have ciphers of its own.
+                keys.end();
                 behind.fireChannelRead(data);
             }
         });
@@ -63,7 +67,14 @@ final class LimitedSslHandler extends SslHandler {
         }
         recordsInRead++;
         hadData = false;
-        super.decode(context, in, out);
+        keys.begin();
+        try {
+            super.decode(context, in, out);
+        } catch (ProviderException e) {
+            throw new SSLException(e.getMessage(), e);
+        } finally {
+            keys.end();
+        }
         int wasted = hadData ? 0 : unread - in.readableBytes();
         if (isEstablished) {
             bytesWithoutData += wasted;
@@ -74,7 +85,8 @@ final class LimitedSslHandler extends SslHandler {
     }
 
     private boolean hasWastedTooMuch() {
-        return handshakeRecords > MAX_HANDSHAKE_RECORDS
+        return keys.isExceeded()
+                || handshakeRecords > MAX_HANDSHAKE_RECORDS
                 || handshakeBytes > MAX_HANDSHAKE_BYTES
                 || bytesWithoutData > MAX_BYTES_WITHOUT_DATA + ticketBytes;
     }

@@ -13,12 +13,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Throwables;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.admin.Connector;
 import dev.quorate.server.peers.TestAuthority.Purpose;
 import dev.quorate.testing.Await;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -31,6 +33,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -159,13 +162,17 @@ class TlsTest {
             carry(client, server);
             assertTrue(server.releaseInbound());
         }
-        int updates = 0;
-        while (server.isOpen() && updates++ < 1000) {
-            asking.engine().beginHandshake();
-            client.flush();
-            carry(client, server);
-        }
-        assertTrue(updates > 200 && !server.isOpen(), updates + " updates");
+        AtomicInteger updates = new AtomicInteger();
+        DecoderException refusal = assertThrows(DecoderException.class, () -> {
+            while (server.isOpen() && updates.incrementAndGet() < 1000) {
+                asking.engine().beginHandshake();
+                client.flush();
+                carry(client, server);
+            }
+        });
+        // It comes from within the JDK's work on a record, which may hold thousands more.
+        assertEquals("too many key updates", Throwables.getRootCause(refusal).getMessage());
+        assertTrue(updates.get() > 8 && !server.isOpen(), updates + " updates");
     }
 
     @Test

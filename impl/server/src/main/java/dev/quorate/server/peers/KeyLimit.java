@@ -1,0 +1,69 @@
+package dev.quorate.server.peers;
+
+import java.security.Provider;
+import java.security.ProviderException;
+import java.security.Security;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Limits how often the other side of a TLS connection makes this one derive a key.
+ *
+ * <p>RFC 8446, section 5.1, allows one key update in a record. The JDK accepts 3,200, which take 0.1 s, and calls none of our code
+ * in between. But it asks the security providers for a new cipher each time. So a provider that offers nothing counts these
+ * questions, on a thread between {@link #begin} and {@link #end}.
+ */
+final class KeyLimit {
+    /** A handshake needs about six keys, and an update two. */
+    private static final int MAX_KEYS_PER_SECOND = 32;
+
+    private static final ThreadLocal<KeyLimit> CURRENT = new ThreadLocal<>();
+
+    static {
+        Security.insertProviderAt(new Counter(), 1);
+    }
+
+    private long since = System.nanoTime();
+    private int keys;
+
+    void begin() {
+        CURRENT.set(this);
+    }
+
+    void end() {
+        CURRENT.set(null);
+    }
+
+    /** Once true, it stays so. */
+    boolean isExceeded() {
+        return keys > MAX_KEYS_PER_SECOND;
+    }
+
+    private void count() {
+        if (!isExceeded() && System.nanoTime() - since > TimeUnit.SECONDS.toNanos(1)) {
+            since = System.nanoTime();
+            keys = 0;
+        }
+        keys++;
+        if (isExceeded()) {
+            throw new ProviderException("too many key updates");
+        }
+    }
+
+    private static final class Counter extends Provider {
+        private static final long serialVersionUID = 1L;
+
+        Counter() {
+            super("QuorateKeyLimit", "1", "Counts key updates in Quorate's TLS, and has no algorithms");
+        }
+
+        @Override
+        public Service getService(String type, String algorithm) {
+            KeyLimit limit = CURRENT.get();
+            // One cipher is looked up with and without its mode and padding.
+            if (limit != null && type.equals("Cipher") && !algorithm.contains("/")) {
+                limit.count();
+            }
+            return null;
+        }
+    }
+}
