@@ -153,6 +153,8 @@ public final class GrpcServer implements AutoCloseable {
                 .bossEventLoopGroup(group)
                 .workerEventLoopGroup(group)
                 .withChildOption(ChannelOption.ALLOCATOR, ByteBufAllocator.DEFAULT)
+                // The port has set it. On a connection that has ended, it would fail with a stack trace.
+                .withChildOption(ChannelOption.SO_KEEPALIVE, null)
                 .directExecutor()
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
