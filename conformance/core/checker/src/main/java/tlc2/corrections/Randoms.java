@@ -7,9 +7,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.TLCGlobals;
@@ -20,6 +23,7 @@ import tlc2.value.RandomEnumerableValues;
 import tlc2.value.impl.IntValue;
 import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.MethodValue;
 import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.SharedValues;
 import tlc2.value.impl.Value;
@@ -39,7 +43,11 @@ public final class Randoms {
     /** For each argument that was looked at, what its text contains. */
     private static final Map<SemanticNode, Text> TEXTS = new ConcurrentHashMap<>();
 
-    private record Text(boolean draws, boolean hasPrimes) {}
+    private static final Pattern DRAW =
+            Pattern.compile("(.*[!.])?Random(Element|Subset|SetOfSubsets|SubsetSet)(\\(.*)?");
+
+    /** @param operators the parameters that stand for operators */
+    private record Text(boolean draws, boolean hasPrimes, List<SymbolNode> operators) {}
 
     private Randoms() {}
 
@@ -72,8 +80,21 @@ public final class Randoms {
     }
 
     static boolean isDraw(LazyValue argument) {
-        return wasEverDrawn
-                && TEXTS.computeIfAbsent(argument.expr, Randoms::read).draws();
+        if (!wasEverDrawn) {
+            return false;
+        }
+        Text text = TEXTS.computeIfAbsent(argument.expr, Randoms::read);
+        return text.draws()
+                || (!text.operators().isEmpty()
+                        && text.operators().stream().map(argument.con::lookup).anyMatch(Randoms::draws));
+    }
+
+    private static boolean draws(Object operator) {
+        if (operator instanceof OpDefNode definition && definition.getBody() != null) {
+            return TEXTS.computeIfAbsent(definition.getBody(), Randoms::read).draws();
+        }
+        return operator instanceof MethodValue
+                && DRAW.matcher(operator.toString()).matches();
     }
 
     /** Whether an argument is random, and does not depend on the next state. */
@@ -85,13 +106,18 @@ public final class Randoms {
     }
 
     private static Text read(SemanticNode expression) {
-        List<String> names = Instances.usedBy(Stream.of(expression), true).stream()
+        List<SymbolNode> used = Instances.usedBy(Stream.of(expression), true).stream()
                 .filter(SymbolNode.class::isInstance)
-                .map(name -> ((SymbolNode) name).getName().toString())
+                .map(SymbolNode.class::cast)
                 .toList();
+        List<String> names =
+                used.stream().map(name -> name.getName().toString()).toList();
         return new Text(
-                names.stream().anyMatch(name -> name.matches("(.*!)?Random(Element|Subset|SetOfSubsets|SubsetSet)")),
-                names.contains("'") || names.contains("UNCHANGED"));
+                names.stream().anyMatch(DRAW.asMatchPredicate()),
+                names.contains("'") || names.contains("UNCHANGED"),
+                used.stream()
+                        .filter(name -> name instanceof FormalParamNode && name.getArity() > 0)
+                        .toList());
     }
 
     /** Whether each worker must evaluate a constant definition for itself. With a random one, they would disagree. */
