@@ -3,6 +3,7 @@ package tlc2.value.impl;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Method;
 import tla2sany.semantic.SemanticNode;
+import tlc2.tool.impl.Speculation;
 import tlc2.util.Context;
 import tlc2.value.IMVPerm;
 import tlc2.value.IValue;
@@ -26,6 +27,7 @@ public class HiddenValue extends EnumerableValue implements Hidden, Applicable {
 
     /** Called with each value that TLC has evaluated. */
     public static Value evaluated(Value value, SemanticNode expression, Context context) {
+        Speculation.count();
         return value instanceof HiddenValue hidden ? hidden.part.standIn(hidden, expression, context) : value;
     }
 

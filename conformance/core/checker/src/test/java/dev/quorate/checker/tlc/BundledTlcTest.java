@@ -68,7 +68,8 @@ public class BundledTlcTest {
             String spec = """
 EXTENDS Naturals, TLC  VARIABLES x, y, z  Both(a, b, r) == a = r /\\ b = r  Inv == y = z
 Init == x \\in 50..60 /\\ Both(y, z, RandomElement(1..x))
-Next == x' = x /\\ Both(y', z', RandomElement(1..x'))""";
+With(Draw(_)) == Both(y', z', Draw(1..x'))
+Next == x' = x /\\ (Both(y', z', RandomElement(1..x')) \\/ With(RandomElement) \\/ With(LAMBDA S : RandomElement(S)))""";
             assertVerdict(Verdict.TESTED, check(spec, "INIT Init NEXT Next INVARIANT Inv"));
         }
 
@@ -411,6 +412,27 @@ Next == \\E n \\in 1..5 : msgs' = msgs \\cup {[from |-> n]}  Inv == \\A m \\in m
                     DeadEnds == \\A m \\in msgs : TRUE \\/ (Fine(m.from) /\\ FALSE)
 Spec == msgs = {} /\\ [][Next]_msgs /\\ WF_msgs(Inv /\\ msgs' = {})  Fills == []<>(msgs = {})""";
             assertVerdict(Verdict.VERIFIED, check(spec, "SPECIFICATION Spec " + goal));
+        }
+
+        @ParameterizedTest
+        @ValueSource(
+                strings = {
+                    "Spec INVARIANT Behind",
+                    "Spec PROPERTY Grows",
+                    "Spec ACTION_CONSTRAINT Moves",
+                    "Eager",
+                    "Fair PROPERTY Empties"
+                })
+        void whatTlcNeverEvaluatesMayTakeForEver(String goal) throws IOException {
+            String spec = """
+                    EXTENDS Naturals  VARIABLE msgs  Long(k) == \\A i, j, l \\in 1..9999 : k > 0
+                    Next == \\E n \\in 1..5 \\ msgs : msgs' = msgs \\cup {n}  Spec == msgs = {0} /\\ [][Next]_msgs
+                    Behind == \\E m \\in msgs : m = 0 \\/ Long(m)
+                    Moves == msgs' # msgs \\/ Long(1)  Grows == [][Moves]_msgs
+                    Put(n) == msgs = {} /\\ msgs' = {n}
+                    Eager == msgs = {0} /\\ [][Next \\/ (msgs # {} /\\ Put(IF Long(1) THEN 1 ELSE 2))]_msgs
+                    Fair == Spec /\\ WF_msgs(msgs' = {} /\\ (TRUE \\/ ~Long(1)))  Empties == <>(msgs = {})""";
+            assertVerdict(Verdict.VERIFIED, check(spec, "CHECK_DEADLOCK FALSE SPECIFICATION " + goal));
         }
 
         @Test

@@ -6,6 +6,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.TLCState;
+import tlc2.tool.impl.Speculation;
 import tlc2.util.Context;
 import tlc2.value.impl.HiddenPart;
 import tlc2.value.impl.HiddenValue;
@@ -33,17 +34,17 @@ final class Blindfold implements HiddenPart {
         }
     }
 
-    /** The result of an evaluation on any state that fits the layout; empty if it depends on the state, or fails. */
+    /** The result of an evaluation on any state that fits the layout; empty if it depends on the state, takes long, or fails. */
     <R> Optional<R> evaluate(Function<TLCState, R> evaluation) {
         return evaluate((now, next) -> evaluation.apply(shaped));
     }
 
-    /** The result of an evaluation on any step; empty if it depends on the step, or fails. */
+    /** The result of an evaluation on any step; empty if it depends on the step, takes long, or fails. */
     <R> Optional<R> evaluate(BiFunction<TLCState, TLCState, R> evaluation) {
         isTouched = false;
         try {
-            R result = evaluation.apply(before, after);
-            return isTouched ? Optional.empty() : Optional.of(result);
+            return Speculation.within(Speculation.SHORT, () -> evaluation.apply(before, after))
+                    .filter(result -> !isTouched);
         } catch (RuntimeException | StackOverflowError e) {
             TimeLimit.check();
             return Optional.empty();

@@ -215,7 +215,7 @@ public final class Definitions {
     }
 
     /** The same, but for the skipped parts and all that only they use. */
-    static void visit(
+    private static void visit(
             Tool tool,
             List<? extends SemanticNode> expressions,
             Predicate<SemanticNode> isSkipped,

@@ -33,6 +33,7 @@ import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.EngineMode;
+import tlc2.tool.impl.Speculation;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.LazyValue;
@@ -172,10 +173,11 @@ $FcnApply $RcdSelect $Tuple $RcdConstructor $SetEnumerate $Except $Pair $Seq $If
         return left;
     }
 
-    /** The value of an operator's constant argument; null if it has none. TLC evaluates only arguments that it needs. */
+    /** The value of an operator's constant argument; null if that fails or takes long. TLC evaluates only arguments that it needs. */
     Value value(SemanticNode constant, Context context) {
         try {
-            return (Value) tool.eval(constant, context, TLCState.Empty);
+            return Speculation.within(Speculation.SHORT, () -> (Value) tool.eval(constant, context, TLCState.Empty))
+                    .orElse(null);
         } catch (RuntimeException e) {
             TimeLimit.check();
             return null;
@@ -186,7 +188,7 @@ $FcnApply $RcdSelect $Tuple $RcdConstructor $SetEnumerate $Except $Pair $Seq $If
      * How often TLC continues after a constant conjunct of an action: never if it is false, and perhaps several times if
      * it is a disjunction. It counts up to two.
      *
-     * @return empty if it turns out to read or assign a variable. An instance may give a constant operator any meaning.
+     * @return empty if it takes long, or turns out to read or assign a variable. An instance may give a constant operator any meaning.
      */
     OptionalInt solutions(Worker worker, SemanticNode constant, Context context) {
         return worker

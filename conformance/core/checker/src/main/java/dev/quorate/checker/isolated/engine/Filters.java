@@ -3,11 +3,9 @@ package dev.quorate.checker.isolated.engine;
 import dev.quorate.checker.isolated.TlcValues;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -47,9 +45,6 @@ final class Filters {
     /** The expressions that go through a set, by the expression for that set. */
     private final IdentityHashMap<SemanticNode, OpApplNode> users = new IdentityHashMap<>();
 
-    /** The expressions that TLC may take as parts of the next-state action. Others it only finds true or false. */
-    private final Set<SemanticNode> inActions = Collections.newSetFromMap(new IdentityHashMap<>());
-
     private final Map<SemanticNode, List<SymbolNode>> symbols = new ConcurrentHashMap<>();
     private final Map<List<Object>, Filter> known = new ConcurrentHashMap<>();
 
@@ -76,24 +71,6 @@ final class Filters {
         });
         // The name of a subexpression, such as TypeOK!1, leads to a set without its user.
         users.keySet().removeIf(set -> visits.get(set) > visits.get(users.get(set)));
-        findActions();
-    }
-
-    private void findActions() {
-        Set<SemanticNode> conditions = Collections.newSetFromMap(new IdentityHashMap<>());
-        List<SemanticNode> actions = Stream.of(tool.getActions())
-                .map(action -> action.pred)
-                .distinct()
-                .toList();
-        Definitions.visit(tool, actions, conditions::remove, node -> {
-            inActions.add(node);
-            switch (Expressions.operatorOf(node)) {
-                case "=", "/=", "\\in", "\\lnot", "ENABLED" ->
-                    Collections.addAll(conditions, ((OpApplNode) node).getArgs());
-                case "$IfThenElse", "=>" -> conditions.add(((OpApplNode) node).getArgs()[0]);
-                default -> {}
-            }
-        });
     }
 
     /** T, for {@code S \subseteq T} and {@code S \in SUBSET T}; otherwise null. */
@@ -147,10 +124,9 @@ final class Filters {
     private boolean holdsOnce(OpApplNode forAll, Supplier<Context> element, TLCState state) {
         ExprOrOpArgNode body = forAll.getArgs()[0];
         return body.getLevel() <= LevelConstants.VariableLevel
-                && (!inActions.contains(forAll)
-                        || EngineMode.nextStates(tool, List.of(new Action(body, element.get())), state, 2)
-                                        .size()
-                                == 1);
+                && EngineMode.nextStates(tool, List.of(new Action(body, element.get())), state, 2)
+                                .size()
+                        == 1;
     }
 
     private Value evaluate(SemanticNode expression, Context context, TLCState before, TLCState after) {

@@ -96,8 +96,8 @@ final class Formula {
     final class Steps {
         private final Worker worker;
 
-        /** For each conjunct, whether it is false for a stuttering step in the state {@link #idleIn}. */
-        private final boolean[] notIdle = new boolean[conjuncts.length];
+        /** For each conjunct, whether it has held for a step from {@link #idleIn} that changed none of the cells that it reads. */
+        private final boolean[] holdsIfIdle = new boolean[conjuncts.length];
 
         private int[] idleIn;
 
@@ -111,26 +111,21 @@ final class Formula {
          * @param changes the bits of the cells that the step changes
          */
         boolean holds(int[] before, int[] after, long changes) {
-            // This must come first: it records which cells each conjunct reads in this state.
-            findNotIdle(before);
+            if (idleIn != before) {
+                idleIn = before;
+                Arrays.fill(holdsIfIdle, false);
+            }
             for (int i = 0; i < conjuncts.length; i++) {
-                if (((conjuncts[i].cells() & changes) != 0 || notIdle[i])
-                        && !conjuncts[i].holds(worker, before, after)
-                        && (orUnchanged == null || !orUnchanged.holds(worker, before, after))) {
-                    return false;
+                if (holdsIfIdle[i] && (conjuncts[i].cells() & changes) == 0) {
+                    continue;
                 }
+                if (!conjuncts[i].holds(worker, before, after)) {
+                    return orUnchanged != null && orUnchanged.holds(worker, before, after);
+                }
+                // The evaluation may have read further cells.
+                holdsIfIdle[i] |= (conjuncts[i].cells() & changes) == 0;
             }
             return true;
-        }
-
-        /** For a conjunct, a step that changes none of the cells that it reads is the same as a stuttering step. */
-        private void findNotIdle(int[] state) {
-            if (idleIn != state) {
-                idleIn = state;
-                for (int i = 0; i < conjuncts.length; i++) {
-                    notIdle[i] = !conjuncts[i].holds(worker, state, state);
-                }
-            }
         }
     }
 

@@ -30,8 +30,6 @@ import tlc2.tool.liveness.TBGraphNode;
  * class then searches for such a cycle in the strongly connected components of the product of graph and tableau.
  */
 final class Liveness {
-    /** With this many steps, TLC knows sooner whether an action is enabled: it stops at the first. */
-    private static final int MANY_STEPS = 256;
 
     private final Worker worker;
     private final Relation next;
@@ -241,7 +239,7 @@ final class Liveness {
                     && !expressions.isSubstituted(List.of(enabled.action(), enabled.subscript()), enabled.context())) {
                 Action action = new Action(enabled.action(), enabled.context());
                 return new Enabled(
-                        expressions.isNext(action) ? next : new Relation(worker, List.of(action), null, MANY_STEPS),
+                        expressions.isNext(action) ? next : new Relation(worker, List.of(action), null, true),
                         cells,
                         whole);
             }

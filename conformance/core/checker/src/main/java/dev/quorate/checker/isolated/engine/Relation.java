@@ -32,6 +32,7 @@ import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Coverage;
 import tlc2.tool.impl.EngineMode;
+import tlc2.tool.impl.Speculation;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.BoolValue;
@@ -49,13 +50,16 @@ final class Relation {
     /** Nested quantifiers multiply their branches, and each takes memory. After this many, a quantifier stays whole. */
     private static final int MANY_BRANCHES = 250_000;
 
+    private static final int MANY_STEPS = 256;
+    private static final int MANY_EXPRESSIONS = 1_000_000;
+
     private final AtomicLong created = new AtomicLong();
     private final Expressions expressions;
     private final Tool tool;
     private final Layout layout;
     private final Branch[] branches;
     private final Recorder recorder;
-    private final int tooManySteps;
+    private final boolean isSpeculative;
 
     /**
      * Splits the disjunction of some actions.
@@ -63,12 +67,12 @@ final class Relation {
      * @param recorder records each local step; null if they are not needed
      */
     Relation(Worker worker, List<Action> actions, Recorder recorder) {
-        this(worker, actions, recorder, Integer.MAX_VALUE);
+        this(worker, actions, recorder, false);
     }
 
-    /** @param tooManySteps a branch with this many is refused */
-    Relation(Worker worker, List<Action> actions, Recorder recorder, int tooManySteps) {
-        this.tooManySteps = tooManySteps;
+    /** @param isSpeculative whether TLC would only look for the first step. Then a costly branch is refused */
+    Relation(Worker worker, List<Action> actions, Recorder recorder, boolean isSpeculative) {
+        this.isSpeculative = isSpeculative;
         this.recorder = recorder;
         expressions = worker.expressions;
         tool = expressions.tool();
@@ -136,10 +140,12 @@ final class Relation {
                 conjuncts.add(new Action(left.first, left.context));
             }
             TLCState from = worker.tracker.before();
-            StateVec next = EngineMode.nextStates(tool, conjuncts, from, tooManySteps);
-            if (next.size() == tooManySteps) {
-                throw new EngineRefusal("an action has too many steps");
-            }
+            StateVec next = isSpeculative
+                    ? Speculation.within(
+                                    MANY_EXPRESSIONS, () -> EngineMode.nextStates(tool, conjuncts, from, MANY_STEPS))
+                            .filter(all -> all.size() < MANY_STEPS)
+                            .orElseThrow(() -> new EngineRefusal("an action has too many steps"))
+                    : EngineMode.nextStates(tool, conjuncts, from, Integer.MAX_VALUE);
             Move[] moves = new Move[next.size()];
             for (int i = 0; i < moves.length; i++) {
                 moves[i] = move(worker.tracker, from, next.elementAt(i), formula.first);
