@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;
+import tlc2.tool.EvalControl;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.util.IdThread;
+import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.Value;
@@ -37,6 +39,9 @@ public final class LogLines {
     /** Whether the spec has used just a name as an index. From then on, {@code Log[l - 1]} and the like do not count. */
     private static boolean hasPlainIndex;
 
+    /** The first line that ENABLED has taken in a state that is only being checked; null if there is none. */
+    private static SourceLine tried;
+
     private LogLines() {}
 
     static synchronized void forget() {
@@ -44,6 +49,7 @@ public final class LogLines {
         REACHED.clear();
         state = null;
         last = null;
+        tried = null;
         hasPlainIndex = false;
     }
 
@@ -52,14 +58,38 @@ public final class LogLines {
     }
 
     /** Called with the value of each expression. */
-    public static Value evaluated(Value value, Tool tool, SemanticNode expression, Context context, TLCState now) {
-        if (!LINES.isEmpty()
-                && (value instanceof RecordValue || value instanceof TupleValue)
-                && now != state
-                && now == IdThread.getCurrentState()) {
-            note(value, tool, expression, context, now);
+    public static Value evaluated(
+            Value value, Tool tool, SemanticNode expression, Context context, TLCState now, int control) {
+        if (LINES.isEmpty() || now == state) {
+            return value;
+        }
+        if (value instanceof RecordValue || value instanceof TupleValue) {
+            if (now == IdThread.getCurrentState()) {
+                note(value, tool, expression, context, now);
+            } else if (EvalControl.isEnabled(control)) {
+                noteTried(value, tool, expression, context);
+            }
+        } else if (tried != null && !EvalControl.isEnabled(control) && isCallOf("ENABLED", expression)) {
+            endTrying(((BoolValue) value).val);
         }
         return value;
+    }
+
+    private static boolean isCallOf(String operator, SemanticNode expression) {
+        return expression instanceof OpApplNode call
+                && call.getOperator().getName().equals(operator);
+    }
+
+    private static synchronized void noteTried(Value value, Tool tool, SemanticNode expression, Context context) {
+        if (tried == null && LINES.containsKey(value) && Definitions.dependsOnState(tool, expression, context)) {
+            tried = LINES.get(value);
+        }
+    }
+
+    /** With the invariant {@code ENABLED Next}, the search stops before it explores the state that has the wrong line. */
+    private static synchronized void endTrying(boolean isEnabled) {
+        last = !isEnabled && tried != null && REACHED.add(tried) ? tried : last;
+        tried = null;
     }
 
     private static synchronized void note(
@@ -68,7 +98,7 @@ public final class LogLines {
             return;
         }
         boolean isPlain = expression instanceof OpApplNode line
-                && line.getOperator().getName().equals("$FcnApply")
+                && isCallOf("$FcnApply", line)
                 && line.getArgs()[1] instanceof OpApplNode index
                 && index.getArgs().length == 0;
         if (isPlain && !hasPlainIndex) {

@@ -294,7 +294,7 @@ public final class TlcPatches {
                     COVERAGE + "evaluate"),
             before("tlc2/module/Randomization.Random", RANDOMS + "note"),
             before("tlc2/module/TLC.RandomElement(", RANDOMS + "note"),
-            result(EVERY_EVALUATION, "tlc2/additions/LogLines.evaluated", "this", "expr", "c", "s0"),
+            result(EVERY_EVALUATION, "tlc2/additions/LogLines.evaluated", "this", "expr", "c", "s0", "control"),
             // No bugs: what the engine needs, and the time limit. Nearly every long evaluation creates values.
             call(
                     TOOL + "getNextStatesImpl(",

@@ -184,6 +184,16 @@ class TlcHabitsTest {
     }
 
     @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"Follows, 3", "Follows Early, 1"})
+    void anInvariantMayDemandThatTheNextLineFits(String invariants, int line) {
+        box.write("specs/n.ndjson", "[1]\n[2]\n[7]\n[4]\n");
+        box.model("""
+        EXTENDS Naturals, Json  VARIABLE n  Log == ndJsonDeserialize("n.ndjson")  Init == n = 1
+        Next == Log[n] = <<n>> /\\ n' = n + 1  Follows == ENABLED Next  Early == n < 2""", "INIT Init NEXT Next INVARIANTS " + invariants).check().assertEnds(1, "n.ndjson:" + line);
+    }
+
+    @Tag("long")
     @Test
     void aLogWhoseFirstLineContradictsInitFails() throws IOException {
         box.write("specs/n.ndjson", "7");
