@@ -431,7 +431,7 @@ Spec == msgs = {} /\\ [][Next]_msgs /\\ WF_msgs(Inv /\\ msgs' = {})  Fills == []
                     Moves == msgs' # msgs \\/ Long(1)  Grows == [][Moves]_msgs
                     Put(n) == msgs = {} /\\ msgs' = {n}
                     Eager == msgs = {0} /\\ [][Next \\/ (msgs # {} /\\ Put(IF Long(1) THEN 1 ELSE 2))]_msgs
-                    Fair == Spec /\\ WF_msgs(msgs' = {} /\\ (TRUE \\/ ~Long(1)))  Empties == <>(msgs = {})""";
+                    Fair == Spec /\\ WF_msgs((TRUE \\/ ~Long(1)) /\\ msgs' = {})  Empties == <>(msgs = {})""";
             assertVerdict(Verdict.VERIFIED, check(spec, "CHECK_DEADLOCK FALSE SPECIFICATION " + goal));
         }
 
