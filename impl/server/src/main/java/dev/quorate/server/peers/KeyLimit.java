@@ -24,13 +24,28 @@ final class KeyLimit {
 
     private long since = System.nanoTime();
     private int keys;
+    private boolean hasCounted;
 
     void begin() {
+        hasCounted = false;
         CURRENT.set(this);
     }
 
     void end() {
         CURRENT.set(null);
+    }
+
+    /**
+     * The record had data, so a new key was the JDK's own wish. After 128 GiB, it asks for an update with each record, until the
+     * first answer arrives. Neither these questions nor their answers count.
+     *
+     * @return whether an answer is due
+     */
+    boolean excuse() {
+        boolean hasAsked = hasCounted && !isExceeded();
+        keys -= hasAsked ? 2 : 0;
+        hasCounted = false;
+        return hasAsked;
     }
 
     /** Once true, it stays so. */
@@ -41,9 +56,10 @@ final class KeyLimit {
     private void count() {
         if (!isExceeded() && System.nanoTime() - since > TimeUnit.SECONDS.toNanos(1)) {
             since = System.nanoTime();
-            keys = 0;
+            keys = Math.min(keys, 0);
         }
         keys++;
+        hasCounted = true;
         if (isExceeded()) {
             throw new ProviderException("too many key updates");
         }

@@ -15,6 +15,9 @@ final class LimitedSslHandler extends SslHandler {
     /** Key updates and warnings take time that no other limit sees, and TLS answers the former even if the client does not read. */
     private static final int MAX_BYTES_WITHOUT_DATA = 12 << 10;
 
+    /** A record with one key update, and with the JDK's padding. */
+    private static final int KEY_UPDATE_BYTES = 43;
+
     /** A client also gets session tickets, which contain whole chains of certificates. */
     private static final int MAX_TICKET_BYTES = 48 << 10;
 
@@ -46,6 +49,7 @@ final class LimitedSslHandler extends SslHandler {
             @Override
             public void channelRead(ChannelHandlerContext behind, Object data) {
                 hadData = true;
+                bytesWithoutData -= keys.excuse() ? KEY_UPDATE_BYTES : 0;
                 // The application may have ciphers of its own.
                 keys.end();
                 behind.fireChannelRead(data);

@@ -28,12 +28,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.crypto.Cipher;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -173,6 +175,24 @@ class TlsTest {
         // It comes from within the JDK's work on a record, which may hold thousands more.
         assertEquals("too many key updates", Throwables.getRootCause(refusal).getMessage());
         assertTrue(updates.get() > 8 && !server.isOpen(), updates + " updates");
+    }
+
+    @Test
+    void theKeyUpdatesThatThisSideAsksForDoNotCount() throws GeneralSecurityException {
+        KeyLimit limit = new KeyLimit();
+        try {
+            for (int i = 0; i < 400; i++) {
+                limit.begin();
+                Cipher.getInstance("AES/GCM/NoPadding");
+                // First come the records with data that were on their way, and then an answer for each.
+                if (i < 200) {
+                    assertTrue(limit.excuse());
+                }
+            }
+        } finally {
+            limit.end();
+        }
+        assertFalse(limit.isExceeded());
     }
 
     @Test
