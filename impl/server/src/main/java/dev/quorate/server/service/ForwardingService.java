@@ -262,7 +262,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
     @Override
     public List<Input> inputs(long micros) {
         now = micros;
-        listener.ifPresent(Listener::turnBegan);
+        listener.ifPresent(each -> each.turnBegan(micros));
         submit();
         for (Runnable next = syncs.poll(); next != null; next = syncs.poll()) {
             if (node.serving()) {

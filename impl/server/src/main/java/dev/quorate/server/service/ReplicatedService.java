@@ -57,8 +57,8 @@ public interface ReplicatedService<C, A, S> {
          */
         default void turnEnded() {}
 
-        /** The replica has begun a turn. */
-        default void turnBegan() {}
+        /** The replica has begun a turn, at this time of its own clock. */
+        default void turnBegan(long micros) {}
 
         /**
          * At {@link #turnBegan}, the last contact with the leader was this long ago. After a stall of its own, a server goes

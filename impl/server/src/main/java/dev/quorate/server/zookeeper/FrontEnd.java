@@ -75,6 +75,9 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     /** Only for the replica's thread. */
     private long turnBegan;
 
+    /** By how much the host's clock was ahead of the time of the last turn, in nanoseconds. */
+    private long clockOffset = Long.MAX_VALUE;
+
     private long lookedAt;
     private long freeAt;
 
@@ -183,8 +186,11 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     }
 
     @Override
-    public void turnBegan() {
-        turnBegan = host.nanos();
+    public void turnBegan(long micros) {
+        // After a pause within this turn, the contact must not seem younger than it is.
+        long offset = host.nanos() - micros * 1000;
+        turnBegan = micros * 1000 + Math.min(offset, clockOffset);
+        clockOffset = offset;
         if (Math.abs(turnBegan - lookedAt) >= LOOK_NANOS) {
             lookedAt = turnBegan;
             vouchWhileBusy();

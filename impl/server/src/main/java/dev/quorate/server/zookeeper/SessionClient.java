@@ -133,15 +133,20 @@ final class SessionClient {
         return signs.mayStay(frontEnd.host().nanos(), timeout, frontEnd.lastContact());
     }
 
-    /** @param isReply a simple client sends no pings while it expects one. So it waits only for the leader, not for a ping */
+    /** @param isReply a simple client sends no pings while it expects one. So a late reply counts as a ping */
     boolean mayAnswer(boolean isReply) {
+        if (session.isEmpty()) {
+            return true;
+        }
         long contact = frontEnd.lastContact();
-        return session.isEmpty()
-                || (isReply && !signs.isUnconfirmed(contact))
-                || signs.mayAnswer(
-                        frontEnd.host().nanos(),
-                        TimeUnit.MILLISECONDS.toNanos(session.get().timeout()),
-                        contact);
+        long timeout = TimeUnit.MILLISECONDS.toNanos(session.get().timeout());
+        if (signs.mayAnswer(frontEnd.host().nanos(), timeout, contact)) {
+            return true;
+        } else if (isReply && !signs.isUnconfirmed(contact)) {
+            frontEnd.touch(session());
+            signs.add(frontEnd.host().nanos(), contact);
+        }
+        return false;
     }
 
     /** A reply may be ready long after its request, and an event needs none. */

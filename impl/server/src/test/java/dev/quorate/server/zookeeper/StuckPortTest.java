@@ -23,7 +23,7 @@ class StuckPortTest {
 
     private void turn(int transactions) {
         clock.advanceMillis(1_000);
-        frontEnd.turnBegan();
+        frontEnd.turnBegan(frontEnd.host().nanos() / 1000);
         for (int i = 0; i < transactions; i++) {
             StateMachine.Applied next = StateMachine.apply(state, new Transaction.NoOp());
             state = next.state();
