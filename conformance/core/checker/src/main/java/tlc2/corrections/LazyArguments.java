@@ -78,16 +78,16 @@ public final class LazyArguments {
             // That value is from outside the prime. It stays, because it may be random.
             return lazy;
         }
-        Value value = recall(lazy, now, null);
+        Value value = recall(lazy, tool, now, null);
         if (value == null) {
             value = tool.eval(lazy.expr, lazy.con, now, null, control, lazy.getCostModel());
-            remember(lazy, value, now, null);
+            remember(lazy, value, tool, now, null);
         }
         return value;
     }
 
     /** Replaces {@code LazyValue.setValue}. */
-    public static void remember(LazyValue lazy, Value value, TLCState now, TLCState next) {
+    public static void remember(LazyValue lazy, Value value, Tool tool, TLCState now, TLCState next) {
         if (SharedValues.isConstant(lazy)) {
             lazy.setValue(SharedValues.constant(value));
             return;
@@ -104,16 +104,16 @@ public final class LazyArguments {
                                 lazy,
                                 SharedValues.storedIn(lazy, value),
                                 now,
-                                Randoms.isDrawWithoutPrimes(lazy) ? TLCState.Empty : next));
+                                Randoms.isDrawWithoutPrimes(tool, lazy) ? TLCState.Empty : next));
     }
 
     /** Replaces {@code LazyValue.getValue}. Returns null if TLC must evaluate the expression. */
-    public static Value recall(LazyValue lazy, TLCState now, TLCState next) {
+    public static Value recall(LazyValue lazy, Tool tool, TLCState now, TLCState next) {
         // Only once, because another worker may store one.
         Value stored = lazy.getValue();
         if (stored instanceof Remembered known) {
             // A draw must outlast the assignments of its step.
-            int level = Randoms.isDraw(lazy) ? LevelConstants.ConstantLevel : ((LevelNode) lazy.expr).getLevel();
+            int level = Randoms.isDraw(tool, lazy) ? LevelConstants.ConstantLevel : ((LevelNode) lazy.expr).getLevel();
             return agree(known.now, now, next == null || level >= LevelConstants.VariableLevel)
                             && agree(known.next, next, level >= LevelConstants.ActionLevel)
                     ? known.value
@@ -123,13 +123,13 @@ public final class LazyArguments {
     }
 
     /** The same for an expression that is used as an action. */
-    public static Value recallAsAction(LazyValue lazy, TLCState now, TLCState next) {
-        return lazy instanceof EngineMode.Definition ? null : recall(lazy, now, next);
+    public static Value recallAsAction(LazyValue lazy, Tool tool, TLCState now, TLCState next) {
+        return lazy instanceof EngineMode.Definition ? null : recall(lazy, tool, now, next);
     }
 
     /** The same in the initial predicate, where there is no next state. */
-    public static Value recallInInit(LazyValue lazy, TLCState now) {
-        return recall(lazy, now, TLCState.Empty);
+    public static Value recallInInit(LazyValue lazy, Tool tool, TLCState now) {
+        return recall(lazy, tool, now, TLCState.Empty);
     }
 
     /** Replaces the error for {@code UNCHANGED} of a name that TLC has evaluated already, such as {@code clientVars == <<>>}. */

@@ -1,5 +1,8 @@
 package tlc2.corrections;
 
+import dev.quorate.checker.isolated.engine.Definitions;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -7,23 +10,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.FormalParamNode;
-import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.TLCGlobals;
-import tlc2.tool.Specs;
 import tlc2.tool.impl.Coverage;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.RandomEnumerableValues;
 import tlc2.value.impl.IntValue;
 import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.LazyValue;
-import tlc2.value.impl.MethodValue;
 import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.SharedValues;
 import tlc2.value.impl.Value;
@@ -43,11 +42,10 @@ public final class Randoms {
     /** For each argument that was looked at, what its text contains. */
     private static final Map<SemanticNode, Text> TEXTS = new ConcurrentHashMap<>();
 
-    private static final Pattern DRAW =
-            Pattern.compile("(.*[!.])?Random(Element|Subset|SetOfSubsets|SubsetSet)(\\(.*)?");
+    private static final Set<String> PRIMES = Set.of("'", "UNCHANGED", "$SquareAct", "$AngleAct");
 
-    /** @param operators the parameters that stand for operators */
-    private record Text(boolean draws, boolean hasPrimes, List<SymbolNode> operators) {}
+    /** @param used all names, also behind definitions and overrides. A context may give some of them a meaning */
+    private record Text(boolean draws, boolean hasPrimes, List<SymbolNode> used, List<SymbolNode> operatorParameters) {}
 
     private Randoms() {}
 
@@ -79,45 +77,52 @@ public final class Randoms {
         isDrawn = false;
     }
 
-    static boolean isDraw(LazyValue argument) {
+    static boolean isDraw(Tool tool, LazyValue argument) {
         if (!wasEverDrawn) {
             return false;
         }
-        Text text = TEXTS.computeIfAbsent(argument.expr, Randoms::read);
-        return text.draws()
-                || (!text.operators().isEmpty()
-                        && text.operators().stream().map(argument.con::lookup).anyMatch(Randoms::draws));
-    }
-
-    private static boolean draws(Object operator) {
-        if (operator instanceof OpDefNode definition && definition.getBody() != null) {
-            return TEXTS.computeIfAbsent(definition.getBody(), Randoms::read).draws();
+        Text text = textOf(tool, argument.expr);
+        for (SymbolNode parameter : text.operatorParameters()) {
+            Object operator = argument.con.lookup(parameter);
+            if (operator instanceof OpDefNode definition
+                    ? textOf(tool, definition).draws()
+                    : Definitions.draws(operator)) {
+                return true;
+            }
         }
-        return operator instanceof MethodValue
-                && DRAW.matcher(operator.toString()).matches();
+        return text.draws();
     }
 
     /** Whether an argument is random, and does not depend on the next state. */
-    static boolean isDrawWithoutPrimes(LazyValue argument) {
-        return isDraw(argument)
-                && !TEXTS.get(argument.expr).hasPrimes()
-                && argument.expr instanceof ExprNode expression
-                && Specs.getLevel(expression, argument.con) < LevelConstants.ActionLevel;
+    static boolean isDrawWithoutPrimes(Tool tool, LazyValue argument) {
+        return isDraw(tool, argument)
+                && !hasPrimes(tool, argument.expr, argument.con, Collections.newSetFromMap(new IdentityHashMap<>()));
     }
 
-    private static Text read(SemanticNode expression) {
-        List<SymbolNode> used = Instances.usedBy(Stream.of(expression), true).stream()
-                .filter(SymbolNode.class::isInstance)
-                .map(SymbolNode.class::cast)
-                .toList();
-        List<String> names =
-                used.stream().map(name -> name.getName().toString()).toList();
-        return new Text(
-                names.stream().anyMatch(DRAW.asMatchPredicate()),
-                names.contains("'") || names.contains("UNCHANGED"),
-                used.stream()
-                        .filter(name -> name instanceof FormalParamNode && name.getArity() > 0)
-                        .toList());
+    /** TLC's levels overlook overrides, and the arguments from outside an ENABLED. */
+    private static boolean hasPrimes(Tool tool, SemanticNode expression, Context context, Set<Object> seen) {
+        Text text = textOf(tool, expression);
+        return text.hasPrimes()
+                || text.used().stream()
+                        .map(context::lookup)
+                        .filter(seen::add)
+                        .anyMatch(meaning -> meaning instanceof LazyValue lazy
+                                ? hasPrimes(tool, lazy.expr, lazy.con, seen)
+                                : (meaning instanceof OpDefNode operator && hasPrimes(tool, operator, context, seen)));
+    }
+
+    private static Text textOf(Tool tool, SemanticNode expression) {
+        return TEXTS.computeIfAbsent(expression, unknown -> {
+            List<SymbolNode> used = Definitions.usedBy(tool, List.of(expression));
+            return new Text(
+                    Definitions.usesRandom(tool, List.of(expression)),
+                    used.stream()
+                            .anyMatch(name -> PRIMES.contains(name.getName().toString())),
+                    used,
+                    used.stream()
+                            .filter(name -> name instanceof FormalParamNode && name.getArity() > 0)
+                            .toList());
+        });
     }
 
     /** Whether each worker must evaluate a constant definition for itself. With a random one, they would disagree. */

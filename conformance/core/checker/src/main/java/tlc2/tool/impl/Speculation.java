@@ -40,6 +40,11 @@ public final class Speculation {
         }
     }
 
+    /** Whether the present one has taken too long. */
+    public static boolean isOver() {
+        return CURRENT.get().left < 0;
+    }
+
     /** Called for each expression that TLC has evaluated. */
     public static void count() {
         Speculation own = RUNNING.getPlain() == 0 ? null : CURRENT.get();

@@ -56,13 +56,13 @@ public final class TlcPatches {
     /** The numbers are those of the issues of tlaplus/tlaplus. */
     private static final List<Patch> ALL = List.of(
             // 798
-            call(TOOL + "evalApplImpl(", LAZY + "setValue", ARGUMENTS + "remember", "s0", "s1"),
-            call(TOOL + "evalApplImpl(", LAZY + "getValue", ARGUMENTS + "recall", "s0", "s1"),
+            call(TOOL + "evalApplImpl(", LAZY + "setValue", ARGUMENTS + "remember", "this", "s0", "s1"),
+            call(TOOL + "evalApplImpl(", LAZY + "getValue", ARGUMENTS + "recall", "this", "s0", "s1"),
             call(TOOL + "evalApplImpl(", "tlc2/tool/EvalControl.isEnabled", ARGUMENTS + "forgetsIn"),
             call(TOOL + "evalApplImpl(", "tla2sany/semantic/LevelNode.getLevel", ARGUMENTS + "level"),
             call(TOOL + "evalApplImpl(", TOOL + "lookup", ARGUMENTS + "lookUp", "s1", "control"),
-            call(TOOL + "getNextStatesApplImpl(", LAZY + "getValue", ARGUMENTS + "recallAsAction", "s0", "s1"),
-            call(TOOL + "getInitStatesAppl(", LAZY + "getValue", ARGUMENTS + "recallInInit", "ps"),
+            call(TOOL + "getNextStatesApplImpl(", LAZY + "getValue", ARGUMENTS + "recallAsAction", "this", "s0", "s1"),
+            call(TOOL + "getInitStatesAppl(", LAZY + "getValue", ARGUMENTS + "recallInInit", "this", "ps"),
             // 725
             call(VALUE + "OpLambdaValue.apply(", EVAL, CLOSURES + "evaluate"),
             call(LAMBDA + ".apply(", EVAL, CLOSURES + "evaluate"),

@@ -63,6 +63,17 @@ public class BundledTlcTest {
             assertFacts("TRUE = LET f == (2 :> x) @@ (1 :> 7) IN PrintT(f) /\\ f[1] = 7");
         }
 
+        @ParameterizedTest
+        @ValueSource(strings = {"Hooked INVARIANT Low", "Stay INVARIANT Never"})
+        void aDrawMayReadTheNewStateThroughOthers(String goal) throws IOException {
+            String spec = """
+                    EXTENDS Naturals, TLC  VARIABLES x, y  Init == x = 0 /\\ y = 0  Stay == UNCHANGED <<x, y>>
+                    Load == 0  New == x'  Step(d) == x' \\in 1..3 /\\ y' = d  Low == y < 3
+                    Hooked == Step(Load + RandomElement({0}))
+                    Two(r) == x' \\in 1..3 /\\ r = 2  Can(e) == ENABLED Two(e + RandomElement({0}))  Never == ~Can(x')""";
+            assertVerdict(Verdict.VIOLATED, check(spec, "CONSTANT Load <- New INIT Init NEXT " + goal));
+        }
+
         @Test
         void aDrawThatReadsTheNewStateOutlastsItsAssignments() throws IOException {
             String spec = """
@@ -418,6 +429,7 @@ Spec == msgs = {} /\\ [][Next]_msgs /\\ WF_msgs(Inv /\\ msgs' = {})  Fills == []
         @ValueSource(
                 strings = {
                     "Spec INVARIANT Behind",
+                    "Spec INVARIANT InJava",
                     "Spec PROPERTY Grows",
                     "Spec ACTION_CONSTRAINT Moves",
                     "Eager",
@@ -425,10 +437,11 @@ Spec == msgs = {} /\\ [][Next]_msgs /\\ WF_msgs(Inv /\\ msgs' = {})  Fills == []
                 })
         void whatTlcNeverEvaluatesMayTakeForEver(String goal) throws IOException {
             String spec = """
-                    EXTENDS Naturals  VARIABLE msgs  Long(k) == \\A i, j, l \\in 1..9999 : k > 0
+                    EXTENDS Naturals, TLC  VARIABLE msgs  Long(k) == \\A i, j, l \\in 1..9999 : k > 0
                     Next == \\E n \\in 1..5 \\ msgs : msgs' = msgs \\cup {n}  Spec == msgs = {0} /\\ [][Next]_msgs
                     Behind == \\E m \\in msgs : m = 0 \\/ Long(m)
-                    Moves == msgs' # msgs \\/ Long(1)  Grows == [][Moves]_msgs
+                    InJava == 1 \\in msgs => \\A m \\in msgs : m < 9 \\/ SUBSET (m..30) \\subseteq {{}} \\cup SUBSET Nat
+Moves == msgs' # msgs \\/ Long(1)  Grows == [][Moves]_msgs
                     Put(n) == msgs = {} /\\ msgs' = {n}
                     Eager == msgs = {0} /\\ [][Next \\/ (msgs # {} /\\ Put(IF Long(1) THEN 1 ELSE 2))]_msgs
                     Fair == Spec /\\ WF_msgs((TRUE \\/ ~Long(1)) /\\ msgs' = {})  Empties == <>(msgs = {})""";

@@ -148,9 +148,13 @@ public final class Definitions {
         List<SemanticNode> parts = new ArrayList<>();
         visit(tool, expressions, isSkipped, parts::add);
         return parts.stream()
-                .anyMatch(part -> part instanceof SymbolNode symbol
-                        && tool.lookup(symbol, Context.Empty, false) instanceof MethodValue java
-                        && isRandom(methodOf(java)));
+                .anyMatch(
+                        part -> part instanceof SymbolNode symbol && draws(tool.lookup(symbol, Context.Empty, false)));
+    }
+
+    /** Whether the meaning of a name is one of TLC's random operators. */
+    public static boolean draws(Object meaning) {
+        return meaning instanceof MethodValue java && isRandom(methodOf(java));
     }
 
     private static boolean isRandom(Method method) {
@@ -215,7 +219,7 @@ public final class Definitions {
     }
 
     /** The same, but for the skipped parts and all that only they use. */
-    private static void visit(
+    static void visit(
             Tool tool,
             List<? extends SemanticNode> expressions,
             Predicate<SemanticNode> isSkipped,

@@ -3,9 +3,11 @@ package dev.quorate.checker.isolated.engine;
 import dev.quorate.checker.isolated.TlcValues;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -19,6 +21,7 @@ import tlc2.tool.EvalControl;
 import tlc2.tool.TLCState;
 import tlc2.tool.coverage.CostModel;
 import tlc2.tool.impl.EngineMode;
+import tlc2.tool.impl.Speculation;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.BoolValue;
@@ -44,6 +47,12 @@ final class Filters {
 
     /** The expressions that go through a set, by the expression for that set. */
     private final IdentityHashMap<SemanticNode, OpApplNode> users = new IdentityHashMap<>();
+
+    /** The expressions that TLC may take as parts of the next-state action. Others it only finds true or false. */
+    private final Set<SemanticNode> inActions = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** The users for which a test has taken too long. Further tests would, too. */
+    private final Set<SemanticNode> costly = ConcurrentHashMap.newKeySet();
 
     private final Map<SemanticNode, List<SymbolNode>> symbols = new ConcurrentHashMap<>();
     private final Map<List<Object>, Filter> known = new ConcurrentHashMap<>();
@@ -71,6 +80,24 @@ final class Filters {
         });
         // The name of a subexpression, such as TypeOK!1, leads to a set without its user.
         users.keySet().removeIf(set -> visits.get(set) > visits.get(users.get(set)));
+        findActions();
+    }
+
+    private void findActions() {
+        Set<SemanticNode> conditions = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<SemanticNode> actions = Stream.of(tool.getActions())
+                .map(action -> action.pred)
+                .distinct()
+                .toList();
+        Definitions.visit(tool, actions, conditions::remove, node -> {
+            inActions.add(node);
+            switch (Expressions.operatorOf(node)) {
+                case "=", "/=", "\\in", "\\lnot", "ENABLED" ->
+                    Collections.addAll(conditions, ((OpApplNode) node).getArgs());
+                case "$IfThenElse", "=>" -> conditions.add(((OpApplNode) node).getArgs()[0]);
+                default -> {}
+            }
+        });
     }
 
     /** T, for {@code S \subseteq T} and {@code S \in SUBSET T}; otherwise null. */
@@ -89,7 +116,7 @@ final class Filters {
     /** The filter for an expression that TLC has just evaluated to a hidden set; null if there is none. */
     Filter of(SetTable sets, SemanticNode set, Context context) {
         OpApplNode user = users.get(set);
-        if (user == null) {
+        if (user == null || costly.contains(user)) {
             return null;
         }
         SemanticNode superset = supersetOf(user);
@@ -107,8 +134,20 @@ final class Filters {
                 : (element, before, after) -> ignores(
                         user, () -> fresh.get().cons(user.getBdedQuantSymbolLists()[0][0], element), before, after);
         return known.size() < MOST_FILTERS
-                ? known.computeIfAbsent(key, unknown -> new Filter(sets, test))
+                ? known.computeIfAbsent(key, unknown -> new Filter(sets, untilCostly(user, test)))
                 : known.get(key);
+    }
+
+    private Filter.Test untilCostly(OpApplNode user, Filter.Test test) {
+        return (element, before, after) -> {
+            try {
+                return !costly.contains(user) && test.ignores(element, before, after);
+            } finally {
+                if (Speculation.isOver()) {
+                    costly.add(user);
+                }
+            }
+        };
     }
 
     private boolean ignores(OpApplNode quantifier, Supplier<Context> element, TLCState before, TLCState after) {
@@ -124,9 +163,10 @@ final class Filters {
     private boolean holdsOnce(OpApplNode forAll, Supplier<Context> element, TLCState state) {
         ExprOrOpArgNode body = forAll.getArgs()[0];
         return body.getLevel() <= LevelConstants.VariableLevel
-                && EngineMode.nextStates(tool, List.of(new Action(body, element.get())), state, 2)
-                                .size()
-                        == 1;
+                && (!inActions.contains(forAll)
+                        || EngineMode.nextStates(tool, List.of(new Action(body, element.get())), state, 2)
+                                        .size()
+                                == 1);
     }
 
     private Value evaluate(SemanticNode expression, Context context, TLCState before, TLCState after) {

@@ -95,7 +95,7 @@ final class Liveness {
         private final Predicate byTlc;
         private final BitSet known = new BitSet();
         private final BitSet enabled = new BitSet();
-        private boolean wasRefused;
+        private boolean asksTlc;
 
         Enabled(Relation steps, List<Cell> cells, Predicate byTlc) {
             this.steps = steps;
@@ -107,7 +107,7 @@ final class Liveness {
         public boolean holds(int state, int same) {
             if (!known.get(state)) {
                 known.set(state);
-                enabled.set(state, wasRefused ? byTlc.holds(state, state) : isEnabled(state));
+                enabled.set(state, asksTlc ? byTlc.holds(state, state) : isEnabled(state));
             }
             return enabled.get(state);
         }
@@ -118,12 +118,13 @@ final class Liveness {
             boolean found = false;
             try {
                 steps.steps(worker, state, moves);
+                asksTlc = !steps.equals(next) && moves.size() >= Relation.MANY_STEPS;
                 for (Move move : moves) {
                     found |= move.changes(worker, state, cells);
                 }
             } catch (EngineRefusal e) {
                 // For example, the action leaves a variable without a value in this state.
-                wasRefused = true;
+                asksTlc = true;
                 return byTlc.holds(number, number);
             }
             return found;

@@ -50,7 +50,9 @@ final class Relation {
     /** Nested quantifiers multiply their branches, and each takes memory. After this many, a quantifier stays whole. */
     private static final int MANY_BRANCHES = 250_000;
 
-    private static final int MANY_STEPS = 256;
+    /** With this many steps, TLC knows sooner whether an action is enabled: it stops at the first. */
+    static final int MANY_STEPS = 256;
+
     private static final int MANY_EXPRESSIONS = 1_000_000;
 
     private final AtomicLong created = new AtomicLong();
