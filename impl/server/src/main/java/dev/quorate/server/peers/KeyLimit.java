@@ -16,6 +16,9 @@ final class KeyLimit {
     /** A handshake needs about six keys, and an update two. */
     private static final int MAX_KEYS_PER_SECOND = 32;
 
+    /** More records than a client has on their way. One that neither answers nor reads would fill the heap with questions. */
+    private static final int MAX_UNANSWERED = 50_000;
+
     private static final ThreadLocal<KeyLimit> CURRENT = new ThreadLocal<>();
 
     static {
@@ -24,6 +27,7 @@ final class KeyLimit {
 
     private long since = System.nanoTime();
     private int keys;
+    private int unanswered;
     private boolean hasCounted;
 
     void begin() {
@@ -44,13 +48,14 @@ final class KeyLimit {
     boolean excuse() {
         boolean hasAsked = hasCounted && !isExceeded();
         keys -= hasAsked ? 2 : 0;
+        unanswered = hasAsked || isExceeded() ? unanswered + 1 : 0;
         hasCounted = false;
         return hasAsked;
     }
 
     /** Once true, it stays so. */
     boolean isExceeded() {
-        return keys > MAX_KEYS_PER_SECOND;
+        return keys > MAX_KEYS_PER_SECOND || unanswered > MAX_UNANSWERED;
     }
 
     private void count() {

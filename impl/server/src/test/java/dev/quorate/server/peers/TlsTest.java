@@ -196,6 +196,21 @@ class TlsTest {
     }
 
     @Test
+    void theKeyUpdatesThatThisSideAsksForMustBeAnswered() throws GeneralSecurityException {
+        KeyLimit limit = new KeyLimit();
+        try {
+            for (int i = 0; i < 60_000 && !limit.isExceeded(); i++) {
+                limit.begin();
+                Cipher.getInstance("AES/GCM/NoPadding");
+                limit.excuse();
+            }
+        } finally {
+            limit.end();
+        }
+        assertTrue(limit.isExceeded());
+    }
+
+    @Test
     void nothingPilesUpAfterAClientHasEndedTls() throws IOException {
         EmbeddedChannel server = new EmbeddedChannel();
         EmbeddedChannel client = new EmbeddedChannel();
