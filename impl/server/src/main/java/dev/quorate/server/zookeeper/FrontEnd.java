@@ -75,7 +75,7 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     /** Only for the replica's thread. */
     private long turnBegan;
 
-    /** By how much the host's clock was ahead of the time of the last turn, in nanoseconds. */
+    /** By how much the host's clock is at most ahead of the replica's, in nanoseconds. */
     private long clockOffset = Long.MAX_VALUE;
 
     private long lookedAt;
@@ -188,9 +188,8 @@ final class FrontEnd implements ReplicatedService.Listener<Transaction, Outcome,
     @Override
     public void turnBegan(long micros) {
         // After a pause within this turn, the contact must not seem younger than it is.
-        long offset = host.nanos() - micros * 1000;
-        turnBegan = micros * 1000 + Math.min(offset, clockOffset);
-        clockOffset = offset;
+        clockOffset = Math.min(clockOffset, host.nanos() - micros * 1000);
+        turnBegan = micros * 1000 + clockOffset;
         if (Math.abs(turnBegan - lookedAt) >= LOOK_NANOS) {
             lookedAt = turnBegan;
             vouchWhileBusy();

@@ -78,6 +78,7 @@ class LateReplyTest {
         long began = port.frontEnd.host().nanos() / 1000;
         channel.advanceTimeBy(1, TimeUnit.SECONDS);
         port.frontEnd.turnBegan(began);
+        port.frontEnd.turnBegan(began);
         port.frontEnd.contact(1000);
         channel.runPendingTasks();
         channel.runPendingTasks();
