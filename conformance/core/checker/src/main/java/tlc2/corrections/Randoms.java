@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
@@ -120,7 +119,7 @@ public final class Randoms {
                             .anyMatch(name -> PRIMES.contains(name.getName().toString())),
                     used,
                     used.stream()
-                            .filter(name -> name instanceof FormalParamNode && name.getArity() > 0)
+                            .filter(name -> !(name instanceof OpDefNode) && name.getArity() > 0)
                             .toList());
         });
     }
