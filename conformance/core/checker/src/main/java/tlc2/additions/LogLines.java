@@ -42,6 +42,9 @@ public final class LogLines {
     /** The first line that ENABLED has taken in a state that is only being checked; null if there is none. */
     private static SourceLine tried;
 
+    /** That line, if the last such ENABLED was false; otherwise null. */
+    private static SourceLine refused;
+
     private LogLines() {}
 
     static synchronized void forget() {
@@ -49,6 +52,7 @@ public final class LogLines {
         REACHED.clear();
         state = null;
         last = null;
+        refused = null;
         tried = null;
         hasPlainIndex = false;
     }
@@ -88,7 +92,9 @@ public final class LogLines {
 
     /** With the invariant {@code ENABLED Next}, the search stops before it explores the state that has the wrong line. */
     private static synchronized void endTrying(boolean isEnabled) {
-        last = !isEnabled && tried != null && REACHED.add(tried) ? tried : last;
+        if (tried != null) {
+            refused = isEnabled ? null : tried;
+        }
         tried = null;
     }
 
@@ -111,7 +117,7 @@ public final class LogLines {
 
     /** The last line that the search has come to. */
     public static synchronized Optional<SourceLine> last() {
-        return Optional.ofNullable(last)
+        return Optional.ofNullable(refused == null || REACHED.contains(refused) ? last : refused)
                 .map(line -> line.text().isEmpty() ? new SourceLine(line.file(), line.line(), 1, textOf(line)) : line);
     }
 
