@@ -27,6 +27,7 @@ final class Searches implements AutoCloseable {
                 Optional.empty(),
                 Optional.empty(),
                 mostStates,
+                Long.MAX_VALUE,
                 OptionalInt.of(1),
                 StepEngine.Way.MEMOS,
                 line -> {});

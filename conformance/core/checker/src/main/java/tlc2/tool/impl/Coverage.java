@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
@@ -88,6 +89,16 @@ public final class Coverage {
     /** The definitions that TLC has split to get one of its actions. They may be left out once it has fired. */
     public static List<SymbolNode> around(Action action) {
         return AROUND.getOrDefault(action, List.of());
+    }
+
+    /** Does work whose actions are no steps of the search. That must stand still meanwhile. */
+    public static <T> T ignoring(Supplier<T> work) {
+        Set<SemanticNode> before = Set.copyOf(FIRED);
+        try {
+            return work.get();
+        } finally {
+            FIRED.retainAll(before);
+        }
     }
 
     /** Notes that some definitions have led to a step. */

@@ -147,6 +147,7 @@ final class SpecMutation {
                 code.map(StepChecker::kind),
                 Optional.empty(),
                 states(model) + ENOUGH,
+                Long.MAX_VALUE,
                 OptionalInt.empty(),
                 StepEngine.Way.MEMOS,
                 line -> {}));

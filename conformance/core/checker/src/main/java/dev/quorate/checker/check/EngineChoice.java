@@ -25,6 +25,9 @@ final class EngineChoice {
     /** If several workers find a counterexample so soon, one repeats the search, and finds the shortest. */
     private static final Duration SHORT = Duration.ofSeconds(10);
 
+    /** A number of states, so that the clock does not decide which violation is found. */
+    private static final long LIVENESS_AFTER = 50_000;
+
     /** Each worker of TLC has its own registers and random numbers. A spec with these words may rely on there being one. */
     private static final List<String> FOR_ONE_WORKER =
             List.of("TLCGet", "TLCSet", "TLCGetOrDefault", "TLCGetAndSet", "ndJsonDeserialize");
@@ -39,17 +42,17 @@ final class EngineChoice {
     private final ModuleFiles files;
     private final Answer answer;
 
-    /** Asks the engine. */
-    EngineChoice(Checks checks, Model model, Optional<SpecSteps.Kind> kind, Consumer<String> progress) {
+    /** Asks the engine, which gives up after {@code most} states. */
+    EngineChoice(Checks checks, Model model, Optional<SpecSteps.Kind> kind, long most, Consumer<String> progress) {
         this.checks = checks;
         this.model = model;
         this.kind = kind;
         this.progress = progress;
         files = new ModuleFiles(model.module(), checks.library());
-        answer = ask();
+        answer = ask(most);
     }
 
-    private Answer ask() {
+    private Answer ask(long most) {
         if (checks.engine() == Engine.TLC || checks.tlc().simulation().isPresent()) {
             return Answer.refused("");
         } else if (!checks.usesBundledTlc()) {
@@ -65,7 +68,9 @@ final class EngineChoice {
                         checks.library(),
                         kind,
                         checks.tlc().timeout(),
-                        Long.MAX_VALUE,
+                        most,
+                        // TLC checks liveness only at the end, and both must agree.
+                        checks.engine() == Engine.STEPS ? LIVENESS_AFTER : Long.MAX_VALUE,
                         checks.threads(),
                         StepEngine.Way.FASTER,
                         progress));

@@ -64,7 +64,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         } catch (BadInputException e) {
             return ModelOutcome.of(model, TlcResult.invalid(e.getMessage()));
         }
-        Found found = withNamedProperty(search(model));
+        Found found = withNamedProperty(search(model, Long.MAX_VALUE));
         TlcResult result = found.search.result();
         ModelOutcome outcome = criteria.judge(ModelOutcome.of(model, result).byTlc(found.whyTlc), found.search);
         if (outcome.status() != Status.FAILED
@@ -80,8 +80,8 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
                 : explained(outcome);
     }
 
-    private Found search(Model searched) {
-        EngineChoice choice = new EngineChoice(checks, searched, criteria.steps(), progress);
+    private Found search(Model searched, long most) {
+        EngineChoice choice = new EngineChoice(checks, searched, criteria.steps(), most, progress);
         Search search = choice.agreed(choice.search(), criteria);
         return new Found(search, choice.whyTlc(search.result()));
     }
@@ -95,16 +95,19 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         if (isNamed || !checks.usesBundledTlc()) {
             return found;
         }
+        // For a property that holds, the search might never end.
+        long most = found.whyTlc.isEmpty() ? result.distinct() : Long.MAX_VALUE;
         return properties.stream()
                 .map(property -> searchWith(
-                        ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "PROPERTY", property))))
+                        ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "PROPERTY", property)),
+                        most))
                 .filter(each -> each.search.result().verdict() == Verdict.VIOLATED)
                 .findFirst()
                 .orElse(found);
     }
 
     /** Searches with another text of the configuration. */
-    private Found searchWith(String configuration) {
+    private Found searchWith(String configuration, long most) {
         try {
             // The name of the file is the name of the model.
             Path folder = Files.createTempDirectory("quorate-");
@@ -114,7 +117,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
             file.toFile().deleteOnExit();
             try {
                 Files.writeString(file, configuration);
-                return search(ModelFile.readPlain(file, model.spec(), model.module(), model.expectation()));
+                return search(ModelFile.readPlain(file, model.spec(), model.module(), model.expectation()), most);
             } finally {
                 Folders.delete(folder);
             }

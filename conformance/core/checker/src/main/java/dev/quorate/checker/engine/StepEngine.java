@@ -52,6 +52,7 @@ public final class StepEngine {
      * @param records the kind of steps to record for a check of Java code; empty to check only the spec
      * @param limit the time limit
      * @param most how many distinct states to look at
+     * @param livenessAfter after this many states, liveness is checked on the graph so far; and again after each eightfold growth
      * @param workers the number of threads; if empty, the running searches share the cores. The result is the same.
      * @param way whether to search with memos or without
      * @param progress receives progress messages, one line at a time
@@ -62,6 +63,7 @@ public final class StepEngine {
             Optional<SpecSteps.Kind> records,
             Optional<Duration> limit,
             long most,
+            long livenessAfter,
             OptionalInt workers,
             Way way,
             Consumer<String> progress) {
@@ -72,7 +74,16 @@ public final class StepEngine {
                 Optional<SpecSteps.Kind> records,
                 Optional<Duration> limit,
                 Consumer<String> progress) {
-            this(model, library, records, limit, Long.MAX_VALUE, OptionalInt.empty(), Way.MEMOS, progress);
+            this(
+                    model,
+                    library,
+                    records,
+                    limit,
+                    Long.MAX_VALUE,
+                    Long.MAX_VALUE,
+                    OptionalInt.empty(),
+                    Way.MEMOS,
+                    progress);
         }
 
         /** The most threads that the search may ever use. Steps are recorded by one, in order. */

@@ -193,7 +193,13 @@ public final class TlcRun {
                         TimeLimit.message(options.timeout())
                                 + options.simulation()
                                         .map(walks -> ", without a violation, in " + walks)
-                                        .orElse(""),
+                                        .orElse(
+                                                options.jars().isEmpty()
+                                                                && !model.configuration()
+                                                                        .properties()
+                                                                        .isEmpty()
+                                                        ? " (unlike one from --tla2tools, this TLC checks liveness only at the end)"
+                                                        : ""),
                         time)
                 : output.result(model, modules, options, status, time);
     }

@@ -77,11 +77,13 @@ public final class RandomSpec implements Shrinkable<RandomSpec> {
     /** Lets the engine and TLC check the spec, in a folder that it may overwrite. */
     Comparison compare(Path folder) {
         try {
-            Comparison remembering = compare(files, folder, StepEngine.Way.MEMOS);
+            Comparison remembering = compare(files, folder, StepEngine.Way.MEMOS, Long.MAX_VALUE);
             if (!remembering.difference.isEmpty() || remembering.states < 8) {
                 return remembering;
             }
-            Comparison mixed = compare(files, folder, StepEngine.Way.ALTERNATING);
+            // Early checks of liveness must find nothing in a spec that is right, and leave no traces.
+            long livenessAfter = remembering.kind.equals("verified") ? 2 : Long.MAX_VALUE;
+            Comparison mixed = compare(files, folder, StepEngine.Way.ALTERNATING, livenessAfter);
             return mixed.kind.equals(remembering.kind)
                     ? mixed
                     : new Comparison(
@@ -91,10 +93,18 @@ public final class RandomSpec implements Shrinkable<RandomSpec> {
         }
     }
 
-    private static Comparison compare(Map<String, String> files, Path folder, StepEngine.Way way) {
+    private static Comparison compare(Map<String, String> files, Path folder, StepEngine.Way way, long livenessAfter) {
         Model model = write(files, folder);
         StepEngine.Answer answer = StepEngine.check(new StepEngine.Task(
-                model, List.of(), Optional.empty(), Optional.empty(), MOST_STATES, OptionalInt.of(3), way, line -> {}));
+                model,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                MOST_STATES,
+                livenessAfter,
+                OptionalInt.of(3),
+                way,
+                line -> {}));
         if (answer.result().isEmpty()) {
             boolean isInvalid = answer.refusal().startsWith("TLC") || answer.hasFailed();
             // TLC checks the model instead, so there is nothing to compare.
@@ -116,7 +126,8 @@ public final class RandomSpec implements Shrinkable<RandomSpec> {
             // on steps that matter for the verdict. Any other error must be the same without the temporal property.
             Map<String, String> safety = new HashMap<>(files);
             safety.put("Random.cfg", files.get("Random.cfg").replace(temporal, ""));
-            return new Comparison("without its temporal property", 0, compare(safety, folder, way).difference);
+            return new Comparison(
+                    "without its temporal property", 0, compare(safety, folder, way, livenessAfter).difference);
         }
         String kind = engine.loop().isPresent()
                 ? "violates liveness"

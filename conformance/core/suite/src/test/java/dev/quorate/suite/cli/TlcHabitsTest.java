@@ -49,6 +49,20 @@ class TlcHabitsTest {
                 .assertEnds(0, "never fired: the next-state relation");
     }
 
+    @Tag("long")
+    @Test
+    void aCycleIsFoundInAModelThatNeverEnds() {
+        String spec = """
+        EXTENDS Naturals  VARIABLES x, y  Up == y < 400 /\\ y' = y + 1 /\\ x' = x  Right == x' = x + 1 /\\ y' = y
+        Next == Up \\/ Right  Spec == x = 0 /\\ y = 0 /\\ [][Next]_<<x, y>> /\\ WF_y(Up)  High == <>(y = 400)  Far == <>(x = 3)
+        Low == x < 200  Dead == x' = 0 /\\ y' = y  Maybe == Next \\/ (y > 400 /\\ Dead)
+        Fair == x = 0 /\\ y = 0 /\\ [][Maybe]_<<x, y>> /\\ WF_y(Up) /\\ WF_x(Dead)""";
+        box.model(spec, "SPECIFICATION Spec PROPERTIES High Far").check().assertEnds(1, "violates Far");
+        box.model(spec, "SPECIFICATION Fair PROPERTY High CONSTRAINT Low")
+                .check()
+                .assertEnds(0, "never fired: Dead");
+    }
+
     @Test
     void aCounterexampleIsPrintedInTla() {
         box.model("""
@@ -190,7 +204,7 @@ class TlcHabitsTest {
         box.write("specs/n.ndjson", "[1]\n[2]\n[7]\n[4]\n");
         box.model("""
         EXTENDS Naturals, Json  VARIABLE n  Log == ndJsonDeserialize("n.ndjson")  Init == n = 1
-        Next == Log[n] = <<n>> /\\ n' = n + 1  Follows == ENABLED Next  Early == n < 2""", "INIT Init NEXT Next INVARIANTS " + invariants).check().assertEnds(1, "n.ndjson:" + line);
+        Next == Log[n] = <<n>> /\\ n' = n + 1  Follows == ENABLED (Next /\\ FALSE) \\/ ENABLED Next  Early == n < 2""", "INIT Init NEXT Next INVARIANTS " + invariants).check().assertEnds(1, "n.ndjson:" + line);
     }
 
     @Tag("long")

@@ -5,7 +5,7 @@ import it.unimi.dsi.fastutil.longs.Long2IntOpenHashMap;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The complete state graph, which the liveness check needs. States are numbered, and each has a list of successors. */
+/** The state graph, which the liveness check needs. States are numbered, and each has a list of successors. */
 final class LiveGraph {
     private final List<int[]> states = new ArrayList<>();
     private final List<IntArrayList> successors = new ArrayList<>();

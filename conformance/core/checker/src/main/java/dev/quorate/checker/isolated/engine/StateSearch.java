@@ -33,6 +33,8 @@ final class StateSearch {
     /** The name for a violated temporal property, because TLC does not tell which one it was. */
     static final String TEMPORAL = "a temporal property";
 
+    private static final int LIVENESS_GROWTH = 8;
+
     private final Tool tool;
     private final StateVec initial;
     private final Layout layout;
@@ -159,7 +161,12 @@ final class StateSearch {
                 TimeLimit.check();
                 expanders.get(0).begin(initial.elementAt(i), this::add);
             }
+            long livenessAfter = task.livenessAfter();
             while (!found.isEmpty()) {
+                if (live != null && distinct() >= livenessAfter) {
+                    livenessAfter = LIVENESS_GROWTH * distinct();
+                    checkLivenessSoFar();
+                }
                 expandLevel(crew);
             }
         } catch (Stop e) {
@@ -172,11 +179,23 @@ final class StateSearch {
             return Optional.empty();
         }
         task.progress().accept("looking for a cycle that violates a temporal property");
-        return liveness.check()
-                .map(lasso -> new Violation(
-                        TEMPORAL,
-                        values(lasso.states().stream().map(live::state).toList()),
-                        OptionalInt.of(lasso.loop())));
+        return liveness.check().map(this::violation);
+    }
+
+    /** The graph may be infinite. A fair cycle in a part of it is one in the whole, because ENABLED does not ask the graph. */
+    private void checkLivenessSoFar() {
+        // With memos of its own, because an action counts as fired only when it is evaluated.
+        Worker worker = new Worker(new Expressions(tool, layout), checksOfWorkers.get(0), 0, task.mostThreads());
+        Optional<Liveness.Lasso> lasso = Coverage.ignoring(() ->
+                new Liveness(worker, new Relation(worker, List.of(tool.getActions()), null), live).check());
+        if (lasso.isPresent()) {
+            throw new Stop(() -> violation(lasso.get()));
+        }
+    }
+
+    private Violation violation(Liveness.Lasso lasso) {
+        return new Violation(
+                TEMPORAL, values(lasso.states().stream().map(live::state).toList()), OptionalInt.of(lasso.loop()));
     }
 
     private void expandLevel(Crew crew) {
