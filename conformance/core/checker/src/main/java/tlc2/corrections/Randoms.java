@@ -2,6 +2,7 @@ package tlc2.corrections;
 
 import dev.quorate.checker.isolated.engine.Definitions;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,15 +82,17 @@ public final class Randoms {
             return false;
         }
         Text text = textOf(tool, argument.expr);
-        for (SymbolNode parameter : text.operatorParameters()) {
-            Object operator = argument.con.lookup(parameter);
-            if (operator instanceof OpDefNode definition
-                    ? textOf(tool, definition).draws()
-                    : Definitions.draws(operator)) {
-                return true;
-            }
-        }
-        return text.draws();
+        return text.operatorParameters().isEmpty() ? text.draws() : draws(tool, text, argument.con, new HashSet<>());
+    }
+
+    private static boolean draws(Tool tool, Text text, Context context, Set<SymbolNode> seen) {
+        return text.draws()
+                || text.operatorParameters().stream()
+                        .filter(seen::add)
+                        .map(context::lookup)
+                        .anyMatch(operator -> operator instanceof OpDefNode definition
+                                ? draws(tool, textOf(tool, definition), context, seen)
+                                : Definitions.draws(operator));
     }
 
     /** Whether an argument is random, and does not depend on the next state. */

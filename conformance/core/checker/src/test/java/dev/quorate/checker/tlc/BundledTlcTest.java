@@ -79,8 +79,8 @@ public class BundledTlcTest {
             String spec = """
 EXTENDS Naturals, TLC  VARIABLES x, y, z  Both(a, b, r) == a = r /\\ b = r  Inv == y = z
 Init == x \\in 50..60 /\\ Both(y, z, RandomElement(1..x))
-With(Draw(_)) == Both(y', z', Draw(1..x'))
-Next == x' = x /\\ (Both(y', z', RandomElement(1..x')) \\/ With(RandomElement) \\/ With(LAMBDA S : RandomElement(S)))""";
+With(Draw(_)) == Both(y', z', Draw(1..x'))  Via(Op(_)) == With(LAMBDA S : Op(S))
+Next == x' = x /\\ (Both(y', z', RandomElement(1..x')) \\/ With(RandomElement) \\/ Via(RandomElement))""";
             assertVerdict(Verdict.TESTED, check(spec, "INIT Init NEXT Next INVARIANT Inv"));
         }
 
