@@ -39,7 +39,7 @@ public final class LogLines {
     /** Whether the spec has used just a name as an index. From then on, {@code Log[l - 1]} and the like do not count. */
     private static boolean hasPlainIndex;
 
-    /** The first line that ENABLED has taken in a state that is only being checked; null if there is none. */
+    /** The first line that ENABLED has taken in a state that is only being checked, or null. */
     private static SourceLine tried;
 
     /** That line, if the last such ENABLED was false; otherwise null. */
@@ -112,7 +112,10 @@ public final class LogLines {
             REACHED.clear();
         }
         state = isPlain ? now : state;
-        last = isPlain == hasPlainIndex && REACHED.add(LINES.get(value)) ? LINES.get(value) : last;
+        if (isPlain == hasPlainIndex && REACHED.add(LINES.get(value))) {
+            last = LINES.get(value);
+            refused = null;
+        }
     }
 
     /** The last line that the search has come to. */

@@ -101,7 +101,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
                 .map(property -> searchWith(
                         ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "PROPERTY", property)),
                         most))
-                .filter(each -> each.search.result().verdict() == Verdict.VIOLATED)
+                .filter(each -> each.search.result().loop().isPresent())
                 .findFirst()
                 .orElse(found);
     }

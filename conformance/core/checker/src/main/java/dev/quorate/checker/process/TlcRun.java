@@ -189,19 +189,20 @@ public final class TlcRun {
         int status = process.onExit().join().exitValue();
         Duration time = Duration.ofNanos(System.nanoTime() - start);
         return timedOut.get()
-                ? output.stopped(
-                        TimeLimit.message(options.timeout())
-                                + options.simulation()
-                                        .map(walks -> ", without a violation, in " + walks)
-                                        .orElse(
-                                                options.jars().isEmpty()
-                                                                && !model.configuration()
-                                                                        .properties()
-                                                                        .isEmpty()
-                                                        ? " (unlike one from --tla2tools, this TLC checks liveness only at the end)"
-                                                        : ""),
-                        time)
+                ? output.stopped(whyStopped(), time)
                 : output.result(model, modules, options, status, time);
+    }
+
+    private String whyStopped() {
+        String why = TimeLimit.message(options.timeout());
+        if (options.simulation().isPresent()) {
+            return why + ", without a violation, in " + options.simulation().get();
+        }
+        boolean mayHaveCycle =
+                options.jars().isEmpty() && !model.configuration().properties().isEmpty();
+        return mayHaveCycle
+                ? why + " (any liveness is checked only at the end; a TLC from --tla2tools looks earlier)"
+                : why;
     }
 
     private List<String> command(Path folder, String job, ModuleTexts modules) throws IOException {

@@ -27,7 +27,7 @@ import tlc2.tool.impl.Tool;
 
 /**
  * Searches the state graph breadth-first, in the same order as TLC with one worker. So it finds the same states, counts
- * and counterexample, however many workers it has itself.
+ * and counterexample, however many workers it has itself. Only a cycle may be found sooner.
  */
 final class StateSearch {
     /** The name for a violated temporal property, because TLC does not tell which one it was. */
