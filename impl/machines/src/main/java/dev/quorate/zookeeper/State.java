@@ -28,7 +28,7 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
     static final List<String> SPECIAL = List.of("/", "/zookeeper", "/zookeeper/quota", CONFIGURATION);
 
     /** Memory of a znode besides its name and its data. */
-    private static final long OVERHEAD = 296;
+    private static final long OVERHEAD = 360;
 
     /** Memory of a path in an index, besides its characters. */
     private static final long INDEX_OVERHEAD = 96;
@@ -68,10 +68,10 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
         Optional<Content> old = change.kind() == Change.Kind.DELETED || change.kind() == Change.Kind.DATA_CHANGED
                 ? tree.get(change.path()).map(Node::content)
                 : Optional.empty();
-        return old.map(content -> content.length()
+        return old.map(content -> OVERHEAD
+                        + content.length()
                         + (change.kind() == Change.Kind.DELETED
-                                ? OVERHEAD
-                                        + change.path().length()
+                                ? change.path().length()
                                         + Summary.of(content, 0).acls()
                                 : 0))
                 .orElse(0L);
