@@ -61,7 +61,8 @@ final class KeyLimit {
     private void count() {
         if (!isExceeded() && System.nanoTime() - since > TimeUnit.SECONDS.toNanos(1)) {
             since = System.nanoTime();
-            keys = Math.min(keys, 0);
+            // Answers that are still due stay excused, but do not add up over many renewals.
+            keys = Math.max(Math.min(keys, 0), -2 * MAX_UNANSWERED);
         }
         keys++;
         hasCounted = true;
