@@ -155,6 +155,11 @@ public record Store(
         return revision();
     }
 
+    /** The memory that the changes of this revision and later ones have dropped from the maps. The history has the rest. */
+    public long bytesDroppedSince(long revision) {
+        return 2L * ATTACHED * (events.size() - indexOf(revision));
+    }
+
     /** By how many bytes a put can let a store grow. The old value moves into the history. */
     public static long growth(String key, String value) {
         return (long) EVENT_OVERHEAD + ABSENT + ATTACHED + KEY_OVERHEAD + key.length() + value.length();

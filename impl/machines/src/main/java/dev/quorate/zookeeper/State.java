@@ -54,27 +54,16 @@ public record State(long zxid, Tree tree, Sessions sessions, PSortedSet<String> 
 
     /** How much memory the state takes, approximately. */
     public long bytes() {
-        Summary sum = tree.root().summary();
+        return bytes(tree.root().summary()) + OVERHEAD * sessions.byId().size();
+    }
+
+    static long bytes(Summary sum) {
         return sum.names()
                 + sum.data()
                 + sum.acls()
                 + INDEX_OVERHEAD * sum.indexed()
                 + Character.BYTES * sum.paths()
-                + OVERHEAD * (sum.znodes() + (long) sessions.byId().size());
-    }
-
-    /** About how many of these bytes a change drops. */
-    public long bytesDroppedBy(Change change) {
-        Optional<Content> old = change.kind() == Change.Kind.DELETED || change.kind() == Change.Kind.DATA_CHANGED
-                ? tree.get(change.path()).map(Node::content)
-                : Optional.empty();
-        return old.map(content -> OVERHEAD
-                        + content.length()
-                        + (change.kind() == Change.Kind.DELETED
-                                ? change.path().length()
-                                        + Summary.of(content, 0).acls()
-                                : 0))
-                .orElse(0L);
+                + OVERHEAD * sum.znodes();
     }
 
     /** A 64-bit hash of the state, the same on every server. It detects accidents, not somebody who looks for collisions. */

@@ -16,6 +16,11 @@ public record Tree(Node root) {
         return line(names(path)).map(line -> line.get(line.size() - 1));
     }
 
+    /** The znodes from the root to this one. None if it is missing. */
+    List<Node> lineTo(String path) {
+        return line(names(path)).orElse(List.of());
+    }
+
     /** The tree with a new znode. Its parent must exist, and the znode must not. */
     Tree create(String path, Content content) {
         String name = Path.name(path);

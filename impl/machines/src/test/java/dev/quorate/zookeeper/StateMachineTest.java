@@ -172,13 +172,6 @@ class StateMachineTest {
         assertEquals(empty, state.bytes());
     }
 
-    /** A snapshot that is being written keeps the old znode, and not only its data. */
-    @Test
-    void newDataDropsAWholeZnode() {
-        long dropped = State.INITIAL.bytesDroppedBy(new Change(Change.Kind.DATA_CHANGED, "/zookeeper", Acl.OPEN));
-        assertTrue(dropped > 250, dropped + " bytes");
-    }
-
     @Test
     void aFailedMultiChangesNothing() {
         State before = state;

@@ -157,6 +157,11 @@ public final class EtcdMachine implements ClientMachine<Submission, Answer, Stat
     }
 
     @Override
+    public long droppedBytes(State before, Applied<State, Executed<Submission, Answer>> applied) {
+        return applied.state().store().bytesDroppedSince(before.revision() + 1);
+    }
+
+    @Override
     public void write(State state, RecordWriter out) throws IOException {
         EtcdSnapshot.write(state, out);
     }

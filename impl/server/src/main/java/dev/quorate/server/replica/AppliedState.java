@@ -168,7 +168,7 @@ public final class AppliedState<S, A> {
         Machine.Applied<S, A> next = machine.apply(state, command.get());
         long withoutLoss = bytes() + weight(command.get()) * CHARACTERS;
         summary = machine.summary(next.state());
-        discarded.add(Math.max(machine.droppedBytes(state, next.answer()), withoutLoss - bytes()));
+        discarded.add(Math.max(machine.droppedBytes(state, next), withoutLoss - bytes()));
         digests.add(applied, summary.digest());
         state = next.state();
         listener.applied(command.get(), next.answer(), state);

@@ -26,8 +26,8 @@ public interface Machine<S, A> {
     /** The size and the digest of a state. This must not take longer if the state is larger. */
     StateSummary summary(S state);
 
-    /** The bytes that a command has dropped, if what it has added may hide them. Otherwise 0: the size of the state then tells. */
-    default long droppedBytes(S before, A answer) {
+    /** About how many bytes a command has dropped or copied. It may leave out those that the size of the state shows. */
+    default long droppedBytes(S before, Applied<S, A> applied) {
         return 0;
     }
 

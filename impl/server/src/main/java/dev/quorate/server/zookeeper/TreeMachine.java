@@ -18,6 +18,7 @@ import dev.quorate.silence.SilentSessions;
 import dev.quorate.summary.StateSummary;
 import dev.quorate.zookeeper.Answer;
 import dev.quorate.zookeeper.Content;
+import dev.quorate.zookeeper.DroppedBytes;
 import dev.quorate.zookeeper.Lifetime;
 import dev.quorate.zookeeper.Operation;
 import dev.quorate.zookeeper.Outcome;
@@ -31,10 +32,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -224,15 +223,12 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
     }
 
     @Override
-    public long droppedBytes(State before, Executed<Transaction, Outcome> executed) {
-        if (!(executed.command() instanceof Transaction.Write write && write.operation() instanceof Operation.Multi)) {
-            return 0;
-        }
-        Map<String, Long> byPath = new HashMap<>();
-        executed.answer()
-                .changes()
-                .forEach(change -> byPath.merge(change.path(), before.bytesDroppedBy(change), Math::max));
-        return byPath.values().stream().mapToLong(Long::longValue).sum();
+    public long droppedBytes(State before, Applied<State, Executed<Transaction, Outcome>> applied) {
+        return DroppedBytes.of(
+                before,
+                applied.state(),
+                applied.answer().command(),
+                applied.answer().answer());
     }
 
     @Override

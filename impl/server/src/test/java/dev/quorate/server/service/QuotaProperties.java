@@ -7,6 +7,7 @@ import dev.quorate.etcd.KeyRange;
 import dev.quorate.etcd.Request;
 import dev.quorate.etcd.Submission;
 import dev.quorate.server.etcd.EtcdMachine;
+import dev.quorate.server.replica.HeapSize;
 import dev.quorate.server.replica.SnapshotFile;
 import dev.quorate.server.zookeeper.TreeMachine;
 import dev.quorate.zookeeper.Acl;
@@ -31,7 +32,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.Size;
-import org.openjdk.jol.info.GraphStats;
 
 /**
  * Searches for a state that takes more memory than the quota counts. A client repeats a few requests many times. JOL then
@@ -42,12 +42,6 @@ class QuotaProperties {
 
     /** The counts are estimates: they ignore padding, for example. */
     private static final double TOLERANCE = 1.25;
-
-    static {
-        System.setProperty("jol.magicFieldOffset", "true");
-        System.setProperty("jol.skipDynamicAttach", "true");
-        System.setProperty("jol.skipHotspotSAAttach", "true");
-    }
 
     enum KeyStep {
         GRANT,
@@ -175,7 +169,7 @@ class QuotaProperties {
 
         private void check(String what, S measured) {
             long counted = machine.summary(measured).bytes();
-            long used = GraphStats.parseInstance(measured).totalSize();
+            long used = HeapSize.of(measured);
             assertTrue(
                     used <= 2000 + TOLERANCE * counted, what + " takes " + used + " bytes, and counts as " + counted);
         }
