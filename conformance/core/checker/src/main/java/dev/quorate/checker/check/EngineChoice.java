@@ -40,19 +40,21 @@ final class EngineChoice {
     private final Optional<SpecSteps.Kind> kind;
     private final Consumer<String> progress;
     private final ModuleFiles files;
+    private final long most;
     private final Answer answer;
 
-    /** Asks the engine, which gives up after {@code most} states. */
+    /** Asks the engine. Each search gives up after {@code most} states. */
     EngineChoice(Checks checks, Model model, Optional<SpecSteps.Kind> kind, long most, Consumer<String> progress) {
         this.checks = checks;
         this.model = model;
         this.kind = kind;
         this.progress = progress;
         files = new ModuleFiles(model.module(), checks.library());
-        answer = ask(most);
+        this.most = most;
+        answer = ask();
     }
 
-    private Answer ask(long most) {
+    private Answer ask() {
         if (checks.engine() == Engine.TLC || checks.tlc().simulation().isPresent()) {
             return Answer.refused("");
         } else if (!checks.usesBundledTlc()) {
@@ -69,8 +71,7 @@ final class EngineChoice {
                         kind,
                         checks.tlc().timeout(),
                         most,
-                        // TLC checks liveness only at the end, and both must agree.
-                        checks.engine() == Engine.STEPS ? LIVENESS_AFTER : Long.MAX_VALUE,
+                        LIVENESS_AFTER,
                         checks.threads(),
                         StepEngine.Way.FASTER,
                         progress));
@@ -113,6 +114,7 @@ final class EngineChoice {
                             answer.result().orElseThrow(), answer.steps(), StepEngine.paths(model, checks.library()))
                     : TlcSearch.of(
                             new TlcRun(model, checks.library(), options)
+                                    .checkingLiveness(LIVENESS_AFTER, most)
                                     .reporting(progress)
                                     .printing(printout::add),
                             kind);

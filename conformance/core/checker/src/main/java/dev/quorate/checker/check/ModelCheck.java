@@ -95,8 +95,8 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         if (isNamed || !checks.usesBundledTlc()) {
             return found;
         }
-        // For a property that holds, the search might never end.
-        long most = found.whyTlc.isEmpty() ? result.distinct() : Long.MAX_VALUE;
+        // For a property that holds, the search might never end. With several workers, the counts of TLC vary.
+        long most = found.whyTlc.isEmpty() ? result.distinct() : 2 * result.distinct();
         return properties.stream()
                 .map(property -> searchWith(
                         ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "PROPERTY", property)),

@@ -29,6 +29,7 @@ import tlc2.additions.LogLines;
 import tlc2.corrections.Simulations;
 import tlc2.output.EC;
 import tlc2.tool.Action;
+import tlc2.tool.EarlyLiveness;
 import tlc2.tool.ErrorReplay;
 import tlc2.tool.impl.Coverage;
 import tlc2.tool.impl.Tool;
@@ -57,6 +58,11 @@ public final class TlcProcess {
 
     /** The file with the root module, followed by the library: one URI in each line. */
     static final String PATH = "path.txt";
+
+    /** The properties with the arguments of {@link EarlyLiveness#plan}. */
+    static final String LIVENESS_AFTER = "quorate.livenessAfter";
+
+    static final String MOST_STATES = "quorate.mostStates";
 
     /** The exit status if the visitor is done before the search. */
     private static final int VISITOR_DONE = 98;
@@ -99,6 +105,9 @@ public final class TlcProcess {
                 new SpecResolver(temporary(COPIES), new ModuleFiles(path.get(0), path.subList(1, path.size()))));
         if (watch != null) {
             watch.attach(tlc);
+        }
+        if (Files.exists(temporary(PATCHED))) {
+            EarlyLiveness.plan(Long.getLong(LIVENESS_AFTER), Long.getLong(MOST_STATES));
         }
         int code = tlc.process();
         if (Files.exists(temporary(PATCHED))) {

@@ -73,6 +73,9 @@ public final class TlcRun {
     /** Whether a simulation writes each behaviour to a file. */
     private boolean savesBehaviours;
 
+    private long livenessAfter = Long.MAX_VALUE;
+    private long mostStates = Long.MAX_VALUE;
+
     /**
      * Prepares a run.
      *
@@ -93,6 +96,13 @@ public final class TlcRun {
     /** Sets the listener for the lines that the spec prints, and for TLC's warnings. */
     public TlcRun printing(Consumer<String> listener) {
         printed = listener;
+        return this;
+    }
+
+    /** Lets the bundled TLC check liveness after {@code first} states, and end with an error some time after {@code most}. */
+    public TlcRun checkingLiveness(long first, long most) {
+        livenessAfter = first;
+        mostStates = most;
         return this;
     }
 
@@ -195,14 +205,10 @@ public final class TlcRun {
 
     private String whyStopped() {
         String why = TimeLimit.message(options.timeout());
-        if (options.simulation().isPresent()) {
-            return why + ", without a violation, in " + options.simulation().get();
-        }
-        boolean mayHaveCycle =
-                options.jars().isEmpty() && !model.configuration().properties().isEmpty();
-        return mayHaveCycle
-                ? why + " (any liveness is checked only at the end; a TLC from --tla2tools looks earlier)"
-                : why;
+        return why
+                + options.simulation()
+                        .map(walks -> ", without a violation, in " + walks)
+                        .orElse("");
     }
 
     private List<String> command(Path folder, String job, ModuleTexts modules) throws IOException {
@@ -216,6 +222,8 @@ public final class TlcRun {
             // TLC keeps fingerprints in off-heap memory. Newer JDKs would print a warning about that.
             command.add("--sun-misc-unsafe-memory-access=allow");
         }
+        command.add("-D" + TlcProcess.LIVENESS_AFTER + "=" + livenessAfter);
+        command.add("-D" + TlcProcess.MOST_STATES + "=" + mostStates);
         options.properties().forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.add("-D" + TlcOptions.STARTED_IN + "=" + Path.of("").toAbsolutePath());
         command.add("-Djava.io.tmpdir=" + folder);
@@ -249,8 +257,7 @@ public final class TlcRun {
                 .ifPresent(walks -> command.addAll(List.of(
                         "-simulate", files + "num=" + walks.behaviours(), "-depth", Integer.toString(walks.depth()))));
         if (options.jars().isEmpty()) {
-            // Check liveness only once, on the complete graph. With intermediate checks, the result would depend on
-            // timing.
+            // With TLC's own intermediate checks, the result would depend on timing.
             command.addAll(List.of("-lncheck", "final"));
         }
         command.add(model.module().getFileName().toString().replaceFirst("\\.tla$", ""));

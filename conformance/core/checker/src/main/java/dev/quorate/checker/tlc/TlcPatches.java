@@ -282,6 +282,16 @@ public final class TlcPatches {
                     "state",
                     "stateTrace"),
             before("tlc2/tool/FingerprintException.getNewHead(", ERRORS + "keepCalls"),
+            // No bug: the number of states decides when liveness is checked.
+            call(
+                    "tlc2/tool/Worker.run(",
+                    "tlc2/tool/queue/IStateQueue.sDequeue",
+                    "tlc2/tool/EarlyLiveness.dequeue",
+                    "this.tlc"),
+            call(
+                    "tlc2/tool/Worker.doNextCheckLiveness(",
+                    LIVE + "ILiveCheck.addNextState",
+                    "tlc2/tool/EarlyLiveness.add"),
             // No bugs: what a search has covered.
             before(CONFIGURATION + "parse(", COVERAGE + "forget"),
             result(TOOL + "<init>(Ljava/lang/String;Ljava/lang/String;Ljava/lang/String;", COVERAGE + "begin", "this"),

@@ -81,10 +81,10 @@ public final class RandomSpec implements Shrinkable<RandomSpec> {
             if (!remembering.difference.isEmpty() || remembering.states < 8) {
                 return remembering;
             }
-            // Early checks of liveness must find nothing in a spec that is right, and leave no traces.
-            long livenessAfter = remembering.kind.equals("verified") ? 2 : Long.MAX_VALUE;
-            Comparison mixed = compare(files, folder, StepEngine.Way.ALTERNATING, livenessAfter);
-            return mixed.kind.equals(remembering.kind)
+            // An early check of liveness may come before another violation, but must not change the verdict.
+            Comparison mixed = compare(files, folder, StepEngine.Way.ALTERNATING, 2 + remembering.states / 4);
+            boolean isEarlier = mixed.kind.equals("violates liveness") && !remembering.kind.equals("verified");
+            return isEarlier || mixed.kind.equals(remembering.kind)
                     ? mixed
                     : new Comparison(
                             mixed.kind, 0, "%s with memos, but %s without".formatted(remembering.kind, mixed.kind));
@@ -114,7 +114,7 @@ public final class RandomSpec implements Shrinkable<RandomSpec> {
         if (engine.verdict() == Verdict.UNDECIDED) {
             return new Comparison("too large", 0, "");
         }
-        TlcResult tlc = PlainTlc.check(model);
+        TlcResult tlc = PlainTlc.check(model, livenessAfter);
         // TLC does not search at all if no behaviour can violate the temporal property.
         boolean isFalseAlarm =
                 tlc.message().equals(PlainTlc.TAUTOLOGY) && engine.loop().isPresent();

@@ -57,10 +57,14 @@ class TlcHabitsTest {
         Next == Up \\/ Right  Spec == x = 0 /\\ y = 0 /\\ [][Next]_<<x, y>> /\\ WF_y(Up)  High == <>(y = 400)  Far == <>(x = 3)
         Low == x < 200  Dead == x' = 0 /\\ y' = y  Maybe == Next \\/ (y > 400 /\\ Dead)
         Fair == x = 0 /\\ y = 0 /\\ [][Maybe]_<<x, y>> /\\ WF_y(Up) /\\ WF_x(Dead)""";
-        box.model(spec, "SPECIFICATION Spec PROPERTIES High Far").check().assertEnds(1, "violates Far");
-        box.model(spec, "SPECIFICATION Fair PROPERTY High CONSTRAINT Low")
-                .check()
-                .assertEnds(0, "never fired: Dead");
+        for (String options : List.of("--engine steps", "--engine both", "--engine tlc --workers 3")) {
+            box.model(spec, "SPECIFICATION Spec PROPERTIES High Far")
+                    .check(options.split(" "))
+                    .assertEnds(1, "violates Far");
+            box.model(spec, "SPECIFICATION Fair PROPERTY High CONSTRAINT Low")
+                    .check(options.split(" "))
+                    .assertEnds(0, "never fired: Dead");
+        }
     }
 
     @Test

@@ -145,13 +145,17 @@ final class Liveness {
         solutions = tlc2.tool.liveness.Liveness.processLiveness(worker.expressions.tool());
     }
 
-    /** Returns the first counterexample that is found. */
-    Optional<Lasso> check() {
+    /**
+     * Returns the first counterexample that is found.
+     *
+     * @param expanded the number of states whose steps are known. As in TLC, the later ones do not even stutter
+     */
+    Optional<Lasso> check(int expanded) {
         for (OrderOfSolution solution : solutions) {
             statePredicates = checked(solution.getCheckState(), false);
             stepPredicates = checked(solution.getCheckAction(), true);
             evaluateEverywhere();
-            multiply(solution.getTableau());
+            multiply(solution.getTableau(), expanded);
             for (PossibleErrorModel model : solution.getPems()) {
                 Optional<Lasso> found = check(new FairCycle(solution, model));
                 if (found.isPresent()) {
@@ -248,7 +252,7 @@ final class Liveness {
         return whole;
     }
 
-    private void multiply(TBGraph tableau) {
+    private void multiply(TBGraph tableau, int expanded) {
         numbers.clear();
         states.clear();
         places.clear();
@@ -266,7 +270,8 @@ final class Liveness {
             TimeLimit.check();
             IntArrayList next = new IntArrayList();
             int place = places.getInt(node);
-            for (int state : graph.successors(states.getInt(node))) {
+            int from = states.getInt(node);
+            for (int state : from < expanded ? graph.successors(from) : IntArrayList.of()) {
                 if (tableau == null) {
                     next.add(node(state, 0, node));
                     continue;

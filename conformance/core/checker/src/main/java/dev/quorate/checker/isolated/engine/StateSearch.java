@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tlc2.tool.EarlyLiveness;
 import tlc2.tool.StateVec;
 import tlc2.tool.impl.Coverage;
 import tlc2.tool.impl.Tool;
@@ -32,8 +33,6 @@ import tlc2.tool.impl.Tool;
 final class StateSearch {
     /** The name for a violated temporal property, because TLC does not tell which one it was. */
     static final String TEMPORAL = "a temporal property";
-
-    private static final int LIVENESS_GROWTH = 8;
 
     private final Tool tool;
     private final StateVec initial;
@@ -164,7 +163,7 @@ final class StateSearch {
             long livenessAfter = task.livenessAfter();
             while (!found.isEmpty()) {
                 if (live != null && distinct() >= livenessAfter) {
-                    livenessAfter = LIVENESS_GROWTH * distinct();
+                    livenessAfter = EarlyLiveness.GROWTH * distinct();
                     checkLivenessSoFar();
                 }
                 expandLevel(crew);
@@ -179,15 +178,16 @@ final class StateSearch {
             return Optional.empty();
         }
         task.progress().accept("looking for a cycle that violates a temporal property");
-        return liveness.check().map(this::violation);
+        return liveness.check(live.size()).map(this::violation);
     }
 
     /** The graph may be infinite. A fair cycle in a part of it is one in the whole, because ENABLED does not ask the graph. */
     private void checkLivenessSoFar() {
         // With memos of its own, because an action counts as fired only when it is evaluated.
         Worker worker = new Worker(new Expressions(tool, layout), checksOfWorkers.get(0), 0, task.mostThreads());
-        Optional<Liveness.Lasso> lasso = Coverage.ignoring(() ->
-                new Liveness(worker, new Relation(worker, List.of(tool.getActions()), null), live).check());
+        Optional<Liveness.Lasso> lasso = Coverage.ignoring(() -> new Liveness(
+                        worker, new Relation(worker, List.of(tool.getActions()), null), live)
+                .check(live.size() - found.size()));
         if (lasso.isPresent()) {
             throw new Stop(() -> violation(lasso.get()));
         }

@@ -20,7 +20,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -30,6 +30,7 @@ import tlc2.output.MP;
 import tlc2.output.Message;
 import tlc2.output.OutputCollector;
 import tlc2.tool.AbstractChecker;
+import tlc2.tool.EarlyLiveness;
 import tlc2.tool.ModelChecker;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
@@ -59,24 +60,29 @@ public final class PlainTlc {
             EC.TLC_DEADLOCK_REACHED,
             EC.TLC_TEMPORAL_PROPERTY_VIOLATED);
 
-    private static final ThreadLocal<Function<Model, TlcResult>> COPY = ThreadLocal.withInitial(PlainTlc::load);
+    private static final ThreadLocal<BiFunction<Model, Long, TlcResult>> COPY = ThreadLocal.withInitial(PlainTlc::load);
 
     private PlainTlc() {}
 
     /** Checks a model. The states of a counterexample are empty if it has a loop, or if TLC does not print them. */
     public static TlcResult check(Model model) {
-        return COPY.get().apply(model);
+        return check(model, Long.MAX_VALUE);
+    }
+
+    /** The same, with a first check of liveness after this many states. */
+    public static TlcResult check(Model model, long livenessAfter) {
+        return COPY.get().apply(model, livenessAfter);
     }
 
     @SuppressWarnings("unchecked")
-    private static Function<Model, TlcResult> load() {
+    private static BiFunction<Model, Long, TlcResult> load() {
         try {
             // Each copy of TLC registers the same name, and would print a stack trace.
             MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
             for (ObjectName name : beans.queryNames(new ObjectName("tlc2.*:*"), null)) {
                 beans.unregisterMBean(name);
             }
-            return (Function<Model, TlcResult>) new TlcLoader()
+            return (BiFunction<Model, Long, TlcResult>) new TlcLoader()
                     .loadClass(PlainTlc.class.getName() + "$Search")
                     .getDeclaredConstructor()
                     .newInstance();
@@ -86,9 +92,10 @@ public final class PlainTlc {
     }
 
     /** The part that uses TLC's classes. */
-    public static final class Search implements Function<Model, TlcResult> {
+    public static final class Search implements BiFunction<Model, Long, TlcResult> {
         @Override
-        public TlcResult apply(Model model) {
+        public TlcResult apply(Model model, Long livenessAfter) {
+            EarlyLiveness.plan(livenessAfter, Long.MAX_VALUE);
             try {
                 return search(model);
             } catch (Exception e) {

@@ -1,0 +1,93 @@
+package tlc2.tool;
+
+import java.io.IOException;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import tlc2.output.EC;
+import tlc2.tool.liveness.ILiveCheck;
+import tlc2.tool.queue.IStateQueue;
+import tlc2.util.SetOfStates;
+
+/**
+ * Lets the bundled TLC look for cycles during a search, which may never end. TLC itself would ask the clock when to do so. This
+ * counts states, as the engine does. It is in TLC's package, because it reads protected fields.
+ */
+public final class EarlyLiveness {
+    /** The next check is due when there are this many times the states. */
+    public static final int GROWTH = 8;
+
+    /** The workers add to the graph together. A check needs it alone. */
+    private static final ReadWriteLock GRAPH = new ReentrantReadWriteLock();
+
+    private static long due = Long.MAX_VALUE;
+    private static long most = Long.MAX_VALUE;
+    private static volatile int level;
+
+    /** Guarded by {@link #GRAPH}. A check that finds a cycle, or fails, leaves the graph unusable. */
+    private static boolean isSpent;
+
+    private EarlyLiveness() {}
+
+    /**
+     * Prepares the next search. Both numbers count the distinct states at the start of a level.
+     *
+     * @param first when to check for the first time
+     * @param limit when to end the search with an error
+     */
+    public static void plan(long first, long limit) {
+        due = first;
+        most = limit;
+        level = 0;
+        isSpent = false;
+    }
+
+    /** A worker's next state; null if the search is over. */
+    public static TLCState dequeue(IStateQueue queue, ModelChecker search) throws Exception {
+        TLCState next = queue.sDequeue();
+        if (next == null || next.getLevel() <= level) {
+            return next;
+        }
+        GRAPH.writeLock().lock();
+        try {
+            level = Math.max(level, next.getLevel());
+            // No other worker may print a counterexample meanwhile.
+            synchronized (search) {
+                int code = search.done || isSpent ? EC.NO_ERROR : check(search);
+                if (code == EC.NO_ERROR) {
+                    return next;
+                }
+                search.setErrState(next, null, false, code);
+                return null;
+            }
+        } finally {
+            GRAPH.writeLock().unlock();
+        }
+    }
+
+    private static int check(ModelChecker search) throws Exception {
+        long distinct = search.theFPSet.size();
+        if (search.checkLiveness && distinct >= due) {
+            due = GROWTH * distinct;
+            isSpent = true;
+            int code = search.liveCheck.check(search.tool, true);
+            if (code != EC.NO_ERROR) {
+                return code;
+            }
+            isSpent = false;
+        }
+        return distinct > most ? EC.GENERAL : EC.NO_ERROR;
+    }
+
+    /** Adds the steps of a state to the graph, between two checks. */
+    public static void add(ILiveCheck graph, ITool tool, TLCState state, long fingerprint, SetOfStates successors)
+            throws IOException {
+        GRAPH.readLock().lock();
+        try {
+            if (!isSpent) {
+                graph.addNextState(tool, state, fingerprint, successors);
+            }
+        } finally {
+            GRAPH.readLock().unlock();
+        }
+    }
+}
