@@ -155,7 +155,10 @@ public record Store(
         return revision();
     }
 
-    /** The memory that the changes of this revision and later ones have dropped from the maps. The history has the rest. */
+    /**
+     * About how much memory the changes from this revision on have dropped. Each replaces a place in the map of keys, and
+     * perhaps one in a lease. The history keeps the rest.
+     */
     public long bytesDroppedSince(long revision) {
         return 2L * ATTACHED * (events.size() - indexOf(revision));
     }

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Estimates the memory that only the state before a transaction has. A slow snapshot of that state keeps it alive. */
@@ -17,11 +18,13 @@ public final class DroppedBytes {
     private static final int MANY = 4096;
 
     private final Tree before;
+    private final Tree after;
     private final Set<Node> copied = Collections.newSetFromMap(new IdentityHashMap<>(4));
     private final Set<String> replaced = new HashSet<>();
 
-    private DroppedBytes(Tree before) {
+    private DroppedBytes(Tree before, Tree after) {
         this.before = before;
+        this.after = after;
     }
 
     /** The estimate in bytes. It leaves out the sessions, and the nodes of the maps of children. */
@@ -29,7 +32,7 @@ public final class DroppedBytes {
         if (before.tree().root().summary().equals(after.tree().root().summary())) {
             return 0;
         }
-        DroppedBytes dropped = new DroppedBytes(before.tree());
+        DroppedBytes dropped = new DroppedBytes(before.tree(), after.tree());
         long bytes = transaction instanceof Transaction.Write write ? dropped.byAcls(write.operation()) : 0;
         for (Change change : outcome.changes()) {
             bytes += switch (change.kind()) {
@@ -55,7 +58,23 @@ public final class DroppedBytes {
             return 0;
         }
         int last = line.size() - 1;
-        return State.bytes(Summary.of(line.get(last).content(), 0).named(path)) + byCopying(line.subList(0, last));
+        Content old = line.get(last).content();
+        Summary lost = after.get(path)
+                .map(Node::content)
+                .filter(now -> now.czxid() == old.czxid())
+                .map(now -> Summary.of(changedPart(old, now), 0))
+                .orElseGet(() -> Summary.of(old, 0).named(path));
+        return State.bytes(lost) + byCopying(line.subList(0, last));
+    }
+
+    /** The old content of a znode, without what its new content shares. */
+    private static Content changedPart(Content old, Content now) {
+        return Content.created(
+                now.mzxid() == old.mzxid() ? Optional.empty() : old.data(),
+                now.aversion() == old.aversion() ? Acl.OPEN : old.acl(),
+                new Lifetime.Persistent(),
+                0,
+                0);
     }
 
     private long byCopying(List<Node> line) {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
@@ -27,6 +28,7 @@ import net.jqwik.api.constraints.Size;
  * Searches for writes after which an old state keeps more memory alive than {@link AppliedState#discardedBytes} says. A slow
  * snapshot or backup holds such a state. JOL measures the objects that only the old state has.
  */
+@Tag("long")
 class OldStatesProperties {
     private static final int ITEMS = 24;
 
@@ -88,7 +90,12 @@ class OldStatesProperties {
         List<Transaction> writes = new ArrayList<>();
         (isMulti ? List.of(new Operation.Multi(later)) : later)
                 .forEach(each -> writes.add(write(writes.size() + 2, each)));
-        run.check(step == TreeStep.CLOSE_SESSION ? List.of(new Transaction.CloseSession(1, 1)) : writes);
+        long weightBefore = run.applied.weight();
+        long excess = run.check(step == TreeStep.CLOSE_SESSION ? List.of(new Transaction.CloseSession(1, 1)) : writes);
+        // Too high a count would cancel backups. But what a command does not add to the state always counts as
+        // discarded.
+        assertTrue(
+                excess <= AppliedState.CHARACTERS * (run.applied.weight() - weightBefore), excess + " bytes too many");
     }
 
     private static Transaction write(int number, Operation operation) {
@@ -152,19 +159,21 @@ class OldStatesProperties {
             applied.apply(Optional.of(machine.commands().write(command)));
         }
 
-        void check(List<C> commands) {
+        /** Returns by how much the count exceeds twice the memory. */
+        long check(List<C> commands) {
             S old = applied.state();
             assertTrue(applied.bytes() > ITEMS * 200, "the state was not built");
+
             long countedBefore = applied.bytes() + applied.discardedBytes();
             commands.forEach(this::apply);
             long counted = applied.bytes() + applied.discardedBytes() - countedBefore;
             long alone = HeapSize.of(old);
             long used = HeapSize.of(old, applied.state()) - alone;
             // The sizes are estimates, and those of the nodes of maps are left out.
-            assertTrue(
-                    used <= 1.25 * counted + alone / 10.0,
-                    "both states take %d bytes more than the %d of the old one, which count as %d"
-                            .formatted(used, alone, counted));
+            String sizes = "both states take %d bytes more than the %d of the old one, which count as %d"
+                    .formatted(used, alone, counted);
+            assertTrue(used <= 1.25 * counted + alone / 10.0, sizes);
+            return counted - 2 * used;
         }
     }
 }
