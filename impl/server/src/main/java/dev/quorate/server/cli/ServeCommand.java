@@ -149,7 +149,7 @@ final class ServeCommand implements Callable<Integer> {
             names = "--quota",
             paramLabel = "SIZE",
             description = "Refuse new keys and values when all take this much memory, such as 500MB."
-                    + " Default: about half of the heap.")
+                    + " Default: up to two fifths of the heap.")
     private String quota;
 
     /** The launcher passes this size to the JVM. */
@@ -274,11 +274,11 @@ final class ServeCommand implements Callable<Integer> {
 
     /**
      * A server with a state of this size works even while it writes a snapshot or loads one: that takes as much again,
-     * and something for the rest.
+     * a fifth more for the gaps between long values, and something for the rest.
      */
     private static long defaultQuota() {
         long heap = Runtime.getRuntime().maxMemory();
-        return Math.max(heap / 4, (heap - REST_OF_HEAP) / 2);
+        return Math.max(heap / 4, Math.min((heap - REST_OF_HEAP) / 2, heap / 5 * 2));
     }
 
     /** Messages and the garbage collector need the rest. */

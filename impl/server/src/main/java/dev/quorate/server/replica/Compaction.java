@@ -32,6 +32,9 @@ public final class Compaction {
     /** A log is kept for others only while the disk has this many times its size left, beside two more snapshots. */
     private static final int FREE_TO_LOG = 4;
 
+    /** Long values leave gaps in the regions of the heap. */
+    private static final int BYTES_TO_GAPS = 6;
+
     /** The pause before another attempt to replace a damaged snapshot. The disk may be full. */
     private static final long REPLACE_MICROS = 2_000_000;
 
@@ -134,11 +137,11 @@ public final class Compaction {
         // One short deletion can leave the whole old state to the snapshot, and short entries can build a new one.
         long replacedValues = isWriting() ? machine.discardedSinceMark() : 0;
         long built = isWriting() ? machine.bytes() + replacedValues - machine.bytesAtMark() : 0;
-        // Long values leave gaps in the heap, and two whole states leave no room for these.
-        long gaps = Math.max(0, replacedValues - sinceMark) / STATE_TO_LOG;
+
         long log = unappliedBytes + (isWriting() ? logBytes() : 0);
+        long all = machine.bytes() + replacedValues + log;
         return Math.max(sinceMark, built) + unappliedBytes > limit() * AppliedState.CHARACTERS
-                && machine.bytes() + replacedValues + gaps + log > options.memory();
+                && all + all / BYTES_TO_GAPS > options.memory();
     }
 
     /**

@@ -347,7 +347,8 @@ class LargeStateReplicaTest {
             cluster.apply(cluster.command(new Request.DeleteRange(key, false)));
         }
         ReplicaStatus status = slow.replica.status();
-        assertTrue(status.lastIndex() - start < room * 1.1, status::toString);
+        // Such long commands leave gaps in the heap.
+        assertTrue(status.lastIndex() - start < room * 0.93, status::toString);
         assertTrue(status.alarms().toString().contains("completes no snapshot"), status::toString);
     }
 

@@ -52,9 +52,10 @@ public final class BulkData implements AutoCloseable {
         }
     }
 
-    /** The maximum heap of a server: twice the large state, if there is one, and a constant. */
+    /** The maximum heap of a server: the least whose default quota holds the large state, if there is one. */
     public static long heap(long stateBytes) {
-        return stateBytes == 0 ? HEAP : HEAP + 2 * (stateBytes + SMALL_KEYS);
+        long all = stateBytes + SMALL_KEYS;
+        return stateBytes == 0 ? HEAP : 2 * all + Math.max(HEAP, all / 2);
     }
 
     /** Writes all values once. */
