@@ -163,7 +163,8 @@ public final class ModuleText {
         if (fresh.text().isEmpty()) {
             error = Optional.of(withLine(fresh.error(), algorithm.get()));
             if (old.isPresent()) {
-                throw new BadInputException(error.get());
+                throw new BadInputException(error.get()
+                        + "\nTo check the translation alone, remove the dashes before the word algorithm or fair.");
             }
         } else if (old.isPresent() && !ModelFile.code(old.get().group("body")).isBlank()) {
             return Syntax.with(
