@@ -112,14 +112,20 @@ public final class LazyArguments {
         // Only once, because another worker may store one.
         Value stored = lazy.getValue();
         if (stored instanceof Remembered known) {
-            // A draw must outlast the assignments of its step.
-            int level = Randoms.isDraw(tool, lazy) ? LevelConstants.ConstantLevel : ((LevelNode) lazy.expr).getLevel();
-            return agree(known.now, now, next == null || level >= LevelConstants.VariableLevel)
-                            && agree(known.next, next, level >= LevelConstants.ActionLevel)
+            int level = ((LevelNode) lazy.expr).getLevel();
+            // A draw or a side effect must not be repeated after each assignment of its step.
+            return fits(known, now, next, level)
+                            || (fits(known, now, next, LevelConstants.ConstantLevel)
+                                    && Randoms.isUnrepeatable(tool, lazy))
                     ? known.value
                     : null;
         }
         return stored;
+    }
+
+    private static boolean fits(Remembered known, TLCState now, TLCState next, int level) {
+        return agree(known.now, now, next == null || level >= LevelConstants.VariableLevel)
+                && agree(known.next, next, level >= LevelConstants.ActionLevel);
     }
 
     /** The same for an expression that is used as an action. */

@@ -42,10 +42,16 @@ public final class Randoms {
     /** For each argument that was looked at, what its text contains. */
     private static final Map<SemanticNode, Text> TEXTS = new ConcurrentHashMap<>();
 
+    private static final Set<String> EFFECTS = Set.of("TLCSet", "JavaTime");
     private static final Set<String> PRIMES = Set.of("'", "UNCHANGED", "$SquareAct", "$AngleAct");
 
     /** @param used all names, also behind definitions and overrides. A context may give some of them a meaning */
-    private record Text(boolean draws, boolean hasPrimes, List<SymbolNode> used, List<SymbolNode> operatorParameters) {}
+    private record Text(
+            boolean draws,
+            boolean hasEffects,
+            boolean hasPrimes,
+            List<SymbolNode> used,
+            List<SymbolNode> operatorParameters) {}
 
     private Randoms() {}
 
@@ -77,7 +83,11 @@ public final class Randoms {
         isDrawn = false;
     }
 
-    static boolean isDraw(Tool tool, LazyValue argument) {
+    static boolean isUnrepeatable(Tool tool, LazyValue argument) {
+        return isDraw(tool, argument) || textOf(tool, argument.expr).hasEffects();
+    }
+
+    private static boolean isDraw(Tool tool, LazyValue argument) {
         if (!wasEverDrawn) {
             return false;
         }
@@ -118,6 +128,8 @@ public final class Randoms {
             List<SymbolNode> used = Definitions.usedBy(tool, List.of(expression));
             return new Text(
                     Definitions.usesRandom(tool, List.of(expression)),
+                    used.stream()
+                            .anyMatch(name -> EFFECTS.contains(name.getName().toString())),
                     used.stream()
                             .anyMatch(name -> PRIMES.contains(name.getName().toString())),
                     used,
