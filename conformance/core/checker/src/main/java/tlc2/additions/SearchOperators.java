@@ -14,6 +14,7 @@ import tlc2.TLCGlobals;
 import tlc2.module.TLC;
 import tlc2.output.EC;
 import tlc2.tool.AbstractChecker;
+import tlc2.tool.EarlyLiveness;
 import tlc2.tool.EvalControl;
 import tlc2.tool.EvalException;
 import tlc2.tool.ModelChecker;
@@ -212,7 +213,9 @@ public final class SearchOperators {
     /** Replaces the effect of {@code TLCSet("exit", TRUE)}. The argument is null outside a search. */
     public static void stop(AbstractChecker search) {
         requireSearch();
-        search.stop();
+        if (!EarlyLiveness.isChecking()) {
+            search.stop();
+        }
     }
 
     private static ModelChecker search() {

@@ -13,7 +13,7 @@ import tlc2.util.SetOfStates;
  * counts states, as the engine does. It is in TLC's package, because it reads protected fields.
  */
 public final class EarlyLiveness {
-    /** The next check is due when there are this many times the states. */
+    /** The next check is due when states times depth has grown by this factor. */
     public static final int GROWTH = 8;
 
     /** The workers add to the graph together. A check needs it alone. */
@@ -23,22 +23,27 @@ public final class EarlyLiveness {
     private static long most = Long.MAX_VALUE;
     private static volatile int level;
 
-    /** Guarded by {@link #GRAPH}. A check that finds a cycle, or fails, leaves the graph unusable. */
-    private static boolean isSpent;
+    /** True during a check. One that finds a cycle, or fails, leaves the graph unusable. */
+    private static volatile boolean isSpent;
 
     private EarlyLiveness() {}
 
     /**
-     * Prepares the next search. Both numbers count the distinct states at the start of a level.
+     * Prepares the next search. Both numbers are compared at the start of a level.
      *
-     * @param first when to check for the first time
-     * @param limit when to end the search with an error
+     * @param first the product of distinct states and depth for the first check
+     * @param limit the number of states after which the search ends with an error
      */
     public static void plan(long first, long limit) {
         due = first;
         most = limit;
         level = 0;
         isSpent = false;
+    }
+
+    /** Whether this thread works for a check, whose worker waits for it with the monitor of the search. */
+    public static boolean isChecking() {
+        return isSpent && !(Thread.currentThread() instanceof Worker);
     }
 
     /** A worker's next state; null if the search is over. */
@@ -66,8 +71,8 @@ public final class EarlyLiveness {
 
     private static int check(ModelChecker search) throws Exception {
         long distinct = search.theFPSet.size();
-        if (search.checkLiveness && distinct >= due) {
-            due = GROWTH * distinct;
+        if (search.checkLiveness && distinct * level >= due) {
+            due = GROWTH * distinct * level;
             isSpent = true;
             int code = search.liveCheck.check(search.tool, true);
             if (code != EC.NO_ERROR) {

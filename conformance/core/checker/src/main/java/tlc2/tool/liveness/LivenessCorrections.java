@@ -1,6 +1,7 @@
 package tlc2.tool.liveness;
 
 import dev.quorate.checker.isolated.engine.Definitions;
+import java.io.IOException;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
@@ -12,6 +13,7 @@ import tlc2.tool.IContextEnumerator;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
+import tlc2.util.BufferedRandomAccessFile;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import util.Assert;
@@ -28,6 +30,13 @@ public final class LivenessCorrections {
     private static final long DONE = -3L << 32;
 
     private LivenessCorrections() {}
+
+    /** TLC marks its buffer as changed only after the last byte. So it drops the first ones if the buffer ends in between. */
+    public static void write(BufferedRandomAccessFile file, byte[] bytes, int offset, int length) throws IOException {
+        for (int i = 0; i < length; i++) {
+            file.write(bytes[offset + i]);
+        }
+    }
 
     /**
      * Issue 742. TLC multiplies a conjunction out into cases, and each SF doubles their number. With 32 of them, it

@@ -52,7 +52,7 @@ public final class StepEngine {
      * @param records the kind of steps to record for a check of Java code; empty to check only the spec
      * @param limit the time limit
      * @param most how many distinct states to look at
-     * @param livenessAfter after this many states, liveness is checked on the graph so far; and again after each eightfold growth
+     * @param livenessAfter when states times depth reaches this, liveness is checked on the graph so far; and again after each eightfold growth
      * @param workers the number of threads; if empty, the running searches share the cores. The result is the same.
      * @param way whether to search with memos or without
      * @param progress receives progress messages, one line at a time

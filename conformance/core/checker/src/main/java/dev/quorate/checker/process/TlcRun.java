@@ -99,7 +99,7 @@ public final class TlcRun {
         return this;
     }
 
-    /** Lets the bundled TLC check liveness after {@code first} states, and end with an error some time after {@code most}. */
+    /** Lets the bundled TLC check liveness during the search; see {@link tlc2.tool.EarlyLiveness#plan}. */
     public TlcRun checkingLiveness(long first, long most) {
         livenessAfter = first;
         mostStates = most;
@@ -259,6 +259,8 @@ public final class TlcRun {
         if (options.jars().isEmpty()) {
             // With TLC's own intermediate checks, the result would depend on timing.
             command.addAll(List.of("-lncheck", "final"));
+            // Nobody recovers from a checkpoint, and TLC writes that of its graph while the workers use it.
+            command.addAll(List.of("-checkpoint", "0"));
         }
         command.add(model.module().getFileName().toString().replaceFirst("\\.tla$", ""));
         return command;

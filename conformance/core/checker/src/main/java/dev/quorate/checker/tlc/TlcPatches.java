@@ -203,6 +203,8 @@ public final class TlcPatches {
             before(LIVE + "LNConj.toDNF(", LIVENESS + "refuseTooManyCases", "this"),
             result(LIVE + "TBPar.isLocallyConsistent(", LIVENESS + "isConsistent", "this"),
             call(LIVE + "TableauDiskGraph.recordNode(", LIVE + "TableauNodePtrTable.put", LIVENESS + "record"),
+            // After a check of liveness, a write to the graph's file may be lost.
+            body("tlc2/util/BufferedRandomAccessFile.write([BII", LIVENESS + "write", "this", "b", "off", "len"),
             // The tableau ignores a negated temporal formula.
             result(LIVE + "Liveness.parseLiveness(", LIVENESS + "withNegatedAtoms"),
             // The parser's level of a formula may be too low.

@@ -82,7 +82,7 @@ public final class RandomSpec implements Shrinkable<RandomSpec> {
                 return remembering;
             }
             // An early check of liveness may come before another violation, but must not change the verdict.
-            Comparison mixed = compare(files, folder, StepEngine.Way.ALTERNATING, 2 + remembering.states / 4);
+            Comparison mixed = compare(files, folder, StepEngine.Way.ALTERNATING, remembering.states);
             boolean isEarlier = mixed.kind.equals("violates liveness") && !remembering.kind.equals("verified");
             return isEarlier || mixed.kind.equals(remembering.kind)
                     ? mixed

@@ -53,9 +53,9 @@ class TlcHabitsTest {
     @Test
     void aCycleIsFoundInAModelThatNeverEnds() {
         String spec = """
-        EXTENDS Naturals  VARIABLES x, y  Up == y < 400 /\\ y' = y + 1 /\\ x' = x  Right == x' = x + 1 /\\ y' = y
-        Next == Up \\/ Right  Spec == x = 0 /\\ y = 0 /\\ [][Next]_<<x, y>> /\\ WF_y(Up)  High == <>(y = 400)  Far == <>(x = 3)
-        Low == x < 200  Dead == x' = 0 /\\ y' = y  Maybe == Next \\/ (y > 400 /\\ Dead)
+        EXTENDS Naturals  VARIABLES x, y  Up == y < 100 /\\ y' = y + 1 /\\ x' = x  Right == x' = x + 1 /\\ y' = y
+        Next == Up \\/ Right  Spec == x = 0 /\\ y = 0 /\\ [][Next]_<<x, y>> /\\ WF_y(Up)  High == <>(y = 100)  Far == <>(x = 3)
+        Low == x < 60  Dead == x' = 0 /\\ y' = y  Maybe == Next \\/ (y > 100 /\\ Dead)
         Fair == x = 0 /\\ y = 0 /\\ [][Maybe]_<<x, y>> /\\ WF_y(Up) /\\ WF_x(Dead)""";
         for (String options : List.of("--engine steps", "--engine both", "--engine tlc --workers 3")) {
             box.model(spec, "SPECIFICATION Spec PROPERTIES High Far")
@@ -65,6 +65,15 @@ class TlcHabitsTest {
                     .check(options.split(" "))
                     .assertEnds(0, "never fired: Dead");
         }
+    }
+
+    @Tag("long")
+    @Test
+    void anArgumentHasItsSideEffectOnce() {
+        box.model("""
+        EXTENDS Naturals, TLC  VARIABLES x, y, z  ASSUME TLCSet(1, 0)
+        Init == x = 0 /\\ y = 0 /\\ z = 0  Both(n) == y' = n /\\ z' = n  Same == y = z
+        Next == x < 3 /\\ x' = x + 1 /\\ Both(IF TLCSet(1, TLCGet(1) + 1) THEN TLCGet(1) + x' ELSE 0)""", "INIT Init NEXT Next INVARIANT Same").check().assertEnds(0, "4 states");
     }
 
     @Test

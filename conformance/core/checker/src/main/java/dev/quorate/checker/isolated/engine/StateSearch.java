@@ -162,8 +162,9 @@ final class StateSearch {
             }
             long livenessAfter = task.livenessAfter();
             while (!found.isEmpty()) {
-                if (live != null && distinct() >= livenessAfter) {
-                    livenessAfter = EarlyLiveness.GROWTH * distinct();
+                long work = distinct() * (level + 1L);
+                if (live != null && work >= livenessAfter) {
+                    livenessAfter = EarlyLiveness.GROWTH * work;
                     checkLivenessSoFar();
                 }
                 expandLevel(crew);

@@ -69,7 +69,7 @@ public final class PlainTlc {
         return check(model, Long.MAX_VALUE);
     }
 
-    /** The same, with a first check of liveness after this many states. */
+    /** The same, with a first check of liveness when states times depth reaches a number. */
     public static TlcResult check(Model model, long livenessAfter) {
         return COPY.get().apply(model, livenessAfter);
     }
