@@ -33,7 +33,7 @@ public final class Compaction {
     private static final int FREE_TO_LOG = 4;
 
     /** Long values leave gaps in the regions of the heap. */
-    private static final int BYTES_TO_GAPS = 6;
+    private static final int BYTES_TO_GAPS = 5;
 
     /** The pause before another attempt to replace a damaged snapshot. The disk may be full. */
     private static final long REPLACE_MICROS = 2_000_000;
