@@ -204,7 +204,7 @@ public final class TlcOutput {
                 });
             case SUCCESS -> isCompleted = true;
             case CHECKS_LIVENESS -> checksLiveness = true;
-            case STUTTERING -> loop = OptionalInt.of(trace.size() - 1);
+            case STUTTERING -> endWithStuttering(text);
             case BACK_TO_STATE -> {
                 Matcher back = BACK.matcher(text);
                 if (back.find()) {
@@ -359,6 +359,19 @@ public final class TlcOutput {
                         Optional.ofNullable(told.get(NEVER_FIRED))
                                 .filter(any -> verdict == Verdict.VERIFIED)
                                 .map(names -> names.lines().toList())));
+    }
+
+    /** TLC says this of each loop that it has printed up to its first state again. Its number is that of the loop's second state. */
+    private void endWithStuttering(String text) {
+        int last = trace.size() - 1;
+        Matcher second = BACK.matcher(text);
+        int first = second.find() ? Integer.parseInt(second.group(1)) - 2 : last;
+        boolean isLonger = first >= 0 && first < last && trace.get(first).equals(trace.get(last));
+        if (isLonger) {
+            // Its heading stays, as that of the step back.
+            trace.remove(last);
+        }
+        loop = OptionalInt.of(isLonger ? first : last);
     }
 
     private void addState(String text) {

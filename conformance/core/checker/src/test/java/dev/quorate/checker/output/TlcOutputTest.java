@@ -66,6 +66,21 @@ class TlcOutputTest {
                 read(STARTED + message("1000:1", outer), 75).message());
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 2, 0", "4, 3, 2"})
+    void whatTlcCallsStutteringMayBeALongerLoop(int number, int states, int loop) {
+        TlcResult result = read(
+                STARTED
+                        + message("2116:1", "Temporal properties were violated.")
+                        + message("2217:4", "1: <Initial predicate>\nx = 0")
+                        + message("2217:4", "2: <Next>\nx = 1")
+                        + message("2217:4", "3: <Next>\nx = 0")
+                        + message("2218:4", number + ": Stuttering"),
+                13);
+        assertEquals(states, result.trace().size());
+        assertEquals(loop, result.loop().orElseThrow());
+    }
+
     @Test
     void aTraceMayHaveAnyValue() {
         TlcResult result = read(
