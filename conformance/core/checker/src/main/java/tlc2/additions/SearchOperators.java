@@ -175,7 +175,7 @@ public final class SearchOperators {
 
     /** The states from an initial one to the current one, as records. TLC prescribes the parameters. */
     @Replaces(operator = "TLCExt!Trace", definition = "TRUE", isConstant = false)
-    public static synchronized Value trace(
+    public static Value trace(
             Tool tool,
             ExprOrOpArgNode[] arguments,
             Context context,
@@ -197,8 +197,11 @@ public final class SearchOperators {
             if (!explored.isInitial()) {
                 // TLC computes the earlier states again, and the first of them is no successor.
                 IdThread.resetCurrentState();
-                for (TLCStateInfo earlier : search().trace.getTrace(explored)) {
-                    states.add(new RecordValue(earlier.state));
+                // No lock of our own: a worker that prints a counterexample has this one, and comes here, too.
+                synchronized (search().trace) {
+                    for (TLCStateInfo earlier : search().trace.getTrace(explored)) {
+                        states.add(new RecordValue(earlier.state));
+                    }
                 }
                 IdThread.setCurrentState(explored);
             }

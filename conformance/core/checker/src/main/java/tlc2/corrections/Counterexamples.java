@@ -1,6 +1,7 @@
 package tlc2.corrections;
 
 import dev.quorate.checker.isolated.engine.Definitions;
+import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -12,6 +13,7 @@ import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 import tlc2.tool.TraceApp;
 import tlc2.tool.impl.Tool;
+import tlc2.util.BufferedRandomAccessFile;
 import tlc2.util.Context;
 import tlc2.value.impl.EvaluatingValue;
 
@@ -22,6 +24,12 @@ import tlc2.value.impl.EvaluatingValue;
  */
 public final class Counterexamples {
     private Counterexamples() {}
+
+    /** Reads the number of a worker: one byte, or negated in two. TLC shifts the first of two too far. */
+    public static int readWorker(BufferedRandomAccessFile file) throws IOException {
+        int first = file.readByte();
+        return first >= 0 ? first : -(first << Byte.SIZE | file.readUnsignedByte());
+    }
 
     /** Called with the step that TLC has found to a fingerprint, or null. Returns the first one within the constraints, if there is one. */
     public static TLCStateInfo allowedStep(TLCStateInfo found, Tool tool, long fingerprint, TLCState from) {

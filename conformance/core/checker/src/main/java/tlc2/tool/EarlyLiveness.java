@@ -41,6 +41,11 @@ public final class EarlyLiveness {
         isSpent = false;
     }
 
+    /** Never. TLC would suspend its workers for nothing, and may miss the moment at which the last one stops. */
+    public static boolean isDueByClock(ILiveCheck graph) {
+        return false;
+    }
+
     /** Whether this thread works for a check, whose worker waits for it with the monitor of the search. */
     public static boolean isChecking() {
         return isSpent && !(Thread.currentThread() instanceof Worker);

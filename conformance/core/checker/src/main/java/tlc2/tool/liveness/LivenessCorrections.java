@@ -31,6 +31,15 @@ public final class LivenessCorrections {
 
     private LivenessCorrections() {}
 
+    /** Compares two successors that collide in a hash table. One may have a number where the other has a string. */
+    public static boolean areEqual(Object state, Object other) {
+        try {
+            return state.equals(other);
+        } catch (Assert.TLCRuntimeException incomparable) {
+            return false;
+        }
+    }
+
     /** TLC marks its buffer as changed only after the last byte. So it drops the first ones if the buffer ends in between. */
     public static void write(BufferedRandomAccessFile file, byte[] bytes, int offset, int length) throws IOException {
         for (int i = 0; i < length; i++) {

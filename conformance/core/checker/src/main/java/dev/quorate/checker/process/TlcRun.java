@@ -225,6 +225,10 @@ public final class TlcRun {
         command.add("-D" + TlcProcess.LIVENESS_AFTER + "=" + livenessAfter);
         command.add("-D" + TlcProcess.MOST_STATES + "=" + mostStates);
         options.properties().forEach((name, value) -> command.add("-D" + name + "=" + value));
+        if (options.jars().isEmpty()) {
+            // The default set of fingerprints gives the same result, and cannot hang (issue 1112 of TLC).
+            command.removeIf(option -> option.startsWith("-Dtlc2.tool.fp.FPSet.impl="));
+        }
         command.add("-D" + TlcOptions.STARTED_IN + "=" + Path.of("").toAbsolutePath());
         command.add("-Djava.io.tmpdir=" + folder);
         command.add("-XX:ErrorFile=" + folder.resolve("crash.log"));

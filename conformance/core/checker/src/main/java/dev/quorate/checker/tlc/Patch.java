@@ -50,11 +50,17 @@ record Patch(String method, Place place, String target, String helper, List<Stri
         /** Instead of each {@code instanceof} with the target. The helper first receives the tested object. */
         INSTANCEOF,
         /** No helper is called: the field that is named in place of a method becomes volatile. */
-        FIELD
+        FIELD,
+        /** No helper is called: the method becomes synchronized. */
+        MONITOR
     }
 
     static Patch makeVolatile(String field) {
         return new Patch(field, Place.FIELD, "", "", List.of());
+    }
+
+    static Patch synchronize(String method) {
+        return new Patch(method, Place.MONITOR, "", "", List.of());
     }
 
     static Patch before(String method, String helper, String... arguments) {
@@ -106,10 +112,12 @@ record Patch(String method, Place place, String target, String helper, List<Stri
 
             @Override
             public MethodVisitor visitMethod(int access, String name, String types, String generic, String[] thrown) {
-                MethodVisitor next = super.visitMethod(access, name, types, generic, thrown);
+
                 String whole = type + "." + name + types;
                 List<Patch> own =
                         patches.stream().filter(p -> whole.startsWith(p.method)).toList();
+                int monitor = own.stream().anyMatch(p -> p.place == Place.MONITOR) ? Opcodes.ACC_SYNCHRONIZED : 0;
+                MethodVisitor next = super.visitMethod(access | monitor, name, types, generic, thrown);
                 if (own.isEmpty()) {
                     return next;
                 }
@@ -137,7 +145,7 @@ record Patch(String method, Place place, String target, String helper, List<Stri
 
     /** Returns whether the method has the place. No branch is added, so the method's stack frames stay valid. */
     private boolean change(MethodNode code) {
-        boolean isFound = place == Place.START || place == Place.BODY;
+        boolean isFound = place == Place.START || place == Place.BODY || place == Place.MONITOR;
         if (place == Place.START) {
             code.instructions.insert(callOfHelper(code));
         } else if (place == Place.BODY) {
@@ -173,7 +181,7 @@ record Patch(String method, Place place, String target, String helper, List<Stri
                         && (call.owner + "." + call.name + call.desc)
                                 .startsWith(target.contains("(") ? target : target + "(");
             case INSTANCEOF -> opcode == Opcodes.INSTANCEOF && ((TypeInsnNode) instruction).desc.equals(target);
-            case START, BODY, FIELD -> false;
+            case START, BODY, FIELD, MONITOR -> false;
         };
     }
 

@@ -189,6 +189,11 @@ public final class TlcPatches {
                     "fp",
                     "s"),
             result(TOOL + "getState(J)", "tlc2/corrections/Counterexamples.allowedStart", "this", "fp"),
+            // It is lost with more than 128 workers.
+            body(
+                    "tlc2/util/BufferedRandomAccessFile.readShortNat(",
+                    "tlc2/corrections/Counterexamples.readWorker",
+                    "this"),
             // UNCHANGED of a constant is an error.
             call(
                     TOOL + "processUnchangedImpl0Arity(",
@@ -205,6 +210,11 @@ public final class TlcPatches {
             call(LIVE + "TableauDiskGraph.recordNode(", LIVE + "TableauNodePtrTable.put", LIVENESS + "record"),
             // After a check of liveness, a write to the graph's file may be lost.
             body("tlc2/util/BufferedRandomAccessFile.write([BII", LIVENESS + "write", "this", "b", "off", "len"),
+            // Two threads read that file for a counterexample.
+            Patch.synchronize(LIVE + "AbstractDiskGraph.getNode(JIJ"),
+            Patch.synchronize(LIVE + "AbstractDiskGraph.getNodeFromDisk("),
+            // Two successors may have values that cannot be compared.
+            call("tlc2/util/SetOfStates.put(J", "java/lang/Object.equals", LIVENESS + "areEqual"),
             // The tableau ignores a negated temporal formula.
             result(LIVE + "Liveness.parseLiveness(", LIVENESS + "withNegatedAtoms"),
             // The parser's level of a formula may be too low.
@@ -285,6 +295,7 @@ public final class TlcPatches {
                     "stateTrace"),
             before("tlc2/tool/FingerprintException.getNewHead(", ERRORS + "keepCalls"),
             // No bug: the number of states decides when liveness is checked.
+            call(SEARCH + "doPeriodicWork(", LIVE + "ILiveCheck.doLiveCheck", "tlc2/tool/EarlyLiveness.isDueByClock"),
             call(
                     "tlc2/tool/Worker.run(",
                     "tlc2/tool/queue/IStateQueue.sDequeue",

@@ -76,6 +76,29 @@ class TlcHabitsTest {
         Next == x < 3 /\\ x' = x + 1 /\\ Both(IF TLCSet(1, TLCGet(1) + 1) THEN TLCGet(1) + x' ELSE 0)""", "INIT Init NEXT Next INVARIANT Same").check().assertEnds(0, "4 states");
     }
 
+    @Tag("long")
+    @Test
+    void tlcPrintsTheCycleOfAGraphThatIsLargerThanItsCache() {
+        box.model("""
+        EXTENDS Naturals  VARIABLES x, y, up  vars == <<x, y, up>>  Down == []<>~up
+        Boot == ~up /\\ \\E s \\in {<<x + 1, y>>, <<x, y + 1>>} : x' = s[1] /\\ y' = s[2] /\\ x' < 300 /\\ y' < 300 /\\ up' = (x' + y' = 598)
+        X == up /\\ x' = (x + 1) % 300 /\\ UNCHANGED <<y, up>>  Y == up /\\ y' = (y + 1) % 300 /\\ UNCHANGED <<x, up>>
+        Spec == x = 0 /\\ y = 0 /\\ up = FALSE /\\ [][Boot \\/ X \\/ Y]_vars /\\ WF_vars(X) /\\ WF_vars(Y)""", "SPECIFICATION Spec PROPERTY Down")
+                .check("--engine", "tlc", "--workers", "1")
+                .assertEnds(1, "violates Down", "x' = 299");
+    }
+
+    @Tag("long")
+    @Test
+    void successorsMayHaveValuesOfDifferentKinds() {
+        box.model("""
+        EXTENDS Naturals, TLC  VARIABLES x, up  Up == <>up
+        Next == up' = TRUE /\\ \\E n \\in 1..20 : x' = n \\/ x' = ToString(n)
+        Spec == x = 0 /\\ up = FALSE /\\ [][Next]_<<x, up>> /\\ WF_up(up' = TRUE)""", "SPECIFICATION Spec PROPERTY Up")
+                .check("--engine", "tlc")
+                .assertEnds(0, "41 states");
+    }
+
     @Test
     void aCounterexampleIsPrintedInTla() {
         box.model("""
