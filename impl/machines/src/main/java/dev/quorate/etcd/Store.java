@@ -156,11 +156,16 @@ public record Store(
     }
 
     /**
-     * About how much memory the changes from this revision on have dropped. Each replaces a place in the map of keys, and
+     * About how much memory the changes from this revision on have dropped from the store of an earlier one. Each replaces a place in the map of keys, and
      * perhaps one in a lease. The history keeps the rest.
      */
-    public long bytesDroppedSince(long revision) {
-        return 2L * ATTACHED * (events.size() - indexOf(revision));
+    public long bytesDroppedSince(long revision, long earlier) {
+        long bytes = 0;
+        for (int i = events.size() - 1; i >= 0 && events.get(i).revision() >= revision; i--) {
+            KeyValue old = events.get(i).before();
+            bytes += old.exists() && old.modRevision() <= earlier ? 2 * ATTACHED : 0;
+        }
+        return bytes;
     }
 
     /** By how many bytes a put can let a store grow. The old value moves into the history. */

@@ -4,13 +4,15 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
-/** Estimates the memory that only the state before a transaction has. A slow snapshot of that state keeps it alive. */
+/** Estimates the memory that only an old state has after a transaction. A slow snapshot of that state keeps it alive. */
 public final class DroppedBytes {
     /** The memory of the copy of a znode, which shares the name and the content. */
     private static final int COPY = 176;
+
+    /** The memory of a content, besides its data and its access control list. */
+    private static final int CONTENT = 144;
 
     /**
      * The copy of a znode with this many below it does not count. Nearly every write makes one, but an old state has few such znodes.
@@ -19,20 +21,25 @@ public final class DroppedBytes {
 
     private final Tree before;
     private final Tree after;
+    private final long held;
     private final Set<Node> copied = Collections.newSetFromMap(new IdentityHashMap<>(4));
     private final Set<String> replaced = new HashSet<>();
 
-    private DroppedBytes(Tree before, Tree after) {
+    private DroppedBytes(Tree before, Tree after, long held) {
         this.before = before;
         this.after = after;
+        this.held = held;
     }
 
-    /** The estimate in bytes. It leaves out the sessions, and the nodes of the maps of children. */
-    public static long of(State before, State after, Transaction transaction, Outcome outcome) {
+    /** The estimate in bytes. It leaves out the sessions, and the nodes of the maps of children.
+     *
+     * @param held the zxid of the old state. It lacks what was written later
+     */
+    public static long of(State before, State after, Transaction transaction, Outcome outcome, long held) {
         if (before.tree().root().summary().equals(after.tree().root().summary())) {
             return 0;
         }
-        DroppedBytes dropped = new DroppedBytes(before.tree(), after.tree());
+        DroppedBytes dropped = new DroppedBytes(before.tree(), after.tree(), held);
         long bytes = transaction instanceof Transaction.Write write ? dropped.byAcls(write.operation()) : 0;
         for (Change change : outcome.changes()) {
             bytes += switch (change.kind()) {
@@ -57,30 +64,31 @@ public final class DroppedBytes {
         if (line.isEmpty() || !replaced.add(path)) {
             return 0;
         }
-        int last = line.size() - 1;
-        Content old = line.get(last).content();
-        Summary lost = after.get(path)
-                .map(Node::content)
-                .filter(now -> now.czxid() == old.czxid())
-                .map(now -> Summary.of(changedPart(old, now), 0))
-                .orElseGet(() -> Summary.of(old, 0).named(path));
-        return State.bytes(lost) + byCopying(line.subList(0, last));
+        Content old = line.get(line.size() - 1).content();
+        if (old.czxid() > held) {
+            return 0;
+        }
+        Summary whole = Summary.of(old, 0);
+        return byCopying(line)
+                + after.get(path)
+                        .map(Node::content)
+                        .filter(now -> now.czxid() == old.czxid())
+                        .map(now -> (now.aversion() == old.aversion() ? 0 : CONTENT + whole.acls())
+                                + (now.mzxid() == old.mzxid() || old.mzxid() > held ? 0 : CONTENT + whole.data()))
+                        .orElseGet(() -> State.bytes(whole.named(path)) - COPY);
     }
 
-    /** The old content of a znode, without what its new content shares. */
-    private static Content changedPart(Content old, Content now) {
-        return Content.created(
-                now.mzxid() == old.mzxid() ? Optional.empty() : old.data(),
-                now.aversion() == old.aversion() ? Acl.OPEN : old.acl(),
-                new Lifetime.Persistent(),
-                0,
-                0);
-    }
-
+    /** A write since the old state has copied its znode, and all above it. */
     private long byCopying(List<Node> line) {
         long bytes = 0;
-        for (Node node : line) {
-            bytes += node.summary().znodes() < MANY && copied.add(node) ? COPY : 0;
+        for (int i = line.size() - 1; i >= 0; i--) {
+            Node node = line.get(i);
+            if (Math.max(node.content().mzxid(), node.pzxid()) > held
+                    || node.summary().znodes() >= MANY
+                    || !copied.add(node)) {
+                break;
+            }
+            bytes += COPY;
         }
         return bytes;
     }

@@ -157,8 +157,8 @@ public final class EtcdMachine implements ClientMachine<Submission, Answer, Stat
     }
 
     @Override
-    public long droppedBytes(State before, Applied<State, Executed<Submission, Answer>> applied) {
-        return applied.state().store().bytesDroppedSince(before.revision() + 1);
+    public long droppedBytes(State before, Applied<State, Executed<Submission, Answer>> applied, long held) {
+        return applied.state().store().bytesDroppedSince(before.revision() + 1, held);
     }
 
     @Override

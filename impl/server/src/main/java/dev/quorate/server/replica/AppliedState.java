@@ -6,6 +6,7 @@ import dev.quorate.summary.StateSummary;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -30,6 +31,9 @@ public final class AppliedState<S, A> {
     private long weight;
 
     private final LongAdder discarded = new LongAdder();
+
+    /** The revision of the latest state that somebody holds. */
+    private final AtomicLong held = new AtomicLong();
 
     /** The weight when the last snapshot was taken. */
     private long marked;
@@ -105,6 +109,12 @@ public final class AppliedState<S, A> {
         return discarded.sum();
     }
 
+    /** Notes that somebody keeps the present state, so that its losses count. Returns {@link #discardedBytes}. */
+    public long hold() {
+        held.accumulateAndGet(machine.revision(state), Math::max);
+        return discardedBytes();
+    }
+
     /** The size and the digest of the state. */
     public StateSummary summary() {
         return summary;
@@ -168,7 +178,7 @@ public final class AppliedState<S, A> {
         Machine.Applied<S, A> next = machine.apply(state, command.get());
         long withoutLoss = bytes() + weight(command.get()) * CHARACTERS;
         summary = machine.summary(next.state());
-        discarded.add(Math.max(machine.droppedBytes(state, next), withoutLoss - bytes()));
+        discarded.add(Math.max(machine.droppedBytes(state, next, held.get()), withoutLoss - bytes()));
         digests.add(applied, summary.digest());
         state = next.state();
         listener.applied(command.get(), next.answer(), state);
@@ -177,7 +187,7 @@ public final class AppliedState<S, A> {
     /** The current state, to take a snapshot of it. */
     Mark<S> mark() {
         bytesAtMark = bytes();
-        discardedAtMark = discardedBytes();
+        discardedAtMark = hold();
         marked = weight;
         return new Mark<>(applied, new SnapshotFile<>(new Header(commands, summary), state), machine);
     }

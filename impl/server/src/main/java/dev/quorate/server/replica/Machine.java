@@ -26,8 +26,17 @@ public interface Machine<S, A> {
     /** The size and the digest of a state. This must not take longer if the state is larger. */
     StateSummary summary(S state);
 
-    /** About how many bytes a command has dropped or copied. It may leave out those that the size of the state shows. */
-    default long droppedBytes(S before, Applied<S, A> applied) {
+    /** A number that grows with each change of a state; 0 if the machine has none. */
+    default long revision(S state) {
+        return 0;
+    }
+
+    /**
+     * About how many bytes a command has dropped or copied. It may leave out those that the size of the state shows.
+     *
+     * @param held the latest revision whose state somebody may hold. What was written later does not count
+     */
+    default long droppedBytes(S before, Applied<S, A> applied, long held) {
         return 0;
     }
 

@@ -25,6 +25,7 @@ public interface ClientMachine<C, A, S> extends Machine<S, Executed<C, A>> {
     String name();
 
     /** The revision or zxid of a state. */
+    @Override
     long revision(S state);
 
     /** What a state contains, for people. */

@@ -230,7 +230,7 @@ public final class ForwardingService<C, A, S> implements ReplicatedService<C, A,
      */
     @Override
     public BooleanSupplier roomForPresentState() {
-        long before = machine.discardedBytes();
+        long before = machine.hold();
         long size = machine.bytes();
         long number = backupsBegun.incrementAndGet();
         return () -> {

@@ -223,12 +223,13 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
     }
 
     @Override
-    public long droppedBytes(State before, Applied<State, Executed<Transaction, Outcome>> applied) {
+    public long droppedBytes(State before, Applied<State, Executed<Transaction, Outcome>> applied, long held) {
         return DroppedBytes.of(
                 before,
                 applied.state(),
                 applied.answer().command(),
-                applied.answer().answer());
+                applied.answer().answer(),
+                held);
     }
 
     @Override

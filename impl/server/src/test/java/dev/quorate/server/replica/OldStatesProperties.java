@@ -61,6 +61,7 @@ class OldStatesProperties {
             @ForAll TreeStep step,
             @ForAll Ballast ballast,
             @ForAll @IntRange(max = 8) int depth,
+            @ForAll @IntRange(min = 1, max = 8) int rounds,
             @ForAll boolean isEphemeral,
             @ForAll boolean isMulti) {
         CreateMode mode = isEphemeral ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT;
@@ -88,8 +89,11 @@ class OldStatesProperties {
         run.apply(new Transaction.OpenSession("secret", 1000));
         run.apply(write(1, new Operation.Multi(first)));
         List<Transaction> writes = new ArrayList<>();
-        (isMulti ? List.of(new Operation.Multi(later)) : later)
-                .forEach(each -> writes.add(write(writes.size() + 2, each)));
+        // A new list leaves no zxid in its znode, so it counts each time.
+        for (int round = 0; round < (step == TreeStep.SET_ACL ? 1 : rounds); round++) {
+            (isMulti ? List.of(new Operation.Multi(later)) : later)
+                    .forEach(each -> writes.add(write(writes.size() + 2, each)));
+        }
         long weightBefore = run.applied.weight();
         long excess = run.check(step == TreeStep.CLOSE_SESSION ? List.of(new Transaction.CloseSession(1, 1)) : writes);
         // Too high a count would cancel backups. But what a command does not add to the state always counts as
@@ -164,7 +168,7 @@ class OldStatesProperties {
             S old = applied.state();
             assertTrue(applied.bytes() > ITEMS * 200, "the state was not built");
 
-            long countedBefore = applied.bytes() + applied.discardedBytes();
+            long countedBefore = applied.bytes() + applied.hold();
             commands.forEach(this::apply);
             long counted = applied.bytes() + applied.discardedBytes() - countedBefore;
             long alone = HeapSize.of(old);

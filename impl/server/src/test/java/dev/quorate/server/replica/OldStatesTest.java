@@ -86,7 +86,7 @@ class OldStatesTest {
         for (int i = 0; i < 1_400; i++) {
             parts.add(new Operation.Create("/n" + i, Optional.empty(), Acl.OPEN, CreateMode.PERSISTENT, -1));
         }
-        long before = service.machine().discardedBytes();
+        long before = service.machine().hold();
         apply(new Transaction.Write(session, session, 2, 0, List.of(), new Operation.Multi(parts)));
         assertTrue(service.machine().discardedBytes() - before >= 400_000);
     }
