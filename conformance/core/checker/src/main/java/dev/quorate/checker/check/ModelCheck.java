@@ -97,13 +97,18 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         }
         // For a property that holds, the search might never end. With several workers, the counts of TLC vary.
         long most = found.whyTlc.isEmpty() ? result.distinct() : 2 * result.distinct();
-        return properties.stream()
-                .map(property -> searchWith(
-                        ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "PROPERTY", property)),
-                        most))
-                .filter(each -> each.search.result().loop().isPresent())
-                .findFirst()
-                .orElse(found);
+        for (String property : properties) {
+            Found alone = searchWith(
+                    ModelFile.changed(model, Map.of("POSTCONDITION", "", "INVARIANT", "", "PROPERTY", property)), most);
+            if (alone.search.result().loop().isPresent()) {
+                return alone;
+            }
+            // Without its name, the violation would differ from the one that the model expects.
+            if (model.expectation().violates().isPresent()) {
+                TimeLimit.check();
+            }
+        }
+        return found;
     }
 
     /** Searches with another text of the configuration. */
