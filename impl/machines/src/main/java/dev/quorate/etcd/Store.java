@@ -163,7 +163,7 @@ public record Store(
         long bytes = 0;
         for (int i = events.size() - 1; i >= 0 && events.get(i).revision() >= revision; i--) {
             KeyValue old = events.get(i).before();
-            bytes += old.exists() && old.modRevision() <= earlier ? 2 * ATTACHED : 0;
+            bytes += !old.exists() || old.modRevision() <= earlier ? 2 * ATTACHED : 0;
         }
         return bytes;
     }

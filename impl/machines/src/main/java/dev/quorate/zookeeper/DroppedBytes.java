@@ -31,7 +31,8 @@ public final class DroppedBytes {
         this.held = held;
     }
 
-    /** The estimate in bytes. It leaves out the sessions, and the nodes of the maps of children.
+    /**
+     * The estimate in bytes. It leaves out the sessions, and the nodes of the maps of children.
      *
      * @param held the zxid of the old state. It lacks what was written later
      */

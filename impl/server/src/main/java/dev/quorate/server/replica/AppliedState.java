@@ -32,7 +32,7 @@ public final class AppliedState<S, A> {
 
     private final LongAdder discarded = new LongAdder();
 
-    /** The revision of the latest state that somebody holds. */
+    /** The revision of the latest state that somebody has held. */
     private final AtomicLong held = new AtomicLong();
 
     /** The weight when the last snapshot was taken. */
@@ -104,7 +104,7 @@ public final class AppliedState<S, A> {
         return summary.bytes();
     }
 
-    /** An estimate of all bytes that have left the state so far. Whoever holds an older state keeps them in memory. */
+    /** An estimate of the bytes that have left the state. Whoever has called {@link #hold} keeps the later ones in memory. */
     public long discardedBytes() {
         return discarded.sum();
     }

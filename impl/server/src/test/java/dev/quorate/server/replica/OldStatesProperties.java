@@ -49,6 +49,7 @@ class OldStatesProperties {
     }
 
     enum KeyStep {
+        CREATE,
         PUT,
         KEEP_VALUE,
         DELETE,
@@ -151,7 +152,8 @@ class OldStatesProperties {
     private static Request.Operation change(KeyStep step, String key) {
         return step == KeyStep.DELETE
                 ? new Request.DeleteRange(KeyRange.of(key), false)
-                : new Request.Put(key, "", 0, false, step == KeyStep.KEEP_VALUE, false);
+                : new Request.Put(
+                        step == KeyStep.CREATE ? key + "n" : key, "", 0, false, step == KeyStep.KEEP_VALUE, false);
     }
 
     private record Run<C, S>(ClientMachine<C, ?, S> machine, AppliedState<S, ?> applied) {
