@@ -149,7 +149,7 @@ final class ServeCommand implements Callable<Integer> {
             names = "--quota",
             paramLabel = "SIZE",
             description = "Refuse new keys and values when all take this much memory, such as 500MB."
-                    + " Default: up to two fifths of the heap.")
+                    + " Default: about a third of the heap.")
     private String quota;
 
     /** The launcher passes this size to the JVM. */
@@ -278,7 +278,7 @@ final class ServeCommand implements Callable<Integer> {
      */
     private static long defaultQuota() {
         long heap = Runtime.getRuntime().maxMemory();
-        return Math.max(heap / 4, Math.min((heap - REST_OF_HEAP) / 2, heap / 5 * 2));
+        return Math.max(heap / 4, Math.min((heap - REST_OF_HEAP) / 2, (heap + REST_OF_HEAP) / 3));
     }
 
     /** Messages and the garbage collector need the rest. */

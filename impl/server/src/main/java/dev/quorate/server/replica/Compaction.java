@@ -137,7 +137,6 @@ public final class Compaction {
         // One short deletion can leave the whole old state to the snapshot, and short entries can build a new one.
         long replacedValues = isWriting() ? machine.discardedSinceMark() : 0;
         long built = isWriting() ? machine.bytes() + replacedValues - machine.bytesAtMark() : 0;
-
         long log = unappliedBytes + (isWriting() ? logBytes() : 0);
         long all = machine.bytes() + replacedValues + log;
         return Math.max(sinceMark, built) + unappliedBytes > limit() * AppliedState.CHARACTERS
@@ -187,7 +186,7 @@ public final class Compaction {
      */
     boolean canWait() {
         long logBytes = logBytes();
-        // A small heap compacts often. So it also uses half of what two full states would leave.
+        // It also uses half of what two full states would leave.
         long spare = options.memory() < Long.MAX_VALUE ? Math.max(0, options.memory() / 2 - options.quota()) : 0;
         return options.quota() < Long.MAX_VALUE
                 && logBytes < options.quota() - machine.bytes() + spare

@@ -52,10 +52,10 @@ public final class BulkData implements AutoCloseable {
         }
     }
 
-    /** The maximum heap of a server: the least whose default quota holds the large state, if there is one. */
+    /** The maximum heap of a server: one whose default quota just holds the large state, if there is one. */
     public static long heap(long stateBytes) {
         long all = stateBytes + SMALL_KEYS;
-        return stateBytes == 0 ? HEAP : 2 * all + Math.max(HEAP, all / 2);
+        return stateBytes == 0 ? HEAP : 2 * all + Math.max(HEAP, all - HEAP);
     }
 
     /** Writes all values once. */

@@ -46,26 +46,27 @@ class LargeTreeTest {
     @Test
     @Timeout(600)
     void aFollowerThatWasAwayGetsTheWholeTree() throws Exception {
-        run(50, 340);
+        run(50, 340, 85);
     }
 
     @Tag("full")
     @Test
     @Timeout(3600)
     void aClusterHoldsAMillionZnodes() throws Exception {
-        run(1000, 1856);
+        run(1000, 1856, 840);
     }
 
     /**
      * @param parents the number of znodes with 1000 children each
-     * @param heap the maximum heap of each server, in megabytes: twice the state, and 256
+     * @param heap the maximum heap of each server, in megabytes: about twice the state, and 256
+     * @param quota in megabytes. Small znodes leave no gaps in the heap, so it may exceed the default
      */
-    private void run(int parents, int heap) throws Exception {
+    private void run(int parents, int heap, int quota) throws Exception {
         QuorateProgram program = QuorateProgram.of("zab", "--zookeeper")
                 .withJvm(server -> QuorateProgram.COLLECTOR)
                 .withJvm(server ->
                         List.of("-Xmx" + heap + "m", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError"))
-                .withOptions(server -> List.of("--compact-every", "20000"));
+                .withOptions(server -> List.of("--compact-every", "20000", "--quota", quota + "m"));
         try (Processes servers = Processes.start(program, 3, folder)) {
             List<InetSocketAddress> endpoints = servers.endpoints();
             servers.await(
