@@ -59,7 +59,7 @@ public final class Counterexamples {
                 .mapToObj(all::elementAt)
                 .filter(state -> state.fingerPrint() == fingerprint && isAllowed(tool, null, state))
                 .findFirst()
-                .map(state -> new TLCStateInfo(state, found.info.toString()))
+                .map(TLCStateInfo::new)
                 .orElse(found);
     }
 

@@ -116,7 +116,7 @@ public final class LazyArguments {
             // A draw or a side effect must not be repeated after each assignment of its step.
             return fits(known, now, next, level)
                             || (fits(known, now, next, LevelConstants.ConstantLevel)
-                                    && Randoms.isUnrepeatable(tool, lazy))
+                                    && Randoms.isUnrepeatable(tool, lazy, known.value))
                     ? known.value
                     : null;
         }

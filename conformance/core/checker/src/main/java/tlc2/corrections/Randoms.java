@@ -20,10 +20,12 @@ import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.RandomEnumerableValues;
+import tlc2.value.impl.FcnLambdaValue;
 import tlc2.value.impl.IntValue;
 import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.LazyValue;
 import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SetPredValue;
 import tlc2.value.impl.SharedValues;
 import tlc2.value.impl.Value;
 import util.Assert;
@@ -83,8 +85,10 @@ public final class Randoms {
         isDrawn = false;
     }
 
-    static boolean isUnrepeatable(Tool tool, LazyValue argument) {
-        return isDraw(tool, argument) || textOf(tool, argument.expr).hasEffects();
+    static boolean isUnrepeatable(Tool tool, LazyValue argument, Value value) {
+        // These have their effects later, in a copy of the state that may lack a variable.
+        boolean isLazy = value instanceof FcnLambdaValue || value instanceof SetPredValue;
+        return isDraw(tool, argument) || (!isLazy && textOf(tool, argument.expr).hasEffects());
     }
 
     private static boolean isDraw(Tool tool, LazyValue argument) {

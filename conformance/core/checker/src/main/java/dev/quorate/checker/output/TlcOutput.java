@@ -366,7 +366,7 @@ public final class TlcOutput {
         int last = trace.size() - 1;
         Matcher second = BACK.matcher(text);
         int first = second.find() ? Integer.parseInt(second.group(1)) - 2 : last;
-        boolean isLonger = first >= 0 && first < last && trace.get(first).equals(trace.get(last));
+        boolean isLonger = first >= 0 && first < last && !told.containsKey(SIMULATION);
         if (isLonger) {
             // Its heading stays, as that of the step back.
             trace.remove(last);

@@ -112,7 +112,6 @@ record Patch(String method, Place place, String target, String helper, List<Stri
 
             @Override
             public MethodVisitor visitMethod(int access, String name, String types, String generic, String[] thrown) {
-
                 String whole = type + "." + name + types;
                 List<Patch> own =
                         patches.stream().filter(p -> whole.startsWith(p.method)).toList();
