@@ -1,5 +1,6 @@
 package tlc2.tool;
 
+import dev.quorate.checker.tlc.LivenessSchedule;
 import java.io.IOException;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -13,13 +14,11 @@ import tlc2.util.SetOfStates;
  * counts states, as the engine does. It is in TLC's package, because it reads protected fields.
  */
 public final class EarlyLiveness {
-    /** The next check is due when states times depth has grown by this factor. */
-    public static final int GROWTH = 8;
 
     /** The workers add to the graph together. A check needs it alone. */
     private static final ReadWriteLock GRAPH = new ReentrantReadWriteLock();
 
-    private static long due = Long.MAX_VALUE;
+    private static LivenessSchedule schedule = new LivenessSchedule(Long.MAX_VALUE);
     private static long most = Long.MAX_VALUE;
     private static volatile int level;
 
@@ -35,7 +34,7 @@ public final class EarlyLiveness {
      * @param limit the number of states after which the search ends with an error
      */
     public static void plan(long first, long limit) {
-        due = first;
+        schedule = new LivenessSchedule(first);
         most = limit;
         level = 0;
         isSpent = false;
@@ -76,8 +75,7 @@ public final class EarlyLiveness {
 
     private static int check(ModelChecker search) throws Exception {
         long distinct = search.theFPSet.size();
-        if (search.checkLiveness && distinct * level >= due) {
-            due = GROWTH * distinct * level;
+        if (search.checkLiveness && schedule.isDue(distinct, level)) {
             isSpent = true;
             int code = search.liveCheck.check(search.tool, true);
             if (code != EC.NO_ERROR) {

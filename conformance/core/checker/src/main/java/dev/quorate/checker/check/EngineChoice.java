@@ -25,10 +25,7 @@ final class EngineChoice {
     /** If several workers find a counterexample so soon, one repeats the search, and finds the shortest. */
     private static final Duration SHORT = Duration.ofSeconds(10);
 
-    /**
-     * States times depth, so that the clock does not decide which violation is found. In a model without bounds, deeper states are larger
-     * and take longer.
-     */
+    /** States times depth; see {@link dev.quorate.checker.tlc.LivenessSchedule}. */
     private static final long LIVENESS_AFTER = 250_000;
 
     /** Each worker of TLC has its own registers and random numbers. A spec with these words may rely on there being one. */

@@ -22,15 +22,47 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** The road from any model to its verdict: search, name what is violated, judge, explain. */
 record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String> progress) {
+    private static final String LATE_CYCLES =
+            "any liveness is checked after fixed numbers of states; a TLC from --tla2tools goes by the clock, and may find a cycle sooner";
+
+    private static final int PATIENCE_SECONDS = 15;
+
     private record Found(Search search, Optional<String> whyTlc) {}
 
     /** Runs all phases of a check within the time limit. An error of the engine becomes the outcome. */
     ModelOutcome run() {
+        boolean mayNeverEnd = checks.usesBundledTlc()
+                && checks.tlc().simulation().isEmpty()
+                && model.expectation().distinct().isEmpty()
+                && hasOwnFile()
+                && !model.configuration().properties().isEmpty();
+        if (!mayNeverEnd) {
+            return withinLimits();
+        }
+        Future<?> notice = CompletableFuture.runAsync(
+                () -> progress.accept(LATE_CYCLES),
+                CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS));
+        try {
+            ModelOutcome outcome = withinLimits();
+            return outcome.result()
+                            .message()
+                            .startsWith(TimeLimit.message(checks.tlc().timeout()))
+                    ? outcome.withNote(LATE_CYCLES)
+                    : outcome;
+        } finally {
+            notice.cancel(false);
+        }
+    }
+
+    private ModelOutcome withinLimits() {
         AtomicReference<ModelOutcome> unexplained = new AtomicReference<>();
         try {
             return TimeLimit.within(

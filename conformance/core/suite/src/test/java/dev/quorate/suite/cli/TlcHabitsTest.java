@@ -78,6 +78,26 @@ class TlcHabitsTest {
 
     @Tag("long")
     @Test
+    void aCycleIsFoundBeforeALevelOfMillions() {
+        box.model("""
+        EXTENDS Naturals, Sequences  VARIABLE q  Long == <>(Len(q) = 9)
+        Spec == q = <<>> /\\ [][\\E b \\in 0..255 : q' = Append(q, b)]_q""", "SPECIFICATION Spec PROPERTY Long")
+                .check("--engine", "both")
+                .assertEnds(1, "violates Long", "65,793 states");
+    }
+
+    @Tag("long")
+    @Test
+    void statesThatAreTooSlowForACheckOfLivenessNameTheWayOut() {
+        box.model("""
+        EXTENDS Naturals  VARIABLE x  Far == <>(x = 99)
+        Spec == x = 0 /\\ [][x' = x + 1 /\\ (\\A s \\in SUBSET (1..x), t \\in SUBSET (1..x) : 0 \\notin s \\cup t) = TRUE]_x""", "SPECIFICATION Spec PROPERTY Far")
+                .check("--timeout", "2s")
+                .assertEnds(3, "--tla2tools");
+    }
+
+    @Tag("long")
+    @Test
     void tlcPrintsTheCycleOfAGraphThatIsLargerThanItsCache() {
         box.model("""
         EXTENDS Naturals  VARIABLES x, y, up  vars == <<x, y, up>>  Down == []<>~up

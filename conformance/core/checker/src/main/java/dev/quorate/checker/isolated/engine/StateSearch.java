@@ -6,6 +6,7 @@ import dev.quorate.checker.graph.Place;
 import dev.quorate.checker.graph.SpecSteps;
 import dev.quorate.checker.isolated.engine.Expander.Finding;
 import dev.quorate.checker.model.Progress;
+import dev.quorate.checker.tlc.LivenessSchedule;
 import dev.quorate.checker.tlc.TimeLimit;
 import dev.quorate.checker.tlc.TlcResult.Violation;
 import dev.quorate.checker.value.Fingerprint;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import tlc2.tool.EarlyLiveness;
 import tlc2.tool.StateVec;
 import tlc2.tool.impl.Coverage;
 import tlc2.tool.impl.Tool;
@@ -160,11 +160,9 @@ final class StateSearch {
                 TimeLimit.check();
                 expanders.get(0).begin(initial.elementAt(i), this::add);
             }
-            long livenessAfter = task.livenessAfter();
+            LivenessSchedule schedule = new LivenessSchedule(task.livenessAfter());
             while (!found.isEmpty()) {
-                long work = distinct() * (level + 1L);
-                if (live != null && work >= livenessAfter) {
-                    livenessAfter = EarlyLiveness.GROWTH * work;
+                if (live != null && schedule.isDue(distinct(), level + 1)) {
                     checkLivenessSoFar();
                 }
                 expandLevel(crew);
