@@ -83,6 +83,10 @@ public final class Compaction {
     /** How long it took to apply the entries since the last snapshot began. */
     private long appliedMillis;
 
+    // The weights of the applied entries between which lies the log of the checkpoint that is being written.
+    private long checkpointFrom;
+    private long checkpointTo;
+
     /** A snapshot on disk that covers the log up to an index. */
     record Written(long index, SnapshotReference reference) {}
 
@@ -127,7 +131,7 @@ public final class Compaction {
     }
 
     /**
-     * Whether the log is about to fill the heap while a snapshot is written or loaded. A leader usually slows the clients down long
+     * Whether the log is about to fill the heap while a snapshot or a checkpoint is written, or a snapshot is loaded. A leader usually slows the clients down long
      * before, but a follower cannot.
      *
      * @param unappliedBytes how much of the log waits until a snapshot is loaded
@@ -137,9 +141,11 @@ public final class Compaction {
         // One short deletion can leave the whole old state to the snapshot, and short entries can build a new one.
         long replacedValues = isWriting() ? machine.discardedSinceMark() : 0;
         long built = isWriting() ? machine.bytes() + replacedValues - machine.bytesAtMark() : 0;
-        long log = unappliedBytes + (isWriting() ? logBytes() : 0);
+        // These entries have left the log, but a checkpoint still has them.
+        long dropped = (Math.min(logStart(), checkpointTo) - checkpointFrom) * AppliedState.CHARACTERS;
+        long log = unappliedBytes + dropped + (isWriting() || checkpointTo > 0 ? logBytes() : 0);
         long all = machine.bytes() + replacedValues + log;
-        return Math.max(sinceMark, built) + unappliedBytes > limit() * AppliedState.CHARACTERS
+        return Math.max(sinceMark, built) + unappliedBytes + dropped > limit() * AppliedState.CHARACTERS
                 && all + all / BYTES_TO_GAPS > options.memory();
     }
 
@@ -165,7 +171,22 @@ public final class Compaction {
     }
 
     private long logBytes() {
-        return (machine.weight() - Math.max(replaced, machine.weightAtRestore())) * AppliedState.CHARACTERS;
+        return (machine.weight() - logStart()) * AppliedState.CHARACTERS;
+    }
+
+    private long logStart() {
+        return Math.max(replaced, machine.weightAtRestore());
+    }
+
+    /** A checkpoint keeps the present log in memory, even if that is compacted meanwhile. */
+    void checkpointBegan() {
+        checkpointFrom = logStart();
+        checkpointTo = machine.weight();
+    }
+
+    void checkpointEnded() {
+        checkpointFrom = 0;
+        checkpointTo = 0;
     }
 
     /** Whether the log must not grow any further, because no snapshot can be written. It would fill the heap. */

@@ -592,10 +592,14 @@ public final class Replica<S, E, M> implements Turns {
     private void write(long now) {
         driver.flushTrace();
         S state = driver.state();
-        if (disk.isIdle() && !disk.isWritingCheckpoint() && cleanup.havePiledUp()) {
-            disk.requestCheckpoint();
+        if (disk.isIdle() && !disk.isWritingCheckpoint()) {
+            compaction.checkpointEnded();
+            if (cleanup.havePiledUp()) {
+                disk.requestCheckpoint();
+            }
         }
         if (disk.isCheckpointDue(state, health.isSilent(), now)) {
+            compaction.checkpointBegan();
             cleanup.checkpointing(adapter.log().snapshots(state));
             disk.checkpoint(state, now);
         } else {

@@ -280,6 +280,41 @@ class LargeStateReplicaTest {
         whileAFollowerBuildsItsState(engines, LargeStateReplicaTest::assertLogFitsIntoMemory);
     }
 
+    /** Once, it ran out of heap: the checkpoint kept entries that were compacted, and no longer counted. */
+    @ParameterizedTest
+    @EnumSource
+    void theLogOfASlowCheckpointCounts(TestAdapters engines) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY), 1)) {
+            Replicas.Running slow = cluster.at(follower(cluster));
+            List<Runnable> tasks = new ArrayList<>();
+            List<Runnable> checkpoints = new ArrayList<>();
+            slow.background = task -> (isCheckpoint() ? checkpoints : tasks).add(task);
+            Request deletion = new Request.DeleteRange(new KeyRange("k".repeat(MEMORY / 50), ""), false);
+            Runnable fillHalf = () -> IntStream.range(0, 28).forEach(i -> cluster.apply(cluster.command(deletion)));
+
+            fillHalf.run();
+            for (int i = 0; i < 4; i++) {
+                while (!tasks.isEmpty()) {
+                    tasks.remove(0).run();
+                }
+                cluster.apply(cluster.command(deletion));
+                cluster.pass(Replicas.SECOND / 10);
+            }
+            assertEquals(1, checkpoints.size());
+            assertEquals(List.of(), slow.replica.status().alarms());
+
+            fillHalf.run();
+            assertTrue(slow.replica.status().alarms().toString().contains("completes no snapshot"));
+            tasks.addAll(checkpoints);
+            assertCatchesUp(cluster, slow, tasks);
+        }
+    }
+
+    private static boolean isCheckpoint() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(Persistence.class.getName())));
+    }
+
     /** The snapshot keeps a state that is deleted, and short commands build another one. */
     @Test
     void twoStatesFitIntoMemory() {
