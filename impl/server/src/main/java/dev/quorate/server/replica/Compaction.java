@@ -87,6 +87,9 @@ public final class Compaction {
     private long checkpointFrom;
     private long checkpointTo;
 
+    /** The last entry of that log, which may not be applied yet. */
+    private long checkpointIndex;
+
     /** A snapshot on disk that covers the log up to an index. */
     record Written(long index, SnapshotReference reference) {}
 
@@ -141,9 +144,8 @@ public final class Compaction {
         // One short deletion can leave the whole old state to the snapshot, and short entries can build a new one.
         long replacedValues = isWriting() ? machine.discardedSinceMark() : 0;
         long built = isWriting() ? machine.bytes() + replacedValues - machine.bytesAtMark() : 0;
-        // These entries have left the log, but a checkpoint still has them.
-        long dropped = (Math.min(logStart(), checkpointTo) - checkpointFrom) * AppliedState.CHARACTERS;
-        long log = unappliedBytes + dropped + (isWriting() || checkpointTo > 0 ? logBytes() : 0);
+        long dropped = droppedLogBytes();
+        long log = unappliedBytes + dropped + (isWriting() || dropped > 0 ? logBytes() : 0);
         long all = machine.bytes() + replacedValues + log;
         return Math.max(sinceMark, built) + unappliedBytes + dropped > limit() * AppliedState.CHARACTERS
                 && all + all / BYTES_TO_GAPS > options.memory();
@@ -178,15 +180,22 @@ public final class Compaction {
         return Math.max(replaced, machine.weightAtRestore());
     }
 
-    /** A checkpoint keeps the present log in memory, even if that is compacted meanwhile. */
-    void checkpointBegan() {
-        checkpointFrom = logStart();
+    /** The entries that have left the log, but that a checkpoint still has. */
+    private long droppedLogBytes() {
+        return Math.max(0, Math.min(logStart(), checkpointTo) - checkpointFrom) * AppliedState.CHARACTERS;
+    }
+
+    /** A checkpoint keeps the log between these indexes in memory, even if that is compacted meanwhile. */
+    void checkpointBegan(long snapshotIndex, long lastIndex) {
+        checkpointFrom = snapshotIndex > machine.applied() ? machine.weight() : logStart();
         checkpointTo = machine.weight();
+        checkpointIndex = lastIndex;
     }
 
     void checkpointEnded() {
         checkpointFrom = 0;
         checkpointTo = 0;
+        checkpointIndex = 0;
     }
 
     /** Whether the log must not grow any further, because no snapshot can be written. It would fill the heap. */
@@ -210,7 +219,7 @@ public final class Compaction {
         // It also uses half of what two full states would leave.
         long spare = options.memory() < Long.MAX_VALUE ? Math.max(0, options.memory() / 2 - options.quota()) : 0;
         return options.quota() < Long.MAX_VALUE
-                && logBytes < options.quota() - machine.bytes() + spare
+                && logBytes + droppedLogBytes() < options.quota() - machine.bytes() + spare
                 && hasSpace(logBytes);
     }
 
@@ -240,6 +249,9 @@ public final class Compaction {
 
     void appliedFor(long millis) {
         appliedMillis += millis;
+        if (machine.applied() <= checkpointIndex) {
+            checkpointTo = machine.weight();
+        }
     }
 
     private boolean isSlowToReplay() {

@@ -34,7 +34,7 @@ public interface Machine<S, A> {
     /**
      * About how many bytes a command has dropped or copied. It may leave out those that the size of the state shows.
      *
-     * @param held the latest revision whose state somebody may hold. What was written later does not count
+     * @param held the latest revision whose state somebody may hold. Later writes are not part of that state
      */
     default long droppedBytes(S before, Applied<S, A> applied, long held) {
         return 0;

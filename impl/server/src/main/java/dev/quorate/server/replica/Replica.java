@@ -599,7 +599,8 @@ public final class Replica<S, E, M> implements Turns {
             }
         }
         if (disk.isCheckpointDue(state, health.isSilent(), now)) {
-            compaction.checkpointBegan();
+            compaction.checkpointBegan(
+                    driver.status().snapshotIndex(), driver.status().lastIndex());
             cleanup.checkpointing(adapter.log().snapshots(state));
             disk.checkpoint(state, now);
         } else {

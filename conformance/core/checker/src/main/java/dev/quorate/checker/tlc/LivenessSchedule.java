@@ -19,7 +19,7 @@ public final class LivenessSchedule {
         due = first;
     }
 
-    /** Whether to check before this level, of which the first is 1. A level that would go far beyond the mark must wait for the check. */
+    /** Whether to check before a level is searched. Levels count from 1. If it is likely to pass the threshold, the check comes first. */
     public boolean isDue(long states, int level) {
         long work = states * level;
         long expected = work * Math.max(1, Math.min(STEEPEST, states / statesBefore));
