@@ -85,6 +85,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     private long reservedForNext;
 
+    /** The data of the znode in that reply. */
+    private String dataOfNext = "";
+
+    /** The length of the data in all replies that wait. */
+    private long dataBytes;
+
     /** The length of the long packet that is arriving, or 0; and for how many half ticks others have waited for it. */
     private int awaitedBytes;
 
@@ -102,7 +108,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** The memory of the packets that wait. */
     private long packetBytes;
 
-    private record Unread(List<? extends Record> records, long bytes) {}
+    private record Unread(List<? extends Record> records, long bytes, String data) {}
 
     ClientConnection(ClientPort port) {
         this.port = port;
@@ -229,6 +235,18 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         return true;
     }
 
+    /** The next reply keeps this data in memory while it waits, even if its znode is overwritten. */
+    void share(String data) {
+        dataOfNext = data;
+    }
+
+    private void countData(String data, int replies) {
+        if (!data.isEmpty()) {
+            dataBytes += (long) replies * data.length();
+            port.countData(data, replies);
+        }
+    }
+
     /** Counts more memory of the client's watches, or less. ZooKeeper has no way to refuse the watches of a client that returns. */
     void holdForWatches(long bytes) {
         if (isOpen() && !watchMemory.add(bytes)) {
@@ -237,9 +255,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The memory that it has reserved. */
+    /** The memory that it has reserved, or shares with others. */
     long reserved() {
-        return reserved;
+        return reserved + dataBytes;
     }
 
     private void count(long bytes) {
@@ -306,7 +324,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         hasOnlyEvents = (hasOnlyEvents || unread.isEmpty()) && Iterables.getLast(records) instanceof WatcherEvent;
-        unread.add(new Unread(records, reservedForNext));
+        unread.add(new Unread(records, reservedForNext, dataOfNext));
+        countData(dataOfNext, 1);
+        dataOfNext = "";
         reservedForNext = 0;
         port.limitUnread(1);
         write();
@@ -321,6 +341,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         port.limitUnread(-unread.size());
         port.replyBytes -= reserved;
         reserved = 0;
+        unread.forEach(reply -> countData(reply.data(), -1));
         unread.clear();
     }
 
@@ -354,6 +375,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             port.statistics.sent++;
             port.limitUnread(-1);
             Unread next = unread.remove();
+            countData(next.data(), -1);
             ByteBuf packet = Packets.write(channel.alloc(), next.records());
             long copy =
                     next.bytes() == 0 && packet.readableBytes() > FEW_BYTES ? packet.capacity() / COPY_TO_RESERVED : 0;

@@ -22,6 +22,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +49,7 @@ public final class ClientPort implements AutoCloseable {
      */
     private static final long MAX_REQUEST_BYTES = 4L << 20;
 
-    /** The memory for all lists, paths of events, and replies to multis that have not left yet. */
+    /** The memory for all data, lists, paths of events, and replies to multis that have not left yet. */
     static final long MAX_REPLY_BYTES = Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8);
 
     /**
@@ -97,6 +98,10 @@ public final class ClientPort implements AutoCloseable {
     private int unread;
     final SharedMemory watchMemory = new SharedMemory(Runtime.getRuntime().maxMemory() / 4);
     long replyBytes;
+
+    /** For the data of a znode, the number of waiting replies that share it. */
+    private final IdentityHashMap<String, Integer> sharers = new IdentityHashMap<>();
+
     final InputMemory<ClientConnection> readAhead =
             new InputMemory<>(Runtime.getRuntime().maxMemory() / 16, ClientConnection::limitInput);
     final InputMemory<ClientConnection> inputMemory =
@@ -202,6 +207,13 @@ public final class ClientPort implements AutoCloseable {
             waiting.remove(first);
             first.handlePackets();
         }
+    }
+
+    /** Counts one more reply with this data, or one fewer. The data counts once, so a herd may read one long znode. */
+    void countData(String data, int replies) {
+        int distinct = sharers.size();
+        sharers.merge(data, replies, (old, more) -> old + more == 0 ? null : old + more);
+        replyBytes += (long) (sharers.size() - distinct) * data.length();
     }
 
     /** If the replies take too much memory, disconnects the clients that have the most. They can ask again. */

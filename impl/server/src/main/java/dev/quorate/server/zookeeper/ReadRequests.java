@@ -140,6 +140,9 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
     }
 
     private ReplyBody reply(OpCode code, Answer answer) {
+        if (answer instanceof Answer.Data found) {
+            found.data().ifPresent(connection::share);
+        }
         return connection.reserve(copiedBytes(answer)) ? body(code, answer) : TOO_LARGE;
     }
 

@@ -54,6 +54,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientPortTest {
     private static final List<ACL> OPEN = List.of(new ACL(31, new Id("world", "anyone")));
@@ -278,6 +280,40 @@ class ClientPortTest {
                 assertEquals(i, client.skip().getXid());
             }
         }
+    }
+
+    /** Once, a client filled the heap with unread replies whose znodes it overwrote. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 900})
+    void theDataOfUnreadRepliesCountsOnce(int znodes) throws IOException {
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        try (RawClient client = client()) {
+            for (int i = 0; i < znodes; i++) {
+                client.send(i, OpCode.CREATE, new CreateRequest("/" + i, new byte[16_000], OPEN, 0));
+                client.skip();
+            }
+            // The reads behind a write are all answered at once.
+            service.stallUntil(end);
+            long received = port.statistics.received;
+            client.send(0, OpCode.CREATE, create("/w", 0));
+            for (int i = 1; i <= 900; i++) {
+                client.send(i, OpCode.GET_DATA, new GetDataRequest("/" + i % znodes, false));
+            }
+            Await.until("all requests", () -> port.statistics.received > received + 900);
+            end.complete(null);
+            client.skip();
+            client.skip();
+            assertEquals(znodes > 1, replyBytes() > 1_000_000);
+        } finally {
+            end.complete(null);
+        }
+        Await.until("nothing is counted", () -> replyBytes() == 0);
+    }
+
+    private long replyBytes() {
+        return CompletableFuture.supplyAsync(
+                        () -> port.replyBytes, port.frontEnd.host().thread())
+                .join();
     }
 
     @Test
