@@ -136,7 +136,14 @@ public final class PersistentList<T> extends AbstractList<T> implements RandomAc
             return this;
         }
         int begin = count + skipped;
-        return of(between(blocks, begin / BLOCK, blocks.size()), begin % BLOCK, last);
+        PVector<Object[]> rest = between(blocks, begin / BLOCK, blocks.size());
+        if (!rest.isEmpty()) {
+            // The dropped elements may be large, and must not stay in memory.
+            Object[] first = rest.get(0).clone();
+            Arrays.fill(first, 0, begin % BLOCK, null);
+            rest = rest.with(0, first);
+        }
+        return of(rest, begin % BLOCK, last);
     }
 
     /**

@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -77,6 +78,17 @@ class QuotaProperties {
                 run.apply(new Submission(0, 0, request));
             }
         }
+        run.check();
+    }
+
+    /** Once, a block of the history kept the values before its first event. */
+    @Example
+    void aCompactionFreesAllThatItDrops() throws IOException {
+        var run = new Run<>(new EtcdMachine());
+        for (int i = 0; i < 40; i++) {
+            run.apply(new Submission(0, 0, Request.Put.of("k", i < 20 ? "x".repeat(10_000) : "")));
+        }
+        run.apply(new Submission(0, 0, new Request.Compact(25)));
         run.check();
     }
 
