@@ -249,6 +249,9 @@ public final class Compaction {
 
     void appliedFor(long millis) {
         appliedMillis += millis;
+    }
+
+    void appliedEntry() {
         if (machine.applied() <= checkpointIndex) {
             checkpointTo = machine.weight();
         }

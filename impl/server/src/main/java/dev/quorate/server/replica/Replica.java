@@ -626,6 +626,7 @@ public final class Replica<S, E, M> implements Turns {
                     && took < APPLY_MILLIS) {
                 Optional<Command> command = adapter.log().command(state, machine.applied() + 1);
                 machine.apply(command);
+                compaction.appliedEntry();
                 command.ifPresent(requests::applied);
                 command.ifPresent(backlog::applied);
                 took = Math.abs(millis.getAsLong() - began);
