@@ -49,7 +49,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** The pings of a slow reader may be behind thousands of requests. This much memory may be used to reach them. */
     private static final int READ_AHEAD_BYTES = 1 << 20;
 
-    /** The data of a znode needs memory only once it is encoded. That is outside the heap, where there is more room. */
+    /** The encoded copy of a znode's data is outside the heap, where there is more room. */
     private static final int COPY_TO_RESERVED = 4;
 
     /** Linux reports progress only when a third of this has left. With its own 4 MB, a slow reader would seem dead. */
@@ -88,7 +88,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** The data of the znode in that reply. */
     private String dataOfNext = "";
 
-    /** The length of the data in all replies that wait. */
+    /** The sum of the shares of all replies that wait. */
     private long dataBytes;
 
     /** The length of the long packet that is arriving, or 0; and for how many half ticks others have waited for it. */
@@ -108,7 +108,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** The memory of the packets that wait. */
     private long packetBytes;
 
-    private record Unread(List<? extends Record> records, long bytes, String data) {}
+    /** @param share its part of the data that it has in common with earlier replies, in bytes */
+    private record Unread(List<? extends Record> records, long bytes, String data, int share) {}
 
     ClientConnection(ClientPort port) {
         this.port = port;
@@ -240,11 +241,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         dataOfNext = data;
     }
 
-    private void countData(String data, int replies) {
-        if (!data.isEmpty()) {
-            dataBytes += (long) replies * data.length();
-            port.countData(data, replies);
-        }
+    private void release(Unread reply) {
+        dataBytes -= reply.share();
+        port.countData(reply.data(), -1);
     }
 
     /** Counts more memory of the client's watches, or less. ZooKeeper has no way to refuse the watches of a client that returns. */
@@ -324,8 +323,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         hasOnlyEvents = (hasOnlyEvents || unread.isEmpty()) && Iterables.getLast(records) instanceof WatcherEvent;
-        unread.add(new Unread(records, reservedForNext, dataOfNext));
-        countData(dataOfNext, 1);
+        int share = port.countData(dataOfNext, 1);
+        dataBytes += share;
+        unread.add(new Unread(records, reservedForNext, dataOfNext, share));
         dataOfNext = "";
         reservedForNext = 0;
         port.limitUnread(1);
@@ -341,7 +341,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         port.limitUnread(-unread.size());
         port.replyBytes -= reserved;
         reserved = 0;
-        unread.forEach(reply -> countData(reply.data(), -1));
+        unread.forEach(this::release);
         unread.clear();
     }
 
@@ -375,7 +375,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             port.statistics.sent++;
             port.limitUnread(-1);
             Unread next = unread.remove();
-            countData(next.data(), -1);
+            release(next);
             ByteBuf packet = Packets.write(channel.alloc(), next.records());
             long copy =
                     next.bytes() == 0 && packet.readableBytes() > FEW_BYTES ? packet.capacity() / COPY_TO_RESERVED : 0;

@@ -209,11 +209,19 @@ public final class ClientPort implements AutoCloseable {
         }
     }
 
-    /** Counts one more reply with this data, or one fewer. The data counts once, so a herd may read one long znode. */
-    void countData(String data, int replies) {
+    /**
+     * Counts one more reply with this data, or one fewer. The data counts once, so a herd may read one long znode.
+     *
+     * @return the bytes for each of its replies
+     */
+    int countData(String data, int replies) {
+        if (data.isEmpty()) {
+            return 0;
+        }
         int distinct = sharers.size();
         sharers.merge(data, replies, (old, more) -> old + more == 0 ? null : old + more);
         replyBytes += (long) (sharers.size() - distinct) * data.length();
+        return Math.max(1, data.length() / sharers.getOrDefault(data, 1));
     }
 
     /** If the replies take too much memory, disconnects the clients that have the most. They can ask again. */

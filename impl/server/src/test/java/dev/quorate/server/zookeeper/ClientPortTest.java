@@ -303,7 +303,9 @@ class ClientPortTest {
             end.complete(null);
             client.skip();
             client.skip();
-            assertEquals(znodes > 1, replyBytes() > 1_000_000);
+            long counted = replyBytes();
+            assertTrue(counted >= 16_000, "the client is gone");
+            assertEquals(znodes > 1, counted > 1_000_000);
         } finally {
             end.complete(null);
         }
