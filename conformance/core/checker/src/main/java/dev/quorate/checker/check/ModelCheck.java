@@ -99,6 +99,12 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         Found found = withNamedProperty(search(model, Long.MAX_VALUE));
         TlcResult result = found.search.result();
         ModelOutcome outcome = criteria.judge(ModelOutcome.of(model, result).byTlc(found.whyTlc), found.search);
+        if (result.message().equals(TlcResult.RANDOM)
+                && found.whyTlc.isPresent()
+                && !model.configuration().properties().isEmpty()) {
+            return outcome.withNote(
+                    "WF or SF of a random action draws again, so TLC may see no fair behaviour, and miss any liveness violation.");
+        }
         if (outcome.status() != Status.FAILED
                 || !List.of(Verdict.VIOLATED, Verdict.ERROR).contains(result.verdict())) {
             return outcome;
