@@ -157,13 +157,15 @@ public record Store(
 
     /**
      * About how much memory the changes from this revision on have dropped from the store of an earlier one. Each replaces a place in the map of keys, and
-     * perhaps one in a lease. The history keeps the rest.
+     * perhaps one in a lease. A key that had a lease may also cause a copy of that lease's set. The history keeps the rest.
      */
     public long bytesDroppedSince(long revision, long earlier) {
         long bytes = 0;
         for (int i = events.size() - 1; i >= 0 && events.get(i).revision() >= revision; i--) {
             KeyValue old = events.get(i).before();
-            bytes += !old.exists() || old.modRevision() <= earlier ? 2 * ATTACHED : 0;
+            if (!old.exists() || old.modRevision() <= earlier) {
+                bytes += (old.lease() == 0 ? 2L : 4L) * ATTACHED;
+            }
         }
         return bytes;
     }

@@ -157,8 +157,9 @@ public final class EtcdMachine implements ClientMachine<Submission, Answer, Stat
     }
 
     @Override
-    public long droppedBytes(State before, Applied<State, Executed<Submission, Answer>> applied, long held) {
-        return applied.state().store().bytesDroppedSince(before.revision() + 1, held);
+    public long droppedBytes(
+            State before, Applied<State, Executed<Submission, Answer>> applied, long shrunk, long held) {
+        return shrunk + applied.state().store().bytesDroppedSince(before.revision() + 1, held);
     }
 
     @Override

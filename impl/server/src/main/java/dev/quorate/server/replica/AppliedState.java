@@ -176,9 +176,11 @@ public final class AppliedState<S, A> {
         weight += weight(command.get());
         commands++;
         Machine.Applied<S, A> next = machine.apply(state, command.get());
-        long withoutLoss = bytes() + weight(command.get()) * CHARACTERS;
+        long bytesBefore = bytes();
         summary = machine.summary(next.state());
-        discarded.add(Math.max(machine.droppedBytes(state, next, held.get()), withoutLoss - bytes()));
+        long growth = bytes() - bytesBefore;
+        long notAdded = weight(command.get()) * CHARACTERS - Math.max(0, growth);
+        discarded.add(Math.max(machine.droppedBytes(state, next, Math.max(0, -growth), held.get()), notAdded));
         digests.add(applied, summary.digest());
         state = next.state();
         listener.applied(command.get(), next.answer(), state);

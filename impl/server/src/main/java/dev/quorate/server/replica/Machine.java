@@ -32,12 +32,13 @@ public interface Machine<S, A> {
     }
 
     /**
-     * About how many bytes a command has dropped or copied. It may leave out those that the size of the state shows.
+     * About how many bytes a command has dropped or copied.
      *
+     * @param shrunk by how many bytes the state has become smaller; never negative
      * @param held the latest revision whose state somebody may hold. Later writes are not part of that state
      */
-    default long droppedBytes(S before, Applied<S, A> applied, long held) {
-        return 0;
+    default long droppedBytes(S before, Applied<S, A> applied, long shrunk, long held) {
+        return shrunk;
     }
 
     /** Writes a state as records. Needs no memory for all of them, and writes equal states in the same way. */

@@ -223,13 +223,13 @@ public final class TreeMachine implements ClientMachine<Transaction, Outcome, St
     }
 
     @Override
-    public long droppedBytes(State before, Applied<State, Executed<Transaction, Outcome>> applied, long held) {
-        return DroppedBytes.of(
-                before,
-                applied.state(),
-                applied.answer().command(),
-                applied.answer().answer(),
-                held);
+    public long droppedBytes(
+            State before, Applied<State, Executed<Transaction, Outcome>> applied, long shrunk, long held) {
+        Transaction transaction = applied.answer().command();
+        long ofTree = DroppedBytes.of(
+                before, applied.state(), transaction, applied.answer().answer(), held);
+        // The other transactions may end a session.
+        return transaction instanceof Transaction.Write ? ofTree : Math.max(ofTree, shrunk);
     }
 
     @Override

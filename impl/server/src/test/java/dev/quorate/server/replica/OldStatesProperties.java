@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
@@ -101,6 +102,16 @@ class OldStatesProperties {
         // discarded.
         assertTrue(
                 excess <= AppliedState.CHARACTERS * (run.applied.weight() - weightBefore), excess + " bytes too many");
+    }
+
+    @Example
+    void aDeletedZnodeCountsOnlyIfTheOldStateHasIt() {
+        oldZnodesAreCounted(TreeStep.REPLACE, Ballast.ACL, 0, 8, false, false);
+    }
+
+    @Example
+    void copiesOfLeasesCount() {
+        oldKeysAreCounted(List.of(KeyStep.DELETE), false, ITEMS, ITEMS);
     }
 
     private static Transaction write(int number, Operation operation) {
