@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -69,6 +70,10 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** For so long, listeners may hear only of {@linkplain Listener#passed skipped} states. */
     private static final long SKIP_NANOS = 200_000_000;
+
+    /** If more is compacted while this thread is stuck, its watches end as compacted. The events would fill the heap. */
+    static final long MAX_UNSHOWN_BYTES =
+            Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8);
 
     /** Hears what happens to the state, on the front end's thread. */
     interface Listener {
@@ -115,6 +120,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     private volatile boolean hasServed;
 
     private final ConflatingQueue<State> unshown;
+
+    /** What the compactions have freed that this thread has not heard of yet. */
+    private final AtomicLong unshownBytes = new AtomicLong();
 
     /** Distinguishes the requests of this server from others. Empty if the cluster cannot serve clients now. */
     private Optional<Long> connection = Optional.empty();
@@ -244,12 +252,18 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     public void applied(Submission submission, Answer answer, State state) {
         State before = latest.getAndSet(state);
         if (submission.request() instanceof Request.Compact compact) {
-            if (state.store().compacted() > before.store().compacted()) {
+            long freed = before.summary().bytes() - state.summary().bytes();
+            // The shown state keeps what the first one frees anyway.
+            long kept = unshownBytes.get() == 0 ? 1 : freed;
+            boolean hasRoom = unshownBytes.getAndAdd(kept) <= MAX_UNSHOWN_BYTES;
+            if (hasRoom && state.store().compacted() > before.store().compacted()) {
                 // Watches that are not behind must see the events that are gone now, in the state before.
                 unshown.keepLast();
             }
-            long freed = before.summary().bytes() - state.summary().bytes();
-            replica.afterTurn(() -> outdated(freed));
+            replica.afterTurn(() -> {
+                unshownBytes.addAndGet(-kept);
+                outdated(freed);
+            });
             if (submission.connection() != 0
                     && compact.revision() <= state.store().compacted()) {
                 replica.afterTurn(() -> listeners.forEach(listener -> listener.compactedByClient(compact.revision())));

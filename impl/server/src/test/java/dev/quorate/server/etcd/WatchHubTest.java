@@ -197,6 +197,23 @@ class WatchHubTest {
         assertEquals(LongStream.rangeClosed(2, state.revision()).boxed().toList(), revisions());
     }
 
+    @Test
+    void aStuckPortKeepsOnlyAPartOfWhatIsCompacted() {
+        frontEnd.addListeners(List.of(hub));
+        Put large = Put.of("b", "v".repeat((int) (FrontEnd.MAX_UNSHOWN_BYTES / 16)));
+        for (int round = 0; round < 12; round++) {
+            for (Request request : List.of(large, Put.of("a", "next"), large, new Compact(state.revision() + 3))) {
+                apply(request);
+                frontEnd.applied(new Submission(0, 0, request), null, state);
+            }
+        }
+        thread.runPendingTasks();
+
+        assertEquals(
+                LongStream.rangeClosed(1, 9).map(round -> 3 * round).boxed().toList(), revisions());
+        assertEquals(state.revision(), call.sent.get(call.sent.size() - 1).getCompactRevision());
+    }
+
     /** Opens another stream, with 4,000 watches of all keys. */
     private SlowCall greedyClient(long fromRevision) {
         SlowCall greedy = new SlowCall();
