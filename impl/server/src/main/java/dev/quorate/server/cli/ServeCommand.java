@@ -12,6 +12,7 @@ import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.members.Roster;
 import dev.quorate.server.peers.Tls;
+import dev.quorate.server.replica.HeapPressure;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.zookeeper.ClientPort;
 import java.io.IOException;
@@ -278,13 +279,13 @@ final class ServeCommand implements Callable<Integer> {
      */
     private static long defaultQuota() {
         long heap = Runtime.getRuntime().maxMemory();
-        return Math.max(heap / 4, Math.min((heap - REST_OF_HEAP) / 2, (heap + REST_OF_HEAP) / 3));
+        return Math.max(heap / 4, Math.min((heap - REST_OF_HEAP) / 2, heap / 3));
     }
 
     /** Messages and the garbage collector need the rest. */
     private static long memoryForStateAndLog() {
         long heap = Runtime.getRuntime().maxMemory();
-        return heap - Math.max(heap / 8, REST_OF_HEAP / 2);
+        return heap - REST_OF_HEAP / 2 - heap / 8;
     }
 
     private int serve(long quotaBytes) {
@@ -370,7 +371,10 @@ final class ServeCommand implements Callable<Integer> {
                 tree,
                 tree.isPresent() ? Optional.empty() : Optional.of(new EtcdPort.Config(clients, files)),
                 pages(),
-                replica().withQuota(quotaBytes).withMemory(memoryForStateAndLog()),
+                replica()
+                        .withQuota(quotaBytes)
+                        .withMemory(memoryForStateAndLog())
+                        .withHeapCheck(new HeapPressure()::isHigh),
                 trace == null ? Tracing.none() : tracing(members.keySet()));
     }
 

@@ -145,10 +145,15 @@ public final class Compaction {
         long replacedValues = isWriting() ? machine.discardedSinceMark() : 0;
         long built = isWriting() ? machine.bytes() + replacedValues - machine.bytesAtMark() : 0;
         long dropped = droppedLogBytes();
-        long log = unappliedBytes + dropped + (isWriting() || dropped > 0 ? logBytes() : 0);
+        boolean waitsForDisk = isWriting() || dropped > 0;
+        long log = unappliedBytes + dropped + (waitsForDisk ? logBytes() : 0);
         long all = machine.bytes() + replacedValues + log;
-        return Math.max(sinceMark, built) + unappliedBytes + dropped > limit() * AppliedState.CHARACTERS
-                && all + all / BYTES_TO_GAPS > options.memory();
+        if (Math.max(sinceMark, built) + unappliedBytes + dropped <= limit() * AppliedState.CHARACTERS) {
+            return false;
+        }
+        // Watches, answers, backups and messages take memory, too. Only a measurement knows them all.
+        return all + all / BYTES_TO_GAPS > options.memory()
+                || (waitsForDisk && options.isHeapFull().getAsBoolean());
     }
 
     /**

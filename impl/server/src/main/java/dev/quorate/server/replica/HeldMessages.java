@@ -131,6 +131,10 @@ final class HeldMessages<S, E, M> {
         laterBytes = 0;
     }
 
+    long bytes() {
+        return laterBytes;
+    }
+
     /** The snapshot that the messages are waiting for. */
     Optional<Command> snapshot() {
         return first.map(waiting -> waiting.snapshot().command());

@@ -274,6 +274,19 @@ class LargeStateReplicaTest {
         }
     }
 
+    /** Clients can take memory that the replica does not count. */
+    @ParameterizedTest
+    @EnumSource
+    void aFullHeapStopsOnlyAFollowerWhoseSnapshotIsLate(TestAdapters engines) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS.withHeapCheck(() -> true), 1)) {
+            Replicas.Running slow = cluster.at(follower(cluster));
+            List<Runnable> tasks = new ArrayList<>();
+            slow.background = tasks::add;
+            assertLogFitsIntoMemory(cluster, slow);
+            assertCatchesUp(cluster, slow, tasks);
+        }
+    }
+
     @ParameterizedTest
     @EnumSource
     void theLogOfAFollowerStaysShortWhileItLoadsASnapshot(TestAdapters engines) {

@@ -55,7 +55,7 @@ public final class BulkData implements AutoCloseable {
     /** The maximum heap of a server: one whose default quota just holds the large state, if there is one. */
     public static long heap(long stateBytes) {
         long all = stateBytes + SMALL_KEYS;
-        return stateBytes == 0 ? HEAP : 2 * all + Math.max(HEAP, all - HEAP);
+        return stateBytes == 0 ? HEAP : 2 * all + Math.max(HEAP, all);
     }
 
     /** Writes all values once. */

@@ -48,7 +48,7 @@ class LargeStateTest {
     @ValueSource(strings = {"raft", "multi-paxos", "zab"})
     @Timeout(1200)
     void aClusterHolds500Megabytes(String protocol) throws Exception {
-        run(protocol, 500, 1256, 300, List.of());
+        run(protocol, 500, 1256, 300, List.of("--quota", "500MB"));
     }
 
     /**
