@@ -71,7 +71,7 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
     /** For so long, listeners may hear only of {@linkplain Listener#passed skipped} states. */
     private static final long SKIP_NANOS = 200_000_000;
 
-    /** If more is compacted while this thread is stuck, its watches end as compacted. The events would fill the heap. */
+    /** If a whole state and this much more is compacted while this thread is stuck, its watches end as compacted. The events would fill the heap. */
     static final long MAX_UNSHOWN_BYTES =
             Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8);
 
@@ -123,6 +123,9 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
 
     /** What the compactions have freed that this thread has not heard of yet. */
     private final AtomicLong unshownBytes = new AtomicLong();
+
+    /** Only for the replica's thread. */
+    private long unshownLimit;
 
     /** Distinguishes the requests of this server from others. Empty if the cluster cannot serve clients now. */
     private Optional<Long> connection = Optional.empty();
@@ -253,15 +256,16 @@ final class FrontEnd implements ReplicatedService.Listener<Submission, Answer, S
         State before = latest.getAndSet(state);
         if (submission.request() instanceof Request.Compact compact) {
             long freed = before.summary().bytes() - state.summary().bytes();
-            // The shown state keeps what the first one frees anyway.
-            long kept = unshownBytes.get() == 0 ? 1 : freed;
-            boolean hasRoom = unshownBytes.getAndAdd(kept) <= MAX_UNSHOWN_BYTES;
+            if (unshownBytes.get() == 0) {
+                unshownLimit = before.summary().bytes() + MAX_UNSHOWN_BYTES;
+            }
+            boolean hasRoom = unshownBytes.addAndGet(freed) <= unshownLimit;
             if (hasRoom && state.store().compacted() > before.store().compacted()) {
                 // Watches that are not behind must see the events that are gone now, in the state before.
                 unshown.keepLast();
             }
             replica.afterTurn(() -> {
-                unshownBytes.addAndGet(-kept);
+                unshownBytes.addAndGet(-freed);
                 outdated(freed);
             });
             if (submission.connection() != 0
