@@ -285,7 +285,7 @@ final class ServeCommand implements Callable<Integer> {
     /** Messages and the garbage collector need the rest. */
     private static long memoryForStateAndLog() {
         long heap = Runtime.getRuntime().maxMemory();
-        return heap - REST_OF_HEAP / 2 - heap / 8;
+        return heap - Math.max(heap / 5, REST_OF_HEAP / 2);
     }
 
     private int serve(long quotaBytes) {
@@ -374,7 +374,7 @@ final class ServeCommand implements Callable<Integer> {
                 replica()
                         .withQuota(quotaBytes)
                         .withMemory(memoryForStateAndLog())
-                        .withHeapCheck(new HeapPressure()::isHigh),
+                        .withHeapCheck(() -> new HeapPressure()::isHigh),
                 trace == null ? Tracing.none() : tracing(members.keySet()));
     }
 

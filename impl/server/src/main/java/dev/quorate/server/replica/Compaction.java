@@ -8,6 +8,7 @@ import dev.quorate.server.storage.NoSpaceException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -62,6 +63,9 @@ public final class Compaction {
     /** The weight of the applied entries at the first of the present failures. */
     private long failedAt;
 
+    /** Whether the heap has nearly run out since the last snapshot began. */
+    private BooleanSupplier isHeapFull;
+
     private boolean lacksSpace;
     private boolean holdsBacklog;
 
@@ -106,6 +110,7 @@ public final class Compaction {
         this.options = options;
         this.random = random;
         this.writing = writing;
+        isHeapFull = options.heapCheck().get();
         chooseTimeout();
     }
 
@@ -152,8 +157,7 @@ public final class Compaction {
             return false;
         }
         // Watches, answers, backups and messages take memory, too. Only a measurement knows them all.
-        return all + all / BYTES_TO_GAPS > options.memory()
-                || (waitsForDisk && options.isHeapFull().getAsBoolean());
+        return all + all / BYTES_TO_GAPS > options.memory() || (waitsForDisk && isHeapFull.getAsBoolean());
     }
 
     /**
@@ -298,6 +302,7 @@ public final class Compaction {
         streamedBefore = snapshots.streamed();
         spent = 0;
         appliedMillis = 0;
+        isHeapFull = options.heapCheck().get();
         writing.start(() -> {
             mark.save(snapshots);
             LOG.info("{}: wrote the snapshot {}", node, reference.applied());

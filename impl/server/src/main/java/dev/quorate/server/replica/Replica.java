@@ -72,7 +72,7 @@ public final class Replica<S, E, M> implements Turns {
      * @param pieceBytes how many bytes of a snapshot a message to another replica contains
      * @param quota maximum size of the state, as {@link dev.quorate.summary.StateSummary#bytes} counts it
      * @param memory how many bytes of the heap the state and the log may take together
-     * @param isHeapFull says that the heap is about to run out, whatever takes it
+     * @param heapCheck begins a check that says whether the heap has nearly run out since then, whatever takes it
      * @param applied maximum number of entries that a turn applies, counted like {@code compactEvery}
      * @param headStart for tests: the {@link dev.quorate.core.HeadStart} of a replica whose disk is empty. All replicas of
      *     a cluster need the same one
@@ -86,7 +86,7 @@ public final class Replica<S, E, M> implements Turns {
             int pieceBytes,
             long quota,
             long memory,
-            BooleanSupplier isHeapFull,
+            Supplier<BooleanSupplier> heapCheck,
             int applied,
             long headStart) {
         public static final Options DEFAULT = new Options(4096, 4 << 20, 20_000, 250_000, 20_000, 256 << 10);
@@ -122,7 +122,7 @@ public final class Replica<S, E, M> implements Turns {
                     pieceBytes,
                     Long.MAX_VALUE,
                     Long.MAX_VALUE,
-                    () -> false,
+                    () -> () -> false,
                     20_000,
                     0);
         }
@@ -138,7 +138,7 @@ public final class Replica<S, E, M> implements Turns {
                     pieceBytes,
                     bytes,
                     memory,
-                    isHeapFull,
+                    heapCheck,
                     applied,
                     headStart);
         }
@@ -154,25 +154,15 @@ public final class Replica<S, E, M> implements Turns {
                     pieceBytes,
                     quota,
                     bytes,
-                    isHeapFull,
+                    heapCheck,
                     applied,
                     headStart);
         }
 
         /** A copy that also heeds a measurement of the heap. */
-        public Options withHeapCheck(BooleanSupplier isFull) {
+        public Options withHeapCheck(Supplier<BooleanSupplier> check) {
             return new Options(
-                    turn,
-                    turnBytes,
-                    waiting,
-                    compactEvery,
-                    kept,
-                    pieceBytes,
-                    quota,
-                    memory,
-                    isFull,
-                    applied,
-                    headStart);
+                    turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, memory, check, applied, headStart);
         }
 
         /** A copy that applies another number of entries in a turn. */
@@ -186,7 +176,7 @@ public final class Replica<S, E, M> implements Turns {
                     pieceBytes,
                     quota,
                     memory,
-                    isHeapFull,
+                    heapCheck,
                     entries,
                     headStart);
         }
@@ -202,7 +192,7 @@ public final class Replica<S, E, M> implements Turns {
                     pieceBytes,
                     quota,
                     memory,
-                    isHeapFull,
+                    heapCheck,
                     applied,
                     number);
         }

@@ -278,7 +278,7 @@ class LargeStateReplicaTest {
     @ParameterizedTest
     @EnumSource
     void aFullHeapStopsOnlyAFollowerWhoseSnapshotIsLate(TestAdapters engines) {
-        try (Replicas cluster = new Replicas(engines, OPTIONS.withHeapCheck(() -> true), 1)) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS.withHeapCheck(() -> () -> true), 1)) {
             Replicas.Running slow = cluster.at(follower(cluster));
             List<Runnable> tasks = new ArrayList<>();
             slow.background = tasks::add;
