@@ -6,6 +6,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.Progress;
 import dev.quorate.checker.tlc.Alias;
 import dev.quorate.checker.tlc.ConfigurationSyntax;
 import dev.quorate.checker.tlc.TimeLimit;
@@ -35,21 +36,24 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
 
     private static final int PATIENCE_SECONDS = 15;
 
+    /** A model with a recorded size has ended before, but its spec may have changed since. */
+    private static final int RECORDED_PATIENCE_SECONDS = 120;
+
     private record Found(Search search, Optional<String> whyTlc) {}
 
     /** Runs all phases of a check within the time limit. An error of the engine becomes the outcome. */
     ModelOutcome run() {
         boolean mayNeverEnd = checks.usesBundledTlc()
                 && checks.tlc().simulation().isEmpty()
-                && model.expectation().distinct().isEmpty()
                 && hasOwnFile()
                 && !model.configuration().properties().isEmpty();
         if (!mayNeverEnd) {
             return withinLimits();
         }
+        int patience = model.expectation().distinct().isEmpty() ? PATIENCE_SECONDS : RECORDED_PATIENCE_SECONDS;
         Future<?> notice = CompletableFuture.runAsync(
-                () -> progress.accept(LATE_CYCLES),
-                CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS));
+                () -> progress.accept(Progress.NOTE + LATE_CYCLES),
+                CompletableFuture.delayedExecutor(patience, TimeUnit.SECONDS));
         try {
             ModelOutcome outcome = withinLimits();
             return outcome.result()
@@ -103,7 +107,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
                 && found.whyTlc.isPresent()
                 && !model.configuration().properties().isEmpty()) {
             return outcome.withNote(
-                    "WF or SF of a random action draws again, so TLC may see no fair behaviour, and miss any liveness violation.");
+                    "If WF or SF has a random action, that draws again. Then TLC may see no fair behaviour, and miss any liveness violation.");
         }
         if (outcome.status() != Status.FAILED
                 || !List.of(Verdict.VIOLATED, Verdict.ERROR).contains(result.verdict())) {

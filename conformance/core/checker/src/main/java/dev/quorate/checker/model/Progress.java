@@ -5,6 +5,9 @@ import java.util.function.Supplier;
 
 /** Tells a listener how far long work has come, at most once a second. */
 public final class Progress {
+    /** Marks a text that is sent only once, so that it must not be dropped or overwritten. */
+    public static final String NOTE = "note: ";
+
     private static final long INTERVAL_NANOS = 1_000_000_000L;
 
     private final Consumer<String> listener;

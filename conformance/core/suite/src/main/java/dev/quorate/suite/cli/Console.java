@@ -1,5 +1,6 @@
 package dev.quorate.suite.cli;
 
+import dev.quorate.checker.model.Progress;
 import dev.quorate.checker.verdict.Result;
 import dev.quorate.suite.report.TextReport;
 import java.io.PrintStream;
@@ -19,9 +20,17 @@ public final class Console {
     // Set by the launcher, because java.io.Console detects terminals differently in each version of Java.
     private static final boolean TERMINAL = Boolean.getBoolean("quorate.terminal");
 
-    private final PrintStream out = System.out;
+    private final PrintStream out;
     private long lastPlain = System.nanoTime();
     private boolean progressShown;
+
+    public Console() {
+        this(System.out);
+    }
+
+    Console(PrintStream out) {
+        this.out = out;
+    }
 
     public synchronized void line(String format, Object... arguments) {
         clear();
@@ -44,7 +53,9 @@ public final class Console {
     }
 
     public synchronized void progress(String text) {
-        if (TERMINAL) {
+        if (text.contains(Progress.NOTE)) {
+            text("  " + text);
+        } else if (TERMINAL) {
             out.print(CLEAR + text);
             out.flush();
             progressShown = true;
