@@ -12,7 +12,6 @@ import dev.quorate.server.admin.Addresses;
 import dev.quorate.server.etcd.EtcdPort;
 import dev.quorate.server.members.Roster;
 import dev.quorate.server.peers.Tls;
-import dev.quorate.server.replica.HeapPressure;
 import dev.quorate.server.replica.Replica;
 import dev.quorate.server.zookeeper.ClientPort;
 import java.io.IOException;
@@ -371,10 +370,7 @@ final class ServeCommand implements Callable<Integer> {
                 tree,
                 tree.isPresent() ? Optional.empty() : Optional.of(new EtcdPort.Config(clients, files)),
                 pages(),
-                replica()
-                        .withQuota(quotaBytes)
-                        .withMemory(memoryForStateAndLog())
-                        .withHeapCheck(() -> new HeapPressure()::isHigh),
+                replica().withQuota(quotaBytes).withMemory(memoryForStateAndLog()),
                 trace == null ? Tracing.none() : tracing(members.keySet()));
     }
 

@@ -8,7 +8,6 @@ import dev.quorate.server.storage.NoSpaceException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -63,9 +62,6 @@ public final class Compaction {
     /** The weight of the applied entries at the first of the present failures. */
     private long failedAt;
 
-    /** Whether the heap has nearly run out since the last snapshot began. */
-    private BooleanSupplier isHeapFull;
-
     private boolean lacksSpace;
     private boolean holdsBacklog;
 
@@ -110,7 +106,6 @@ public final class Compaction {
         this.options = options;
         this.random = random;
         this.writing = writing;
-        isHeapFull = options.heapCheck().get();
         chooseTimeout();
     }
 
@@ -143,21 +138,19 @@ public final class Compaction {
      * before, but a follower cannot.
      *
      * @param unappliedBytes how much of the log waits until a snapshot is loaded
+     * @param mustLoad whether a snapshot will replace the state. It may be much larger
      */
-    boolean fillsMemory(long unappliedBytes) {
+    boolean fillsMemory(long unappliedBytes, boolean mustLoad) {
         long sinceMark = isWriting() ? machine.sinceMark() * AppliedState.CHARACTERS : 0;
         // One short deletion can leave the whole old state to the snapshot, and short entries can build a new one.
         long replacedValues = isWriting() ? machine.discardedSinceMark() : 0;
         long built = isWriting() ? machine.bytes() + replacedValues - machine.bytesAtMark() : 0;
         long dropped = droppedLogBytes();
-        boolean waitsForDisk = isWriting() || dropped > 0;
-        long log = unappliedBytes + dropped + (waitsForDisk ? logBytes() : 0);
-        long all = machine.bytes() + replacedValues + log;
-        if (Math.max(sinceMark, built) + unappliedBytes + dropped <= limit() * AppliedState.CHARACTERS) {
-            return false;
-        }
-        // Watches, answers, backups and messages take memory, too. Only a measurement knows them all.
-        return all + all / BYTES_TO_GAPS > options.memory() || (waitsForDisk && isHeapFull.getAsBoolean());
+        long log = unappliedBytes + dropped + (isWriting() || dropped > 0 ? logBytes() : 0);
+        long coming = mustLoad ? Math.min(options.quota(), options.memory() / 2) : 0;
+        long all = Math.max(machine.bytes() + replacedValues, coming) + log;
+        return Math.max(sinceMark, built) + unappliedBytes + dropped > limit() * AppliedState.CHARACTERS
+                && all + all / BYTES_TO_GAPS > options.memory();
     }
 
     /**
@@ -170,7 +163,8 @@ public final class Compaction {
             // The core may pause because of this very backlog, and would never notice the snapshot's end.
             poll();
         }
-        holdsBacklog = isBacklogLong && isWriting() && fillsMemory(isReplay ? options.memory() / 2 / STATE_TO_LOG : 0);
+        holdsBacklog =
+                isBacklogLong && isWriting() && fillsMemory(isReplay ? options.memory() / 2 / STATE_TO_LOG : 0, false);
         if (holdsBacklog) {
             snapshots.hurry(true);
         }
@@ -178,7 +172,7 @@ public final class Compaction {
     }
 
     private boolean lacksMemory() {
-        return holdsBacklog || fillsMemory(0);
+        return holdsBacklog || fillsMemory(0, false);
     }
 
     private long logBytes() {
@@ -302,7 +296,6 @@ public final class Compaction {
         streamedBefore = snapshots.streamed();
         spent = 0;
         appliedMillis = 0;
-        isHeapFull = options.heapCheck().get();
         writing.start(() -> {
             mark.save(snapshots);
             LOG.info("{}: wrote the snapshot {}", node, reference.applied());

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -72,7 +71,6 @@ public final class Replica<S, E, M> implements Turns {
      * @param pieceBytes how many bytes of a snapshot a message to another replica contains
      * @param quota maximum size of the state, as {@link dev.quorate.summary.StateSummary#bytes} counts it
      * @param memory how many bytes of the heap the state and the log may take together
-     * @param heapCheck begins a check that says whether the heap has nearly run out since then, whatever takes it
      * @param applied maximum number of entries that a turn applies, counted like {@code compactEvery}
      * @param headStart for tests: the {@link dev.quorate.core.HeadStart} of a replica whose disk is empty. All replicas of
      *     a cluster need the same one
@@ -86,7 +84,6 @@ public final class Replica<S, E, M> implements Turns {
             int pieceBytes,
             long quota,
             long memory,
-            Supplier<BooleanSupplier> heapCheck,
             int applied,
             long headStart) {
         public static final Options DEFAULT = new Options(4096, 4 << 20, 20_000, 250_000, 20_000, 256 << 10);
@@ -113,88 +110,31 @@ public final class Replica<S, E, M> implements Turns {
 
         /** Options without a limit on the state. */
         public Options(int turn, int turnBytes, int waiting, int compactEvery, int kept, int pieceBytes) {
-            this(
-                    turn,
-                    turnBytes,
-                    waiting,
-                    compactEvery,
-                    kept,
-                    pieceBytes,
-                    Long.MAX_VALUE,
-                    Long.MAX_VALUE,
-                    () -> () -> false,
-                    20_000,
-                    0);
+            this(turn, turnBytes, waiting, compactEvery, kept, pieceBytes, Long.MAX_VALUE, Long.MAX_VALUE, 20_000, 0);
         }
 
         /** A copy with another limit on the state. */
         public Options withQuota(long bytes) {
             return new Options(
-                    turn,
-                    turnBytes,
-                    waiting,
-                    compactEvery,
-                    kept,
-                    pieceBytes,
-                    bytes,
-                    memory,
-                    heapCheck,
-                    applied,
-                    headStart);
+                    turn, turnBytes, waiting, compactEvery, kept, pieceBytes, bytes, memory, applied, headStart);
         }
 
         /** A copy with another limit on state and log together. */
         public Options withMemory(long bytes) {
             return new Options(
-                    turn,
-                    turnBytes,
-                    waiting,
-                    compactEvery,
-                    kept,
-                    pieceBytes,
-                    quota,
-                    bytes,
-                    heapCheck,
-                    applied,
-                    headStart);
-        }
-
-        /** A copy that also heeds a measurement of the heap. */
-        public Options withHeapCheck(Supplier<BooleanSupplier> check) {
-            return new Options(
-                    turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, memory, check, applied, headStart);
+                    turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, bytes, applied, headStart);
         }
 
         /** A copy that applies another number of entries in a turn. */
         public Options withApplied(int entries) {
             return new Options(
-                    turn,
-                    turnBytes,
-                    waiting,
-                    compactEvery,
-                    kept,
-                    pieceBytes,
-                    quota,
-                    memory,
-                    heapCheck,
-                    entries,
-                    headStart);
+                    turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, memory, entries, headStart);
         }
 
         /** A copy with which a new cluster begins at a large index, term and round. No spec explains its logs. */
         public Options withHeadStart(long number) {
             return new Options(
-                    turn,
-                    turnBytes,
-                    waiting,
-                    compactEvery,
-                    kept,
-                    pieceBytes,
-                    quota,
-                    memory,
-                    heapCheck,
-                    applied,
-                    number);
+                    turn, turnBytes, waiting, compactEvery, kept, pieceBytes, quota, memory, applied, number);
         }
     }
 
@@ -626,7 +566,8 @@ public final class Replica<S, E, M> implements Turns {
         recordedBeforeLoad = mustLoad() ? recordedBeforeLoad : disk.recordedBytes();
         // Held messages have their own limit, which leaves no room for a snapshot's old state.
         long unapplied = disk.recordedBytes() - recordedBeforeLoad + (compaction.isWriting() ? held.bytes() : 0);
-        boolean isLogTooLong = compaction.failsTooLong() || (!status.leads() && compaction.fillsMemory(unapplied));
+        boolean isLogTooLong =
+                compaction.failsTooLong() || (!status.leads() && compaction.fillsMemory(unapplied, mustLoad()));
         if (isLogTooLong && health.isSilent()) {
             health.staySilent(now);
         } else if (isLogTooLong) {

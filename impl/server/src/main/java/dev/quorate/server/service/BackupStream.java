@@ -1,7 +1,6 @@
 package dev.quorate.server.service;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import dev.quorate.server.replica.HeapPressure;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

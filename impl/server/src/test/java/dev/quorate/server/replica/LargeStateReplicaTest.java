@@ -269,20 +269,7 @@ class LargeStateReplicaTest {
             Replicas.Running slow = cluster.at(follower(cluster));
             List<Runnable> tasks = new ArrayList<>();
             slow.background = tasks::add;
-            assertLogFitsIntoMemory(cluster, slow);
-            assertCatchesUp(cluster, slow, tasks);
-        }
-    }
-
-    /** Clients can take memory that the replica does not count. */
-    @ParameterizedTest
-    @EnumSource
-    void aFullHeapStopsOnlyAFollowerWhoseSnapshotIsLate(TestAdapters engines) {
-        try (Replicas cluster = new Replicas(engines, OPTIONS.withHeapCheck(() -> () -> true), 1)) {
-            Replicas.Running slow = cluster.at(follower(cluster));
-            List<Runnable> tasks = new ArrayList<>();
-            slow.background = tasks::add;
-            assertLogFitsIntoMemory(cluster, slow);
+            assertLogFitsIntoMemory(cluster, slow, 1);
             assertCatchesUp(cluster, slow, tasks);
         }
     }
@@ -290,7 +277,8 @@ class LargeStateReplicaTest {
     @ParameterizedTest
     @EnumSource
     void theLogOfAFollowerStaysShortWhileItLoadsASnapshot(TestAdapters engines) {
-        whileAFollowerBuildsItsState(engines, LargeStateReplicaTest::assertLogFitsIntoMemory);
+        // The new state may need the other half, although the old one is empty.
+        whileAFollowerBuildsItsState(engines, (cluster, slow) -> assertLogFitsIntoMemory(cluster, slow, 0.5));
     }
 
     /** Once, it ran out of heap: the checkpoint kept entries that were compacted, and no longer counted. */
@@ -386,7 +374,7 @@ class LargeStateReplicaTest {
     }
 
     /** These commands are long, but add nothing to the state. */
-    private static void assertLogFitsIntoMemory(Replicas cluster, Replicas.Running slow) {
+    private static void assertLogFitsIntoMemory(Replicas cluster, Replicas.Running slow, double share) {
         int room = 50;
         KeyRange key = new KeyRange("k".repeat(MEMORY / room), "");
         long start = cluster.leader().replica.status().lastIndex();
@@ -396,7 +384,7 @@ class LargeStateReplicaTest {
         }
         ReplicaStatus status = slow.replica.status();
         // Such long commands leave gaps in the heap.
-        assertTrue(status.lastIndex() - start < room * 0.93, status::toString);
+        assertTrue(status.lastIndex() - start < share * room * 0.93, status::toString);
         assertTrue(status.alarms().toString().contains("completes no snapshot"), status::toString);
     }
 

@@ -1,14 +1,14 @@
-package dev.quorate.server.replica;
+package dev.quorate.server.service;
 
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 
 /** Notices that the heap is about to run out. It knows only G1, which a server uses, and which avoids full collections if it can. */
-public final class HeapPressure {
+final class HeapPressure {
     private final long collectionsBefore = fullCollections();
 
     /** Whether there was a full collection since this object was made, and the last one of old objects has left the heap over two thirds full. */
-    public boolean isHigh() {
+    boolean isHigh() {
         return fullCollections() > collectionsBefore
                 && ManagementFactory.getMemoryPoolMXBeans().stream()
                         .filter(pool -> pool.getName().equals("G1 Old Gen"))
