@@ -2,6 +2,7 @@ package tlc2.tool;
 
 import dev.quorate.checker.tlc.LivenessSchedule;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import tlc2.output.EC;
@@ -18,6 +19,9 @@ public final class EarlyLiveness {
     /** The workers add to the graph together. A check needs it alone. */
     private static final ReadWriteLock GRAPH = new ReentrantReadWriteLock();
 
+    /** How many states of this level the workers have taken, besides the first. */
+    private static final AtomicLong TAKEN = new AtomicLong();
+
     private static LivenessSchedule schedule = new LivenessSchedule(Long.MAX_VALUE);
     private static long most = Long.MAX_VALUE;
     private static volatile int level;
@@ -28,10 +32,10 @@ public final class EarlyLiveness {
     private EarlyLiveness() {}
 
     /**
-     * Prepares the next search. Both numbers are compared at the start of a level.
+     * Prepares the next search.
      *
      * @param first the product of distinct states and depth for the first check
-     * @param limit the number of states after which the search ends with an error
+     * @param limit the number of states after which the search ends with an error, at the start of a level
      */
     public static void plan(long first, long limit) {
         schedule = new LivenessSchedule(first);
@@ -53,15 +57,19 @@ public final class EarlyLiveness {
     /** A worker's next state; null if the search is over. */
     public static TLCState dequeue(IStateQueue queue, ModelChecker search) throws Exception {
         TLCState next = queue.sDequeue();
-        if (next == null || next.getLevel() <= level) {
+        if (next == null || (next.getLevel() <= level && TAKEN.incrementAndGet() % LivenessSchedule.STRIDE != 0)) {
             return next;
         }
         GRAPH.writeLock().lock();
         try {
+            boolean beginsLevel = next.getLevel() > level;
+            if (beginsLevel) {
+                TAKEN.set(0);
+            }
             level = Math.max(level, next.getLevel());
             // No other worker may print a counterexample meanwhile.
             synchronized (search) {
-                int code = search.done || isSpent ? EC.NO_ERROR : check(search);
+                int code = search.done || isSpent ? EC.NO_ERROR : check(search, beginsLevel);
                 if (code == EC.NO_ERROR) {
                     return next;
                 }
@@ -73,9 +81,10 @@ public final class EarlyLiveness {
         }
     }
 
-    private static int check(ModelChecker search) throws Exception {
+    private static int check(ModelChecker search, boolean beginsLevel) throws Exception {
         long distinct = search.theFPSet.size();
-        if (search.checkLiveness && schedule.isDue(distinct, level)) {
+        if (search.checkLiveness
+                && (beginsLevel ? schedule.isDue(distinct, level) : schedule.isOverdue(distinct, level))) {
             isSpent = true;
             int code = search.liveCheck.check(search.tool, true);
             if (code != EC.NO_ERROR) {
@@ -83,7 +92,7 @@ public final class EarlyLiveness {
             }
             isSpent = false;
         }
-        return distinct > most ? EC.GENERAL : EC.NO_ERROR;
+        return beginsLevel && distinct > most ? EC.GENERAL : EC.NO_ERROR;
     }
 
     /** Adds the steps of a state to the graph, between two checks. */

@@ -5,6 +5,9 @@ package dev.quorate.checker.tlc;
  * without bounds, deeper states are larger and take longer. The clock would make the result vary.
  */
 public final class LivenessSchedule {
+    /** Within a level, the search asks again whenever it has expanded this many states. */
+    public static final int STRIDE = 1024;
+
     /** The work grows by this factor from one check to the next. */
     private static final int GROWTH = 8;
 
@@ -17,6 +20,15 @@ public final class LivenessSchedule {
     /** @param first the work before the first check */
     public LivenessSchedule(long first) {
         due = first;
+    }
+
+    /** Whether to check within a level, which has gone far beyond the threshold. */
+    public boolean isOverdue(long states, int level) {
+        if (states * level / 2 < due) {
+            return false;
+        }
+        due = GROWTH * states * level;
+        return true;
     }
 
     /** Whether to check before a level is searched. Levels count from 1. If it is likely to pass the threshold, the check comes first. */

@@ -163,9 +163,9 @@ final class StateSearch {
             LivenessSchedule schedule = new LivenessSchedule(task.livenessAfter());
             while (!found.isEmpty()) {
                 if (live != null && schedule.isDue(distinct(), level + 1)) {
-                    checkLivenessSoFar();
+                    checkLivenessSoFar(0);
                 }
-                expandLevel(crew);
+                expandLevel(crew, schedule);
             }
         } catch (Stop e) {
             isStopped = e.violation == null;
@@ -181,12 +181,12 @@ final class StateSearch {
     }
 
     /** The graph may be infinite. A fair cycle in a part of it is one in the whole, because ENABLED does not ask the graph. */
-    private void checkLivenessSoFar() {
+    private void checkLivenessSoFar(int restOfLevel) {
         // With memos of its own, because an action counts as fired only when it is evaluated.
         Worker worker = new Worker(new Expressions(tool, layout), checksOfWorkers.get(0), 0, task.mostThreads());
         Optional<Liveness.Lasso> lasso = Coverage.ignoring(() -> new Liveness(
                         worker, new Relation(worker, List.of(tool.getActions()), null), live)
-                .check(live.size() - found.size()));
+                .check(live.size() - found.size() - restOfLevel));
         if (lasso.isPresent()) {
             throw new Stop(() -> violation(lasso.get()));
         }
@@ -197,7 +197,7 @@ final class StateSearch {
                 TEMPORAL, values(lasso.states().stream().map(live::state).toList()), OptionalInt.of(lasso.loop()));
     }
 
-    private void expandLevel(Crew crew) {
+    private void expandLevel(Crew crew, LivenessSchedule schedule) {
         level++;
         List<int[]> last = found;
         BitSet unseen = unseenFound;
@@ -206,6 +206,13 @@ final class StateSearch {
 
         for (int at = 0; at < last.size(); ) {
             int end = Math.min(at + Math.max(economy.portion(), crew.size()), last.size());
+            if (live != null) {
+                int past = at % LivenessSchedule.STRIDE;
+                if (at > 0 && past == 0 && schedule.isOverdue(distinct(), level)) {
+                    checkLivenessSoFar(last.size() - at);
+                }
+                end = Math.min(end, at - past + LivenessSchedule.STRIDE);
+            }
             boolean isPlain = economy.isPlain();
             int foundBefore = found.size();
             long steps = generated;
