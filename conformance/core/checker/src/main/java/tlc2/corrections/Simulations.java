@@ -48,7 +48,7 @@ public final class Simulations {
         MP.printMessage(EC.TLC_COMPUTING_INIT);
         if (!tool.livenessIsTrue()) {
             ToolIO.out.println(TlcMessages.WARNING
-                    + "a simulation tests only []P and [][A]_v, not liveness. It leaves out "
+                    + "a simulation tests only []P and [][A]_v, not liveness. It leaves out the rest of "
                     + TlcMessages.whole(
                             String.join(", ", new TreeSet<>(List.of(((Tool) tool).getImpliedTemporalNames())))));
         }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.output.EC;
@@ -95,6 +96,9 @@ public final class LivenessCorrections {
                 && called.getInRecursive()
                 && call.getLevel() < LevelConstants.TemporalLevel) {
             throw new IllegalArgumentException("TLC would unfold both branches of each IF, for ever");
+        }
+        if (argument instanceof OpArgNode operator && operator.getLevel() > LevelConstants.ConstantLevel) {
+            throw new IllegalArgumentException("TLC would bind this operator to the empty state");
         }
         refuseSeemingConstants(tool, context, argument);
         return tool.eval(argument, context, none);

@@ -67,6 +67,27 @@ class TlcHabitsTest {
         }
     }
 
+    /** The level has 16 million successors. */
+    @Tag("full")
+    @Test
+    void aCycleIsFoundAtTheStartOfAHugeLevel() {
+        box.model("""
+        EXTENDS Naturals, Sequences  VARIABLE q  Put == Len(q) < 3 /\\ \\E b \\in 0..255 : q' = Append(q, b)
+        Spec == q = <<>> /\\ [][Put]_q  Empties == Len(q) >= 2 ~> q = <<>>""", "SPECIFICATION Spec PROPERTY Empties")
+                .check("--engine", "both")
+                .assertEnds(1, "1,114,369 states");
+    }
+
+    @Tag("long")
+    @Test
+    void anActionAsTheArgumentOfFairnessIsNoErrorInTheSpec() {
+        box.model("""
+        VARIABLE x  Set(n) == x # n /\\ x' = n  Fair(A(_)) == WF_x(A(1))  One == <>(x = 1)
+        Spec == x = 0 /\\ [][Set(0) \\/ Set(1)]_x /\\ Fair(Set)""", "SPECIFICATION Spec PROPERTY One")
+                .check()
+                .assertEnds(2, "choose an official one with --tla2tools");
+    }
+
     @Tag("long")
     @Test
     void anArgumentHasItsSideEffectOnce() {
