@@ -74,6 +74,9 @@ public final class Compaction {
     /** The weight of the applied entries that this replica's own snapshots have replaced. */
     private long replaced;
 
+    /** The size of the largest state between the start of the log and the last snapshot. */
+    private long largestBeforeMark;
+
     /** The count of streamed bytes when the last snapshot began. */
     private long streamedBefore;
 
@@ -145,12 +148,27 @@ public final class Compaction {
         // One short deletion can leave the whole old state to the snapshot, and short entries can build a new one.
         long replacedValues = isWriting() ? machine.discardedSinceMark() : 0;
         long built = isWriting() ? machine.bytes() + replacedValues - machine.bytesAtMark() : 0;
-        long dropped = droppedLogBytes();
-        long log = unappliedBytes + dropped + (isWriting() || dropped > 0 ? logBytes() : 0);
-        long coming = mustLoad ? Math.min(options.quota(), options.memory() / 2) : 0;
-        long all = Math.max(machine.bytes() + replacedValues, coming) + log;
+        long dropped = droppedLogBytes(mustLoad);
+        long log = unappliedBytes + ((isWriting() || dropped > 0) && !mustLoad ? logBytes() : 0);
+        long states = Math.max(machine.bytes() + replacedValues, stateBytes(mustLoad));
+        // A restart reads the whole log, and then passes through each of its states.
+        long atRestart = Math.max(largestBeforeMark, machine.largestSinceMark());
         return Math.max(sinceMark, built) + unappliedBytes + dropped > limit() * AppliedState.CHARACTERS
-                && all + all / BYTES_TO_GAPS > options.memory();
+                && !fits(log + Math.max(states + dropped, atRestart));
+    }
+
+    /** Whether a slow checkpoint alone leaves no room for the state. Then the state must neither grow nor be loaded. */
+    boolean checkpointFillsMemory(boolean mustLoad) {
+        long dropped = droppedLogBytes(mustLoad);
+        return dropped > options.quota() && !fits(dropped + stateBytes(mustLoad));
+    }
+
+    private long stateBytes(boolean mustLoad) {
+        return mustLoad ? Math.min(options.quota(), options.memory() / 2) : machine.bytes();
+    }
+
+    private boolean fits(long bytes) {
+        return bytes + bytes / BYTES_TO_GAPS <= options.memory();
     }
 
     /**
@@ -184,8 +202,9 @@ public final class Compaction {
     }
 
     /** The entries that have left the log, but that a checkpoint still has. */
-    private long droppedLogBytes() {
-        return Math.max(0, Math.min(logStart(), checkpointTo) - checkpointFrom) * AppliedState.CHARACTERS;
+    private long droppedLogBytes(boolean mustLoad) {
+        long end = mustLoad ? checkpointTo : Math.min(logStart(), checkpointTo);
+        return Math.max(0, end - checkpointFrom) * AppliedState.CHARACTERS;
     }
 
     /** A checkpoint keeps the log between these indexes in memory, even if that is compacted meanwhile. */
@@ -222,7 +241,7 @@ public final class Compaction {
         // It also uses half of what two full states would leave.
         long spare = options.memory() < Long.MAX_VALUE ? Math.max(0, options.memory() / 2 - options.quota()) : 0;
         return options.quota() < Long.MAX_VALUE
-                && logBytes + droppedLogBytes() < options.quota() - machine.bytes() + spare
+                && logBytes + droppedLogBytes(false) < options.quota() - machine.bytes() + spare
                 && hasSpace(logBytes);
     }
 
@@ -289,6 +308,7 @@ public final class Compaction {
     }
 
     private void write() {
+        largestBeforeMark = Math.max(largestBeforeMark, machine.largestSinceMark());
         AppliedState.Mark<?> mark = machine.mark();
         SnapshotReference reference = mark.reference();
         last = Optional.of(reference);
@@ -358,6 +378,7 @@ public final class Compaction {
 
     /** The last snapshot has replaced a part of the log, or is not needed any more. */
     void done() {
+        largestBeforeMark = 0;
         replaced = machine.weight() - machine.sinceMark();
         written = Optional.empty();
         last = Optional.empty();

@@ -508,7 +508,7 @@ public final class Replica<S, E, M> implements Turns {
 
     private void load() {
         // A snapshot that is being written needs the old state. Together with the new one, that is too much memory.
-        if (canLoad() && !compaction.isWriting()) {
+        if (canLoad() && !compaction.isWriting() && !compaction.checkpointFillsMemory(true)) {
             loader.load(driver.releasedStatus().snapshotIndex(), adapter.log().snapshot(driver.released()));
         }
     }
@@ -566,8 +566,10 @@ public final class Replica<S, E, M> implements Turns {
         recordedBeforeLoad = mustLoad() ? recordedBeforeLoad : disk.recordedBytes();
         // Held messages have their own limit, which leaves no room for a snapshot's old state.
         long unapplied = disk.recordedBytes() - recordedBeforeLoad + (compaction.isWriting() ? held.bytes() : 0);
-        boolean isLogTooLong =
-                compaction.failsTooLong() || (!status.leads() && compaction.fillsMemory(unapplied, mustLoad()));
+        boolean isLogTooLong = compaction.failsTooLong()
+                || (status.leads()
+                        ? compaction.checkpointFillsMemory(mustLoad())
+                        : compaction.fillsMemory(unapplied, mustLoad()));
         if (isLogTooLong && health.isSilent()) {
             health.staySilent(now);
         } else if (isLogTooLong) {
@@ -616,9 +618,10 @@ public final class Replica<S, E, M> implements Turns {
         S state = driver.released();
         Status released = driver.releasedStatus();
         replayUntil = mustLoad() ? driver.status().lastIndex() : replayUntil;
+        boolean isReplay = machine.applied() < replayUntil;
         // The log alone can build a second state beside that of a snapshot. Its writer wakes the replica.
-        boolean lacksMemory =
-                compaction.holdsBack(backlog.lastsLong(driver.alarms().now()), machine.applied() < replayUntil);
+        boolean lacksMemory = compaction.holdsBack(
+                backlog.lastsLong(driver.alarms().now()) || (isReplay && isBehind() && !mustLoad()), isReplay);
         if (loader.hasReached(released.snapshotIndex()) && !lacksMemory) {
             long start = machine.weight();
             long began = millis.getAsLong();
@@ -630,7 +633,10 @@ public final class Replica<S, E, M> implements Turns {
                 machine.apply(command);
                 compaction.appliedEntry();
                 command.ifPresent(requests::applied);
-                command.ifPresent(backlog::applied);
+                // A replayed log may take all its room already, so it earns none for new entries.
+                if (!isReplay) {
+                    command.ifPresent(backlog::applied);
+                }
                 took = Math.abs(millis.getAsLong() - began);
             }
             compaction.appliedFor(took);

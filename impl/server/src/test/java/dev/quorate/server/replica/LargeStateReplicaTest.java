@@ -285,28 +285,72 @@ class LargeStateReplicaTest {
     @ParameterizedTest
     @EnumSource
     void theLogOfASlowCheckpointCounts(TestAdapters engines) {
-        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY), 1)) {
+        whileACheckpointHasHalfOfTheMemory(engines, (cluster, slow) -> {
+            lengthenLog(cluster, 28);
+            assertTrue(slow.replica.status().alarms().toString().contains("completes no snapshot"));
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void noSnapshotIsLoadedBesideALargeCheckpoint(TestAdapters engines) {
+        whileACheckpointHasHalfOfTheMemory(engines, (cluster, slow) -> {
+            slow.background = Runnable::run;
+            long last = slow.replica.status().lastIndex();
+            cluster.isolate(cluster.id(slow));
+            lengthenLog(cluster, 200);
+            cluster.heal();
+            cluster.pass(10 * Replicas.SECOND);
+            assertTrue(slow.replica.status().snapshotIndex() > last, "it has the snapshot");
+            assertEquals(0, slow.restored);
+        });
+    }
+
+    private static void whileACheckpointHasHalfOfTheMemory(
+            TestAdapters engines, BiConsumer<Replicas, Replicas.Running> meanwhile) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY).withQuota(MEMORY * 2L / 5), 1)) {
             Replicas.Running slow = cluster.at(follower(cluster));
             List<Runnable> tasks = new ArrayList<>();
             List<Runnable> checkpoints = new ArrayList<>();
             slow.background = task -> (isCheckpoint() ? checkpoints : tasks).add(task);
-            Request deletion = new Request.DeleteRange(new KeyRange("k".repeat(MEMORY / 50), ""), false);
-            Runnable fillHalf = () -> IntStream.range(0, 28).forEach(i -> cluster.apply(cluster.command(deletion)));
-
-            fillHalf.run();
+            lengthenLog(cluster, 28);
             for (int i = 0; i < 4; i++) {
+                lengthenLog(cluster, 1);
+                cluster.pass(Replicas.SECOND / 10);
                 while (!tasks.isEmpty()) {
                     tasks.remove(0).run();
                 }
-                cluster.apply(cluster.command(deletion));
-                cluster.pass(Replicas.SECOND / 10);
             }
             assertEquals(1, checkpoints.size());
             assertEquals(List.of(), slow.replica.status().alarms());
 
-            fillHalf.run();
-            assertTrue(slow.replica.status().alarms().toString().contains("completes no snapshot"));
+            meanwhile.accept(cluster, slow);
             tasks.addAll(checkpoints);
+            assertCatchesUp(cluster, slow, tasks);
+        }
+    }
+
+    /** These commands take a 50th of the memory each, but add nothing to the state. */
+    private static void lengthenLog(Replicas cluster, int commands) {
+        Request deletion = new Request.DeleteRange(KeyRange.of("k".repeat(MEMORY / 50)), false);
+        IntStream.range(0, commands).forEach(i -> cluster.apply(cluster.command(deletion)));
+    }
+
+    /** A restart would load the old state beside the whole log. */
+    @Test
+    void theLogLeavesRoomForADeletedState() {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, OPTIONS.withMemory(MEMORY), 1)) {
+            cluster.apply(cluster.put("k", "v".repeat(MEMORY * 2 / 5)));
+            lengthenLog(cluster, 1);
+            cluster.pass(Replicas.SECOND);
+            Replicas.Running slow = cluster.at(follower(cluster));
+            List<Runnable> tasks = new ArrayList<>();
+            slow.background = tasks::add;
+            cluster.apply(cluster.put("k", ""));
+            cluster.apply(cluster.put("k", ""));
+            cluster.apply(cluster.command(new Request.Compact(4)));
+
+            assertLogFitsIntoMemory(cluster, slow, 0.6);
             assertCatchesUp(cluster, slow, tasks);
         }
     }
@@ -373,15 +417,12 @@ class LargeStateReplicaTest {
         }
     }
 
-    /** These commands are long, but add nothing to the state. */
     private static void assertLogFitsIntoMemory(Replicas cluster, Replicas.Running slow, double share) {
         int room = 50;
-        KeyRange key = new KeyRange("k".repeat(MEMORY / room), "");
+
         long start = cluster.leader().replica.status().lastIndex();
         assertTrue(cluster.until(() -> slow.replica.status().lastIndex() >= start, 5 * Replicas.SECOND));
-        for (int i = 0; i < 2 * room; i++) {
-            cluster.apply(cluster.command(new Request.DeleteRange(key, false)));
-        }
+        lengthenLog(cluster, 2 * room);
         ReplicaStatus status = slow.replica.status();
         // Such long commands leave gaps in the heap.
         assertTrue(status.lastIndex() - start < share * room * 0.93, status::toString);
