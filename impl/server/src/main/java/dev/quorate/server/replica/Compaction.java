@@ -163,6 +163,16 @@ public final class Compaction {
         return dropped > options.quota() && !fits(dropped + stateBytes(mustLoad));
     }
 
+    /** Whether messages may wait for a fetched snapshot. Their own limit leaves no room for the old state of one that is written. */
+    boolean hasRoomForMessages(long bytes) {
+        return !isWriting() || !fillsMemory(bytes, false);
+    }
+
+    /** Whether a log of this size may grow while it is replayed. The state may grow, too, and a snapshot may keep old values. */
+    boolean hasRoomForReplay(long logBytes) {
+        return fits(logBytes + stateBytes(true) + stateBytes(true) / STATE_TO_LOG);
+    }
+
     private long stateBytes(boolean mustLoad) {
         return mustLoad ? Math.min(options.quota(), options.memory() / 2) : machine.bytes();
     }

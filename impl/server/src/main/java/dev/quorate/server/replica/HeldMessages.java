@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,13 +83,13 @@ final class HeldMessages<S, E, M> {
      * Lets a message wait if it must not overtake the one that is waiting. It is lost if the messages would need too
      * much memory. Returns whether it waits or is lost.
      */
-    boolean holdBehind(M message, Input.Received input) {
+    boolean holdBehind(M message, Input.Received input, LongPredicate hasRoom) {
         if (first.isEmpty()
                 || !input.from().equals(first.get().input().from())
                 || !adapter.log().isOrdered(first.get().message(), message)) {
             return false;
         }
-        if (laterBytes <= Math.max(LATER_BYTES, transfers.fetchedBytes() / 2)) {
+        if (laterBytes <= Math.max(LATER_BYTES, transfers.fetchedBytes() / 2) && hasRoom.test(laterBytes)) {
             laterBytes += input.payload().remaining();
             later.add(input);
         }
@@ -129,10 +130,6 @@ final class HeldMessages<S, E, M> {
         first = Optional.empty();
         later.clear();
         laterBytes = 0;
-    }
-
-    long bytes() {
-        return laterBytes;
     }
 
     /** The snapshot that the messages are waiting for. */

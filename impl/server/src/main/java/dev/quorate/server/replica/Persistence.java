@@ -45,6 +45,7 @@ final class Persistence<S, E, M> {
     private List<byte[]> pending = new ArrayList<>();
     private int pendingBytes;
     private long recordedBytes;
+    private long recoveredBytes;
     private long position;
     private long synced;
 
@@ -94,7 +95,10 @@ final class Persistence<S, E, M> {
     S recover() {
         try {
             AtomicReference<S> state = new AtomicReference<>(adapter.protocol().initial(node));
-            storage.replay(record -> state.set(adapter.codec().replayAll(state.get(), new Decoder(record))));
+            storage.replay(record -> {
+                recoveredBytes += record.remaining();
+                state.set(adapter.codec().replayAll(state.get(), new Decoder(record)));
+            });
             S restarted = adapter.protocol()
                     .step(state.get(), adapter.log().restart(node))
                     .state();
@@ -295,6 +299,11 @@ final class Persistence<S, E, M> {
     /** The length of all records since the process has started. */
     long recordedBytes() {
         return recordedBytes;
+    }
+
+    /** The size of the records that the start has read. */
+    long recoveredBytes() {
+        return recoveredBytes;
     }
 
     /** The number of bytes that wait for {@link #sync}. */

@@ -182,6 +182,9 @@ public final class Replica<S, E, M> implements Turns {
     /** The end of the log when the replica last had no such state. */
     private long replayUntil;
 
+    /** {@link Persistence#recordedBytes} at the start of the log that is replayed. Negative after a restart. */
+    private long recordedBeforeReplay;
+
     private volatile ReplicaStatus status;
     private volatile Optional<Configuration> configuration;
     private volatile boolean impaired;
@@ -259,6 +262,7 @@ public final class Replica<S, E, M> implements Turns {
         configuration = adapter.features().configuration(state);
         impaired = driver.status().recovering();
         replayUntil = driver.status().lastIndex();
+        recordedBeforeReplay = -disk.recoveredBytes();
         LOG.info("{}: recovered from disk: {}", self, status);
     }
 
@@ -425,7 +429,7 @@ public final class Replica<S, E, M> implements Turns {
         E event = adapter.log().receive(self, message);
         if (stalls.abstains()
                 || !adapter.timing().takes(event, driver.alarms().now())
-                || held.holdBehind(message, input)) {
+                || held.holdBehind(message, input, compaction::hasRoomForMessages)) {
             return;
         }
         Step<S, M> step = adapter.protocol().step(driver.state(), event);
@@ -564,8 +568,7 @@ public final class Replica<S, E, M> implements Turns {
             giveUp(DiskHealth.FULL, e.getMessage());
         }
         recordedBeforeLoad = mustLoad() ? recordedBeforeLoad : disk.recordedBytes();
-        // Held messages have their own limit, which leaves no room for a snapshot's old state.
-        long unapplied = disk.recordedBytes() - recordedBeforeLoad + (compaction.isWriting() ? held.bytes() : 0);
+        long unapplied = disk.recordedBytes() - recordedBeforeLoad;
         boolean isLogTooLong = compaction.failsTooLong()
                 || (status.leads()
                         ? compaction.checkpointFillsMemory(mustLoad())
@@ -617,7 +620,10 @@ public final class Replica<S, E, M> implements Turns {
     private void apply() {
         S state = driver.released();
         Status released = driver.releasedStatus();
-        replayUntil = mustLoad() ? driver.status().lastIndex() : replayUntil;
+        if (mustLoad()) {
+            replayUntil = driver.status().lastIndex();
+            recordedBeforeReplay = recordedBeforeLoad;
+        }
         boolean isReplay = machine.applied() < replayUntil;
         // The log alone can build a second state beside that of a snapshot. Its writer wakes the replica.
         boolean lacksMemory = compaction.holdsBack(
@@ -633,8 +639,8 @@ public final class Replica<S, E, M> implements Turns {
                 machine.apply(command);
                 compaction.appliedEntry();
                 command.ifPresent(requests::applied);
-                // A replayed log may take all its room already, so it earns none for new entries.
-                if (!isReplay) {
+                // Each applied entry lets a new one into the log.
+                if (!isReplay || compaction.hasRoomForReplay(disk.recordedBytes() - recordedBeforeReplay)) {
                     command.ifPresent(backlog::applied);
                 }
                 took = Math.abs(millis.getAsLong() - began);
