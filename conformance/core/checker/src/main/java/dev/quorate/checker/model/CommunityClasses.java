@@ -14,6 +14,9 @@ final class CommunityClasses {
             "tlc2/overrides/(BagsExt|Bitwise|CSV|Combinatorics|CommunityModules|DyadicRationals|FiniteSetsExt|Functions"
                     + "|GraphViz|Graphs|IOUtils|Json|SVG|SequencesExt|Statistics|TLCExt|UndirectedGraphs|VectorClocks)");
 
+    private static final Pattern LINKING = Pattern.compile(
+            "java/lang/(Throwable|(Linkage|NoClassDefFound|NoSuchMethod)?Error|ClassNotFoundException)");
+
     /** The tag of a class in the constant pool. */
     private static final int CLASS = 7;
 
@@ -25,7 +28,7 @@ final class CommunityClasses {
             return false;
         }
         try {
-            for (String type : classesIn(Library.read(entry, "tlc2/overrides/TLCOverrides.class"))) {
+            for (String type : classesIn(Library.read(entry, ModuleFiles.INDEX))) {
                 String code = KNOWN.matcher(type).matches()
                         ? ""
                         : new String(Library.read(entry, type + ".class"), StandardCharsets.ISO_8859_1);
@@ -37,8 +40,21 @@ final class CommunityClasses {
             }
             return true;
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new BadInputException(entry + ": cannot read its Java overrides: " + e.getMessage(), e);
+            throw unreadable(entry, e);
         }
+    }
+
+    /** Whether an entry's index may catch the error of a missing class, as that of the CommunityModules does. Users copy it. */
+    static boolean hidesMissingClasses(Path entry) {
+        try {
+            return classesIn(Library.read(entry, ModuleFiles.INDEX)).stream().anyMatch(LINKING.asMatchPredicate());
+        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw unreadable(entry, e);
+        }
+    }
+
+    private static BadInputException unreadable(Path entry, Exception e) {
+        return new BadInputException(entry + ": cannot read its Java overrides: " + e.getMessage(), e);
     }
 
     private static List<String> classesIn(byte[] code) {

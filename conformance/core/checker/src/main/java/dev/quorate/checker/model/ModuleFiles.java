@@ -34,7 +34,7 @@ public final class ModuleFiles {
     private static final List<String> IMPLIED =
             List.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets", "Bags", "TLC", "Strings");
 
-    private static final String INDEX = "tlc2/overrides/TLCOverrides.class";
+    static final String INDEX = "tlc2/overrides/TLCOverrides.class";
 
     /** The entries of the class path with such a class, but for ours, which only serves our own logs. */
     private static final List<Path> FOREIGN_INDEXES = ModuleFiles.class
@@ -195,6 +195,17 @@ public final class ModuleFiles {
                 .map(entry -> entry.toAbsolutePath().normalize())
                 .distinct()
                 .toList();
+    }
+
+    /** Refuses an index that may drop its overrides with the bundled TLC. Their placeholders could give a wrong "ok". */
+    public void refuseOptionalOverrides() {
+        for (Path entry : indexes()) {
+            if (CommunityClasses.hidesMissingClasses(entry)) {
+                throw new BadInputException(entry
+                        + ": its class TLCOverrides catches errors, and may leave out overrides that need a newer TLC."
+                        + " Remove the catch, or choose an official TLC with --tla2tools");
+            }
+        }
     }
 
     /** What follows Quorate on the class path of the bundled TLC. An override may need classes from any entry. */

@@ -42,8 +42,8 @@ final class TlcErrors {
     /** Initial states without an action, and temporal formulas that TLC does not support. */
     private static final Set<Integer> UNSUPPORTED = Set.of(2115, 2213, 2214, 2249, 2253);
 
-    /** The forms of specs and properties of which a newer TLC supports some. */
-    private static final Set<Integer> NEWER = Set.of(2115, 2213, 2214, 2231, 2232, 2236, 2281);
+    /** The forms of specs, properties and overrides of which a newer TLC supports some. */
+    private static final Set<Integer> NEWER = Set.of(2115, 2173, 2213, 2214, 2231, 2232, 2236, 2281);
 
     private static final Pattern COMPARISON = Pattern.compile("Attempted to (compare|check equality)");
     private static final Pattern UNASSIGNED = Pattern.compile("the identifier (\\w+) is either undefined");
@@ -51,6 +51,7 @@ final class TlcErrors {
     /** Operators that the bundled TLC lacks. These errors have no code of their own. */
     private static final Pattern MISSING = Pattern.compile(
             Pattern.quote(Overrides.UNSUPPORTED)
+                    + "|NoClassDefFoundError|NoSuch(Method|Field)Error"
                     + "|does not support action composition|encountered a temporal formula|the value of a variable contains \\{ <");
 
     /** Memory, the disk, and bugs of TLC. */

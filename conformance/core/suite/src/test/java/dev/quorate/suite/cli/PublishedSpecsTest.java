@@ -143,6 +143,27 @@ class PublishedSpecsTest {
     }
 
     @Test
+    @Tag("long")
+    void overridesThatNeedAMissingClassAreRefused() throws IOException {
+        module("lib/Scale", "Marks == 1");
+        for (String handler : List.of(
+                "catch (ArithmeticException e) { throw e; }",
+                "catch (NoClassDefFoundError e) { return new Class[0]; }")) {
+            write("lib/tlc2/overrides/TLCOverrides.java", """
+                    package tlc2.overrides;
+
+                    class Newer {}
+
+                    public class TLCOverrides implements ITLCOverrides {
+                        public Class[] get() { try { return new Class[] {Newer.class}; } %s }
+                    }""".formatted(handler));
+            compile("lib/tlc2/overrides/TLCOverrides.java");
+            Files.delete(Path.of(at("lib/tlc2/overrides/Newer.class")));
+            check("specs", "--library", at("lib")).assertEnds(2, "--tla2tools");
+        }
+    }
+
+    @Test
     @Tag("full")
     void aResultIsNotReusedForOtherProperties() throws IOException {
         module("specs/Scale", "Marks == 2");
