@@ -287,9 +287,13 @@ public final class FolderChecks {
             List<String> used = new ArrayList<>(List.of("module " + relative(model.module())));
             Project.fileAround(model.file().toAbsolutePath().getParent())
                     .ifPresent(file -> used.add("settings " + relative(file)));
-            new ModuleFiles(model.module(), checksOf(model).library())
-                    .overrides()
-                    .forEach(entry -> used.add("Java overrides from " + relative(entry)));
+            ModuleFiles files = new ModuleFiles(model.module(), checksOf(model).library());
+            files.overrides().forEach(entry -> used.add("Java overrides from " + relative(entry)));
+            if (checksOf(model).usesBundledTlc()) {
+                files.communityCode()
+                        .forEach(entry ->
+                                used.add("without the Java code in " + relative(entry) + " (it needs --tla2tools)"));
+            }
             facts.put("used", String.join(", ", used));
         }
         if (outcome.status() == Status.FAILED && outcome.result().hasStates()) {

@@ -1,18 +1,51 @@
 package dev.quorate.checker.model;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.objectweb.asm.AnnotationVisitor;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
 
 /** The Java classes of the CommunityModules. They need a newer TLC, and the bundled one has its own code for them. */
 final class CommunityClasses {
-    private static final Pattern KNOWN = Pattern.compile(
-            "tlc2/overrides/(BagsExt|Bitwise|CSV|Combinatorics|CommunityModules|DyadicRationals|FiniteSetsExt|Functions"
-                    + "|GraphViz|Graphs|IOUtils|Json|SVG|SequencesExt|Statistics|TLCExt|UndirectedGraphs|VectorClocks)");
+    /** The operators for which we have code, a refusal, or a definition that means the same. Each line begins with their module. */
+    private static final Set<String> KNOWN = """
+            BagsExt FoldBag
+            Bitwise And Not Or Xor shiftR
+            CSV CSVRead CSVRecords CSVWrite CSVWriteRecord
+            Combinatorics choose factorial
+            DyadicRationals Reduce
+            FiniteSetsExt FoldSet Quantify kSubset
+            Functions AntiFunction FoldFunction FoldFunctionOnSet IsInjective
+            GraphViz DotDiGraph
+            Graphs AreConnectedIn IsStronglyConnected SimplePath
+            IOUtils Deserialize IODeserialize IOSerialize Serialize atoi
+            IOUtils IOEnv IOEnvExec IOEnvExecTemplate IOExec IOExecTemplate
+            Json JsonDeserialize JsonSerialize ToJson ToJsonArray ToJsonObject ndJsonDeserialize ndJsonSerialize
+            SVG NodeOfRingNetwork NodesOfDirectedMultiGraph PointOnLine SVGElemToString
+            SequencesExt AllSubSeqs Contains IsInjective IsPrefix LongestCommonPrefix SetToSeq SetToSeqs Suffixes
+            SequencesExt FoldLeft FoldLeftDomain FoldRight FoldRightDomain FoldSeq
+            SequencesExt RemoveFirst RemoveFirstMatch ReplaceAllSubSeqs ReplaceFirstSubSeq
+            SequencesExt SelectInSeq SelectInSubSeq SelectLastInSeq SelectLastInSubSeq
+            Statistics ChiSquare
+            TLCExt AssertError PickSuccessor TLCDefer TLCNoOp Trace
+            UndirectedGraphs AreConnectedIn ConnectedComponents SimplePath
+            VectorClocks CausalOrder
+            """.lines()
+            .map(line -> line.split(" ", -1))
+            .flatMap(words -> Stream.of(words).skip(1).map(operator -> words[0] + "!" + operator))
+            .collect(Collectors.toUnmodifiableSet());
 
     private static final Pattern LINKING = Pattern.compile(
             "java/lang/(Throwable|(Linkage|NoClassDefFound|NoSuchMethod)?Error|ClassNotFoundException)");
@@ -29,13 +62,13 @@ final class CommunityClasses {
         }
         try {
             for (String type : classesIn(Library.read(entry, ModuleFiles.INDEX))) {
-                String code = KNOWN.matcher(type).matches()
-                        ? ""
-                        : new String(Library.read(entry, type + ".class"), StandardCharsets.ISO_8859_1);
-                // An annotation names the module. In a class file, a string follows its length.
-                if (code.contains("RuntimeVisibleAnnotations")
-                        && modules.stream().anyMatch(name -> code.contains("\0" + (char) name.length() + name))) {
-                    return false;
+                for (Map<String, Object> mark : annotationsIn(Library.read(entry, type + ".class"))) {
+                    Object operator = mark.getOrDefault("identifier", mark.get("definition"));
+                    if (mark.get("module") instanceof String module
+                            && modules.contains(module)
+                            && !isKnown(type, module, operator)) {
+                        return false;
+                    }
                 }
             }
             return true;
@@ -55,6 +88,38 @@ final class CommunityClasses {
 
     private static BadInputException unreadable(Path entry, Exception e) {
         return new BadInputException(entry + ": cannot read its Java overrides: " + e.getMessage(), e);
+    }
+
+    private static boolean isKnown(String type, String module, Object operator) {
+        return KNOWN.contains(module + "!" + operator) && type.equals("tlc2/overrides/" + module);
+    }
+
+    /** The values of each annotation of a method. */
+    private static List<Map<String, Object>> annotationsIn(byte[] code) {
+        List<Map<String, Object>> found = new ArrayList<>();
+        AnnotationVisitor values = new AnnotationVisitor(Opcodes.ASM9) {
+            @Override
+            public void visit(String name, Object value) {
+                found.get(found.size() - 1).put(name, value);
+            }
+        };
+        MethodVisitor marks = new MethodVisitor(Opcodes.ASM9) {
+            @Override
+            public AnnotationVisitor visitAnnotation(String type, boolean isVisible) {
+                found.add(new HashMap<>());
+                return values;
+            }
+        };
+        ClassVisitor methods = new ClassVisitor(Opcodes.ASM9) {
+            @Override
+            public MethodVisitor visitMethod(int access, String name, String type, String generic, String[] thrown) {
+                return marks;
+            }
+        };
+        if (code.length > 0) {
+            new ClassReader(code).accept(methods, ClassReader.SKIP_CODE);
+        }
+        return found;
     }
 
     private static List<String> classesIn(byte[] code) {

@@ -197,6 +197,14 @@ public final class ModuleFiles {
                 .toList();
     }
 
+    /** The entries with the Java code of the CommunityModules, which only an official TLC uses. */
+    public List<Path> communityCode() {
+        List<Path> all =
+                entries.stream().filter(entry -> !fitsBundledTlc(entry)).toList();
+        all.stream().filter(this::isAbove).forEach(above -> trusted(above.resolve("tlc2")));
+        return all;
+    }
+
     /** Refuses an index that may drop its overrides with the bundled TLC. Their placeholders could give a wrong "ok". */
     public void refuseOptionalOverrides() {
         for (Path entry : indexes()) {

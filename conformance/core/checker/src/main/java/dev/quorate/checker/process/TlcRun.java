@@ -314,7 +314,7 @@ public final class TlcRun {
 
         List<Path> ours =
                 Library.split(own).stream().filter(entry -> !isTlc(entry)).toList();
-        return Library.join(Stream.of(options.jars(), files.classPath(), library, ours)
+        return Library.join(Stream.of(options.jars(), files.classPath(), files.communityCode(), library, ours)
                 .flatMap(List::stream)
                 .map(entry -> withoutSeparator(entry, folder)));
     }
@@ -336,6 +336,12 @@ public final class TlcRun {
         Path jar = jars.get(0).toAbsolutePath();
         if (!isTlc(jar)) {
             throw new BadInputException(jar + ": not a tla2tools.jar; expected a jar that contains " + TLC_CLASS);
+        }
+        for (Path entry : jars) {
+            // Java would skip it, and with it the code behind a placeholder.
+            if (!Files.exists(entry.endsWith("*") ? entry.resolveSibling(".") : entry)) {
+                throw new BadInputException("--tla2tools: " + entry + ": no such file");
+            }
         }
     }
 

@@ -164,6 +164,26 @@ class PublishedSpecsTest {
     }
 
     @Test
+    @Tag("long")
+    void aClassCountsEvenWithANameFromTheCommunityModules() throws IOException {
+        module("lib/IOUtils", "Marks == 1");
+        module("lib/Scale", "EXTENDS IOUtils");
+        write("lib/tlc2/overrides/TLCOverrides.java", """
+                package tlc2.overrides;
+
+                class IOUtils {
+                    @TLAPlusOperator(identifier = "Marks", module = "IOUtils", warn = false)
+                    public static tlc2.value.impl.Value marks() { return null; }
+                }
+
+                public class TLCOverrides implements ITLCOverrides {
+                    public Class[] get() { try { return new Class[] {IOUtils.class}; } catch (Error e) { return null; } }
+                }""");
+        compile("lib/tlc2/overrides/TLCOverrides.java");
+        check("specs", "--library", at("lib")).assertEnds(2, "may leave out overrides");
+    }
+
+    @Test
     @Tag("full")
     void aResultIsNotReusedForOtherProperties() throws IOException {
         module("specs/Scale", "Marks == 2");
