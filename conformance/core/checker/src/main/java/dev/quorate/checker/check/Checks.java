@@ -4,6 +4,7 @@ import dev.quorate.checker.engine.StepEngine;
 import dev.quorate.checker.engine.StepEngine.Answer;
 import dev.quorate.checker.graph.Search;
 import dev.quorate.checker.graph.SpecSteps;
+import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.Project;
 import dev.quorate.checker.tlc.TlcOptions;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * How models are checked. {@link #check} leads from a model to its verdict.
@@ -40,6 +42,16 @@ public record Checks(
         Function<StepEngine.Task, Answer> searcher) {
 
     private static final Function<StepEngine.Task, Answer> HERE = StepEngine::check;
+
+    /** What follows an official TLC on its class path has modules and overrides, too. So it is the end of the library. */
+    public Checks {
+        List<Path> more = tlc.jars().stream()
+                .skip(1)
+                .map(entry -> Library.checked("--tla2tools", entry))
+                .toList();
+        library = Stream.concat(library.stream().filter(entry -> !more.contains(entry)), more.stream())
+                .toList();
+    }
 
     /** Checks in which the engine has as many threads as TLC has workers. */
     public Checks(List<Path> library, TlcOptions tlc, Path output, Engine engine) {

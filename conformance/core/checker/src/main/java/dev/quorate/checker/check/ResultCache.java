@@ -55,13 +55,12 @@ public final class ResultCache {
         this.isUsed = isUsed;
 
         jars = Stream.concat(
-                        checks.tlc().jars().stream(), checks.library().stream().filter(Files::isRegularFile))
+                        checks.tlc().jars().stream().limit(1),
+                        checks.library().stream().filter(Files::isRegularFile))
                 .toList();
         search = checks.engine() + " " + checks.tlc().workers().orElse(1) + " "
                 + Mappers.JSON.valueToTree(checks.tlc().properties());
-        hash = new ContentHash(Stream.concat(
-                        checks.library().stream(), checks.tlc().jars().stream().skip(1))
-                .toList());
+        hash = new ContentHash(checks.library());
     }
 
     /**

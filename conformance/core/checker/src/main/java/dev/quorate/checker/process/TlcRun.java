@@ -337,12 +337,6 @@ public final class TlcRun {
         if (!isTlc(jar)) {
             throw new BadInputException(jar + ": not a tla2tools.jar; expected a jar that contains " + TLC_CLASS);
         }
-        for (Path entry : jars) {
-            // Java would skip it, and with it the code behind a placeholder.
-            if (!Files.exists(entry.endsWith("*") ? entry.resolveSibling(".") : entry)) {
-                throw new BadInputException("--tla2tools: " + entry + ": no such file");
-            }
-        }
     }
 
     private static boolean isTlc(Path entry) {

@@ -2,6 +2,8 @@ package dev.quorate.suite.cli;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quorate.checker.model.ModuleFiles;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +77,16 @@ class WhichFilesTest {
         box.check().assertEnds(0, "verified");
         box.override("lib", "tlc2.module.Bounds", false);
         box.check().assertEnds(1, "violates Inv", "Java overrides from " + box.folder() + "/lib");
+    }
+
+    @Tag("long")
+    @Test
+    void whatFollowsAnOfficialTlcIsPartOfTheLibrary() {
+        String tools = ModuleFiles.onClassPath("tlc2/TLC.class").orElseThrow() + File.pathSeparator + box.folder();
+        box.check("--tla2tools", tools + "/lib").assertEnds(0, "verified");
+        box.override("lib", "tlc2.module.Bounds", false);
+        box.check("--tla2tools", tools + "/lib").assertEnds(1, "violates Inv", "Java overrides from");
+        box.check("--tla2tools", tools + "/lib/*").assertEnds(2, "there is no such folder or jar");
     }
 
     @Tag("long")
