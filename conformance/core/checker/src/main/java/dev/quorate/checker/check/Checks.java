@@ -45,11 +45,12 @@ public record Checks(
 
     /** What follows an official TLC on its class path has modules and overrides, too. So it is the end of the library. */
     public Checks {
-        List<Path> more = tlc.jars().stream()
+        List<Path> more = Library.withLinked(tlc.jars()).stream()
                 .skip(1)
                 .map(entry -> Library.checked("--tla2tools", entry))
                 .toList();
-        library = Stream.concat(library.stream().filter(entry -> !more.contains(entry)), more.stream())
+        library = Stream.concat(
+                        Library.withLinked(library).stream().filter(entry -> !more.contains(entry)), more.stream())
                 .toList();
     }
 

@@ -33,7 +33,7 @@ final class EngineChoice {
             List.of("TLCGet", "TLCSet", "TLCGetOrDefault", "TLCGetAndSet", "ndJsonDeserialize");
 
     private static final List<String> RANDOM =
-            List.of("RandomElement", "RandomSubset", "RandomSetOfSubsets", "RandomSubsetSet");
+            List.of("RandomElement", "RandomSubset", "RandomSetOfSubsets", "RandomSubsetSet", "TestRandomSetOfSubsets");
 
     private final Checks checks;
     private final Model model;
@@ -123,10 +123,20 @@ final class EngineChoice {
             List<String> lines = found.result().verdict() == Verdict.INVALID ? List.of() : printout.lines();
             // An official TLC and Spark do not tell what they have evaluated.
             boolean wasWatched = found.result().details().neverFired().isPresent();
-            boolean mayBeRandom = !wasWatched && RANDOM.stream().anyMatch(files::mentions);
+            boolean mayBeRandom = !wasWatched && RANDOM.stream().anyMatch(filesWithThoseOfTlc()::mentions);
             TlcResult result = mayBeRandom ? found.result().onlyTested(TlcResult.RANDOM) : found.result();
             return new Search(result.withPrinted(lines), found.steps(), found.paths());
         }
+    }
+
+    /** A user may have packed modules into TLC's own jar. */
+    private ModuleFiles filesWithThoseOfTlc() {
+        return checks.usesBundledTlc()
+                ? files
+                : new ModuleFiles(
+                        model.module(),
+                        Stream.concat(checks.library().stream(), checks.tlc().jars().stream())
+                                .toList());
     }
 
     /** Why TLC has searched; empty if the engine's answer is final. */

@@ -35,6 +35,7 @@ public final class ResultCache {
 
     private final Path folder;
     private final boolean isUsed;
+    private final boolean isBundledTlc;
 
     private final List<Path> jars;
 
@@ -53,6 +54,7 @@ public final class ResultCache {
     public ResultCache(Path folder, boolean isUsed, Checks checks) {
         this.folder = folder;
         this.isUsed = isUsed;
+        isBundledTlc = checks.usesBundledTlc();
 
         jars = Stream.concat(
                         checks.tlc().jars().stream().limit(1),
@@ -79,7 +81,10 @@ public final class ResultCache {
 
     /** The same for a user's own model. Any change of Quorate's jars counts, because that is faster to find out. */
     public ModelOutcome ofPlain(Model model, Class<?> judge, Supplier<ModelOutcome> check) {
-        return of(model, hash.add("").addJarOf(judge).addJarOf(ResultCache.class), List.of(), check);
+        // Another TLC may find modules and code that we do not know of.
+        return isBundledTlc
+                ? of(model, hash.add("").addJarOf(judge).addJarOf(ResultCache.class), List.of(), check)
+                : check.get();
     }
 
     private ModelOutcome of(Model model, ContentHash.Growing code, List<Path> files, Supplier<ModelOutcome> check) {

@@ -48,7 +48,7 @@ final class CommunityClasses {
             .collect(Collectors.toUnmodifiableSet());
 
     private static final Pattern LINKING = Pattern.compile(
-            "java/lang/(Throwable|(Linkage|NoClassDefFound|NoSuchMethod)?Error|ClassNotFoundException)");
+            "java/lang/(Throwable|(Linkage|NoClassDefFound|NoSuchMethod)?Error|(ClassNotFound|ReflectiveOperation)?Exception)");
 
     /** The tag of a class in the constant pool. */
     private static final int CLASS = 7;
@@ -91,7 +91,8 @@ final class CommunityClasses {
     }
 
     private static boolean isKnown(String type, String module, Object operator) {
-        return KNOWN.contains(module + "!" + operator) && type.equals("tlc2/overrides/" + module);
+        // In 2021, the folds of Functions were in the class SequencesExt.
+        return KNOWN.contains(module + "!" + operator) && type.matches("tlc2/overrides/(SequencesExt|" + module + ")");
     }
 
     /** The values of each annotation of a method. */

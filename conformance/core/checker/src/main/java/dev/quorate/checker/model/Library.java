@@ -3,12 +3,17 @@ package dev.quorate.checker.model;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,6 +80,41 @@ public final class Library {
             return path;
         } catch (IOException e) {
             throw new BadInputException(given + ": there is no such file", e);
+        }
+    }
+
+    /**
+     * These entries, each followed by those that the {@code Class-Path} of its manifest adds. That is how the official TLC finds the
+     * CommunityModules beside it.
+     */
+    public static List<Path> withLinked(List<Path> entries) {
+        Set<Path> all = new LinkedHashSet<>();
+        entries.forEach(entry -> addWithLinked(entry, all));
+        return List.copyOf(all);
+    }
+
+    private static void addWithLinked(Path entry, Set<Path> all) {
+        if (all.add(entry) && Files.isRegularFile(entry)) {
+            linkedBy(entry).forEach(linked -> addWithLinked(linked, all));
+        }
+    }
+
+    private static List<Path> linkedBy(Path entry) {
+        try (JarFile jar = new JarFile(entry.toFile(), false)) {
+            Path real = entry.toRealPath();
+            return Stream.ofNullable(jar.getManifest())
+                    .flatMap(manifest ->
+                            Stream.ofNullable(manifest.getMainAttributes().getValue("Class-Path")))
+                    .flatMap(list -> Stream.of(list.split("\\s+", -1)))
+                    .filter(url -> !url.isEmpty())
+                    .map(url -> URLDecoder.decode(
+                            url.replaceFirst("^file:", "").replace("+", "%2B"), StandardCharsets.UTF_8))
+                    .map(name -> real.resolveSibling(name).normalize())
+                    .filter(Files::exists)
+                    .toList();
+        } catch (IOException | IllegalArgumentException e) {
+            // Java cannot use such a jar either. Whoever needs its files says so.
+            return List.of();
         }
     }
 

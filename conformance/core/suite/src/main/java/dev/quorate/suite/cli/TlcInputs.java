@@ -26,7 +26,7 @@ public final class TlcInputs {
             names = "--tla2tools",
             paramLabel = "JAR",
             defaultValue = "${env:TLA2TOOLS_JAR}",
-            description = "Use this official tla2tools.jar. Jars with more modules may follow, as in a class path."
+            description = "Use this official tla2tools.jar. Jars with more modules may follow, each after a colon."
                     + " Default: $TLA2TOOLS_JAR, or else TLC 1.7.3.")
     private String tla2tools;
 

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +89,20 @@ class WhichFilesTest {
         box.override("lib", "tlc2.module.Bounds", false);
         box.check("--tla2tools", tools + "/lib").assertEnds(1, "violates Inv", "Java overrides from");
         box.check("--tla2tools", tools + "/lib/*").assertEnds(2, "there is no such folder or jar");
+    }
+
+    @Tag("long")
+    @Test
+    void whatTheManifestOfAJarNamesCounts() throws IOException {
+        Path jar = box.folder().resolve("thin.jar");
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes().putValue("Class-Path", "missing.jar thin.jar more%20code/");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        box.override("more code", "tlc2.module.Bounds", false);
+        box.write("quorate.yaml", "library: [lib, thin.jar]");
+
+        box.check().assertEnds(1, "violates Inv");
     }
 
     @Tag("long")
