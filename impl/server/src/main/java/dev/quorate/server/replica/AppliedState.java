@@ -40,7 +40,6 @@ public final class AppliedState<S, A> {
 
     private long weightAtRestore;
     private long bytesAtMark;
-    private long largestSinceMark;
     private long discardedAtMark;
 
     /** Whether the state is missing, because it is being loaded from a snapshot. */
@@ -163,7 +162,6 @@ public final class AppliedState<S, A> {
         loading = false;
         marked = weight;
         weightAtRestore = weight;
-        largestSinceMark = bytes();
         listener.restored(state);
     }
 
@@ -180,7 +178,6 @@ public final class AppliedState<S, A> {
         Machine.Applied<S, A> next = machine.apply(state, command.get());
         long bytesBefore = bytes();
         summary = machine.summary(next.state());
-        largestSinceMark = Math.max(largestSinceMark, bytes());
         long growth = bytes() - bytesBefore;
         long notAdded = weight(command.get()) * CHARACTERS - Math.max(0, growth);
         discarded.add(Math.max(machine.droppedBytes(state, next, Math.max(0, -growth), held.get()), notAdded));
@@ -192,7 +189,6 @@ public final class AppliedState<S, A> {
     /** The current state, to take a snapshot of it. */
     Mark<S> mark() {
         bytesAtMark = bytes();
-        largestSinceMark = bytes();
         discardedAtMark = hold();
         marked = weight;
         return new Mark<>(applied, new SnapshotFile<>(new Header(commands, summary), state), machine);
@@ -216,10 +212,6 @@ public final class AppliedState<S, A> {
     /** The weight of all entries applied since the last mark. */
     long sinceMark() {
         return weight - marked;
-    }
-
-    long largestSinceMark() {
-        return largestSinceMark;
     }
 
     long bytesAtMark() {

@@ -74,9 +74,6 @@ public final class Compaction {
     /** The weight of the applied entries that this replica's own snapshots have replaced. */
     private long replaced;
 
-    /** The size of the largest state between the start of the log and the last snapshot. */
-    private long largestBeforeMark;
-
     /** The count of streamed bytes when the last snapshot began. */
     private long streamedBefore;
 
@@ -150,17 +147,17 @@ public final class Compaction {
         long built = isWriting() ? machine.bytes() + replacedValues - machine.bytesAtMark() : 0;
         long dropped = droppedLogBytes(mustLoad);
         long log = unappliedBytes + ((isWriting() || dropped > 0) && !mustLoad ? logBytes() : 0);
-        long states = Math.max(machine.bytes() + replacedValues, stateBytes(mustLoad));
-        // A restart reads the whole log, and then passes through each of its states.
-        long atRestart = Math.max(largestBeforeMark, machine.largestSinceMark());
+        long states = Math.max(machine.bytes() + replacedValues, mustLoad ? largestState() : 0);
+        // The log is durable, so it must fit beside any state. A restart may load one that has been deleted since.
         return Math.max(sinceMark, built) + unappliedBytes + dropped > limit() * AppliedState.CHARACTERS
-                && !fits(log + Math.max(states + dropped, atRestart));
+                && !fits(log + Math.max(states + dropped, largestState()));
     }
 
-    /** Whether a slow checkpoint alone leaves no room for the state. Then the state must neither grow nor be loaded. */
-    boolean checkpointFillsMemory(boolean mustLoad) {
-        long dropped = droppedLogBytes(mustLoad);
-        return dropped > options.quota() && !fits(dropped + stateBytes(mustLoad));
+    /** Whether the log is too long even without the growth that each snapshot allows. Restarts would add that up. */
+    boolean isLogFull() {
+        return isWriting()
+                && logBytes() > Math.max(options.quota(), 3 * limit() * AppliedState.CHARACTERS)
+                && !fits(logBytes() + largestState());
     }
 
     /** Whether messages may wait for a fetched snapshot. Their own limit leaves no room for the old state of one that is written. */
@@ -170,11 +167,11 @@ public final class Compaction {
 
     /** Whether a log of this size may grow while it is replayed. The state may grow, too, and a snapshot may keep old values. */
     boolean hasRoomForReplay(long logBytes) {
-        return fits(logBytes + stateBytes(true) + stateBytes(true) / STATE_TO_LOG);
+        return fits(logBytes + largestState() + largestState() / STATE_TO_LOG);
     }
 
-    private long stateBytes(boolean mustLoad) {
-        return mustLoad ? Math.min(options.quota(), options.memory() / 2) : machine.bytes();
+    private long largestState() {
+        return options.quota() < Long.MAX_VALUE ? Math.min(options.quota(), options.memory() / 2) : 0;
     }
 
     private boolean fits(long bytes) {
@@ -318,7 +315,7 @@ public final class Compaction {
     }
 
     private void write() {
-        largestBeforeMark = Math.max(largestBeforeMark, machine.largestSinceMark());
+
         AppliedState.Mark<?> mark = machine.mark();
         SnapshotReference reference = mark.reference();
         last = Optional.of(reference);
@@ -388,7 +385,7 @@ public final class Compaction {
 
     /** The last snapshot has replaced a part of the log, or is not needed any more. */
     void done() {
-        largestBeforeMark = 0;
+
         replaced = machine.weight() - machine.sinceMark();
         written = Optional.empty();
         last = Optional.empty();

@@ -360,7 +360,21 @@ public final class Replica<S, E, M> implements Turns {
         return !health.isSilent()
                 && (disk.pendingBytes() >= options.turnBytes()
                         || (!status.leads()
-                                && backlog.growth(disk.recordedBytes()) > BACKLOG_TURNS * options.turnBytes()));
+                                && (backlog.growth(disk.recordedBytes()) > BACKLOG_TURNS * options.turnBytes()
+                                        || replaysFullLog())));
+    }
+
+    /** Suppose that such a log could grow like any backlog. Each restart would add to it, until no start succeeds. */
+    private boolean replaysFullLog() {
+        return machine.applied() < replayUntil
+                && replayBytes() > options.quota()
+                && !compaction.hasRoomForReplay(replayBytes())
+                && machine.applied() < driver.status().commitIndex()
+                && !mustLoad();
+    }
+
+    private long replayBytes() {
+        return disk.recordedBytes() - recordedBeforeReplay;
     }
 
     private long nextOwnTurn(long now) {
@@ -512,7 +526,7 @@ public final class Replica<S, E, M> implements Turns {
 
     private void load() {
         // A snapshot that is being written needs the old state. Together with the new one, that is too much memory.
-        if (canLoad() && !compaction.isWriting() && !compaction.checkpointFillsMemory(true)) {
+        if (canLoad() && !compaction.isWriting()) {
             loader.load(driver.releasedStatus().snapshotIndex(), adapter.log().snapshot(driver.released()));
         }
     }
@@ -570,10 +584,11 @@ public final class Replica<S, E, M> implements Turns {
         recordedBeforeLoad = mustLoad() ? recordedBeforeLoad : disk.recordedBytes();
         long unapplied = disk.recordedBytes() - recordedBeforeLoad;
         boolean isLogTooLong = compaction.failsTooLong()
-                || (status.leads()
-                        ? compaction.checkpointFillsMemory(mustLoad())
-                        : compaction.fillsMemory(unapplied, mustLoad()));
-        if (isLogTooLong && health.isSilent()) {
+                || (!status.leads() && (compaction.fillsMemory(unapplied, mustLoad()) || compaction.isLogFull()));
+        // Falling silent forgets the backlog. So a disk that works now and then would let a waiting replay grow each
+        // time.
+        boolean replayWaits = machine.applied() < replayUntil && compaction.isWriting();
+        if ((isLogTooLong || replayWaits) && health.isSilent()) {
             health.staySilent(now);
         } else if (isLogTooLong) {
             giveUp("completes no snapshot", "the log is too long");
@@ -640,7 +655,7 @@ public final class Replica<S, E, M> implements Turns {
                 compaction.appliedEntry();
                 command.ifPresent(requests::applied);
                 // Each applied entry lets a new one into the log.
-                if (!isReplay || compaction.hasRoomForReplay(disk.recordedBytes() - recordedBeforeReplay)) {
+                if (!isReplay || compaction.hasRoomForReplay(replayBytes())) {
                     command.ifPresent(backlog::applied);
                 }
                 took = Math.abs(millis.getAsLong() - began);

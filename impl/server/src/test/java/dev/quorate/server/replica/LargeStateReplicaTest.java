@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LargeStateReplicaTest {
     private static final int PIECE = 4_000;
     private static final int MEMORY = 1_000_000;
+    private static final int QUOTA = MEMORY * 5 / 12;
 
     /** Logs are compacted after 50 to 100 entries, or when they have a quarter of the size of the state. */
     private static final Replica.Options OPTIONS = new Replica.Options(64, 4 << 20, 100, 100, 20, PIECE);
@@ -163,7 +164,7 @@ class LargeStateReplicaTest {
 
     private static void whileAFollowerBuildsItsState(
             TestAdapters engines, BiConsumer<Replicas, Replicas.Running> meanwhile) {
-        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY), 1)) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY).withQuota(QUOTA), 1)) {
             NodeId late = follower(cluster);
             cluster.stop(late);
             while (cluster.leader().replica.status().snapshotIndex() < 1000) {
@@ -285,30 +286,8 @@ class LargeStateReplicaTest {
     @ParameterizedTest
     @EnumSource
     void theLogOfASlowCheckpointCounts(TestAdapters engines) {
-        whileACheckpointHasHalfOfTheMemory(engines, (cluster, slow) -> {
-            lengthenLog(cluster, 28);
-            assertTrue(slow.replica.status().alarms().toString().contains("completes no snapshot"));
-        });
-    }
 
-    @ParameterizedTest
-    @EnumSource
-    void noSnapshotIsLoadedBesideALargeCheckpoint(TestAdapters engines) {
-        whileACheckpointHasHalfOfTheMemory(engines, (cluster, slow) -> {
-            slow.background = Runnable::run;
-            long last = slow.replica.status().lastIndex();
-            cluster.isolate(cluster.id(slow));
-            lengthenLog(cluster, 200);
-            cluster.heal();
-            cluster.pass(10 * Replicas.SECOND);
-            assertTrue(slow.replica.status().snapshotIndex() > last, "it has the snapshot");
-            assertEquals(0, slow.restored);
-        });
-    }
-
-    private static void whileACheckpointHasHalfOfTheMemory(
-            TestAdapters engines, BiConsumer<Replicas, Replicas.Running> meanwhile) {
-        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY).withQuota(MEMORY * 2L / 5), 1)) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY), 1)) {
             Replicas.Running slow = cluster.at(follower(cluster));
             List<Runnable> tasks = new ArrayList<>();
             List<Runnable> checkpoints = new ArrayList<>();
@@ -324,7 +303,8 @@ class LargeStateReplicaTest {
             assertEquals(1, checkpoints.size());
             assertEquals(List.of(), slow.replica.status().alarms());
 
-            meanwhile.accept(cluster, slow);
+            lengthenLog(cluster, 28);
+            assertTrue(slow.replica.status().alarms().toString().contains("completes no snapshot"));
             tasks.addAll(checkpoints);
             assertCatchesUp(cluster, slow, tasks);
         }
@@ -336,21 +316,34 @@ class LargeStateReplicaTest {
         IntStream.range(0, commands).forEach(i -> cluster.apply(cluster.command(deletion)));
     }
 
-    /** A restart would load the old state beside the whole log. */
-    @Test
-    void theLogLeavesRoomForADeletedState() {
-        try (Replicas cluster = new Replicas(TestAdapters.RAFT, OPTIONS.withMemory(MEMORY), 1)) {
-            cluster.apply(cluster.put("k", "v".repeat(MEMORY * 2 / 5)));
-            lengthenLog(cluster, 1);
-            cluster.pass(Replicas.SECOND);
+    /** A restart may load a state that was deleted, or receive a large one. */
+    @ParameterizedTest
+    @EnumSource
+    void theLogLeavesRoomForAFullState(TestAdapters engines) {
+        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY).withQuota(QUOTA), 1)) {
             Replicas.Running slow = cluster.at(follower(cluster));
             List<Runnable> tasks = new ArrayList<>();
             slow.background = tasks::add;
-            cluster.apply(cluster.put("k", ""));
-            cluster.apply(cluster.put("k", ""));
-            cluster.apply(cluster.command(new Request.Compact(4)));
+            assertLogFitsIntoMemory(cluster, slow, 0.5);
+            assertCatchesUp(cluster, slow, tasks);
+        }
+    }
 
-            assertLogFitsIntoMemory(cluster, slow, 0.6);
+    @Test
+    void aFullLogDoesNotGrowWhileItIsReplayed() {
+        try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
+            NodeId id = follower(cluster);
+            lengthenLog(cluster, 25);
+            long last = cluster.leader().replica.status().lastIndex();
+            cluster.options = OPTIONS.withMemory(MEMORY).withQuota(QUOTA).withApplied(1);
+            cluster.restart(id, cluster.disk(id));
+            Replicas.Running slow = cluster.at(id);
+            List<Runnable> tasks = new ArrayList<>();
+            slow.background = tasks::add;
+
+            lengthenLog(cluster, 50);
+
+            assertTrue(slow.replica.status().lastIndex() <= last + 2, slow.replica.status()::toString);
             assertCatchesUp(cluster, slow, tasks);
         }
     }
