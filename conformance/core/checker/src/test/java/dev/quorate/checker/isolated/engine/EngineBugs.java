@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Supplier;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.SemanticNode;
@@ -142,7 +143,7 @@ public final class EngineBugs {
     }
 
     /** A filter leaves out an element for which the body holds, although TLC counts each way in which it does. */
-    static boolean holdsTwice(Filters filters, OpApplNode forAll, Context element, TLCState state) {
+    static boolean holdsTwice(Filters filters, OpApplNode forAll, Supplier<Context> element, TLCState state) {
         return true;
     }
 
