@@ -155,8 +155,11 @@ public final class Compaction {
 
     /** Whether the log is too long even without the growth that each snapshot allows. Restarts would add that up. */
     boolean isLogFull() {
-        return isWriting()
-                && logBytes() > Math.max(options.quota(), 3 * limit() * AppliedState.CHARACTERS)
+        return (isWriting() || hasFailed()) && exceedsCap();
+    }
+
+    private boolean exceedsCap() {
+        return logBytes() > Math.max(options.quota(), 3 * limit() * AppliedState.CHARACTERS)
                 && !fits(logBytes() + largestState());
     }
 
@@ -170,8 +173,12 @@ public final class Compaction {
         return fits(logBytes + largestState() + largestState() / STATE_TO_LOG);
     }
 
+    /** The room beside the log. It is at least half of what fits, because Zab may receive a second log before it drops its own. */
     private long largestState() {
-        return options.quota() < Long.MAX_VALUE ? Math.min(options.quota(), options.memory() / 2) : 0;
+        long half = options.memory() / 2;
+        return options.quota() < Long.MAX_VALUE
+                ? Math.max(Math.min(options.quota(), half), half - half / (BYTES_TO_GAPS + 1))
+                : 0;
     }
 
     private boolean fits(long bytes) {
@@ -197,7 +204,7 @@ public final class Compaction {
     }
 
     private boolean lacksMemory() {
-        return holdsBacklog || fillsMemory(0, false);
+        return holdsBacklog || fillsMemory(0, false) || isLogFull();
     }
 
     private long logBytes() {
@@ -249,6 +256,7 @@ public final class Compaction {
         long spare = options.memory() < Long.MAX_VALUE ? Math.max(0, options.memory() / 2 - options.quota()) : 0;
         return options.quota() < Long.MAX_VALUE
                 && logBytes + droppedLogBytes(false) < options.quota() - machine.bytes() + spare
+                && !exceedsCap()
                 && hasSpace(logBytes);
     }
 
@@ -315,7 +323,6 @@ public final class Compaction {
     }
 
     private void write() {
-
         AppliedState.Mark<?> mark = machine.mark();
         SnapshotReference reference = mark.reference();
         last = Optional.of(reference);
@@ -380,12 +387,11 @@ public final class Compaction {
 
     /** The last snapshot, when it is on disk and enough entries follow it for the replicas that lag behind. */
     Optional<Written> due() {
-        return written.filter(snapshot -> machine.sinceMark() >= options.kept() || isSlowToReplay());
+        return written.filter(snapshot -> machine.sinceMark() >= options.kept() || isSlowToReplay() || exceedsCap());
     }
 
     /** The last snapshot has replaced a part of the log, or is not needed any more. */
     void done() {
-
         replaced = machine.weight() - machine.sinceMark();
         written = Optional.empty();
         last = Optional.empty();
