@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * How models are checked. {@link #check} leads from a model to its verdict.
  *
- * @param library the folders and jars in which TLC looks for modules
+ * @param named the folders and jars that the user has named as the {@link #library}
  * @param tlc the options for TLC
  * @param output the folder for the traces of failed checks
  * @param engine the model checker that searches
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param searcher runs the engine, on this machine or on several
  */
 public record Checks(
-        List<Path> library,
+        List<Path> named,
         TlcOptions tlc,
         Path output,
         Engine engine,
@@ -43,17 +43,6 @@ public record Checks(
 
     private static final Function<StepEngine.Task, Answer> HERE = StepEngine::check;
 
-    /** What follows an official TLC on its class path has modules and overrides, too. So it is the end of the library. */
-    public Checks {
-        List<Path> more = Library.withLinked(tlc.jars()).stream()
-                .skip(1)
-                .map(entry -> Library.checked("--tla2tools", entry))
-                .toList();
-        library = Stream.concat(
-                        Library.withLinked(library).stream().filter(entry -> !more.contains(entry)), more.stream())
-                .toList();
-    }
-
     /** Checks in which the engine has as many threads as TLC has workers. */
     public Checks(List<Path> library, TlcOptions tlc, Path output, Engine engine) {
         this(library, tlc, output, engine, tlc.workers(), false, HERE);
@@ -62,6 +51,15 @@ public record Checks(
     /** Checks with the engine, and with TLC only where the engine cannot check a model. */
     public Checks(List<Path> library, TlcOptions tlc, Path output) {
         this(library, tlc, output, Engine.STEPS);
+    }
+
+    /** The folders and jars with modules and overrides. What follows an official TLC on its class path comes last. */
+    public List<Path> library() {
+        Stream<Path> more =
+                Library.withLinked(tlc.jars()).stream().skip(1).map(entry -> Library.checked("--tla2tools", entry));
+        return Stream.concat(Library.withLinked(named).stream(), more)
+                .distinct()
+                .toList();
     }
 
     /**
@@ -77,30 +75,30 @@ public record Checks(
     public Checks withOneWorker() {
         return tlc.workers().isPresent()
                 ? this
-                : new Checks(library, tlc.withWorkers(1), output, engine, threads, isAlone, searcher);
+                : new Checks(named, tlc.withWorkers(1), output, engine, threads, isAlone, searcher);
     }
 
     /** The same checks for the only model of a run, whose counterexample need not be the shortest. */
     public Checks alone() {
         boolean mayGrow = threads.isEmpty() && tlc.workers().isPresent() && ParallelTasks.CORES > 1;
-        return new Checks(library, tlc, output, engine, threads, mayGrow, searcher);
+        return new Checks(named, tlc, output, engine, threads, mayGrow, searcher);
     }
 
     /** The same checks for the specs of a project. Its library and properties give way to those of these checks. */
     public Checks in(Project project) {
-        Project both = project.under(library, tlc.properties());
+        Project both = project.under(named, tlc.properties());
         return new Checks(
                 both.library(), tlc.withProperties(both.properties()), output, engine, threads, isAlone, searcher);
     }
 
     /** The same checks with another way to run the engine. */
     public Checks by(Function<StepEngine.Task, Answer> other) {
-        return new Checks(library, tlc, output, engine, threads, isAlone, other);
+        return new Checks(named, tlc, output, engine, threads, isAlone, other);
     }
 
     /** The same checks, in which both the engine and TLC search. Only with one worker does TLC count as the engine does. */
     public Checks byBoth() {
-        return new Checks(library, tlc.withWorkers(1), output, Engine.BOTH);
+        return new Checks(named, tlc.withWorkers(1), output, Engine.BOTH);
     }
 
     /** Model-checks a model, and compares the result with the one that it expects. */

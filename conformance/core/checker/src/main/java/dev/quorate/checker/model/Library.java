@@ -109,12 +109,23 @@ public final class Library {
                     .filter(url -> !url.isEmpty())
                     .map(url -> URLDecoder.decode(
                             url.replaceFirst("^file:", "").replace("+", "%2B"), StandardCharsets.UTF_8))
+                    .filter(name -> name.matches(".*[/.]")
+                            ? Files.isDirectory(real.resolveSibling(name))
+                            : isJar(real.resolveSibling(name)))
                     .map(name -> real.resolveSibling(name).normalize())
-                    .filter(Files::exists)
                     .toList();
         } catch (IOException | IllegalArgumentException e) {
             // Java cannot use such a jar either. Whoever needs its files says so.
             return List.of();
+        }
+    }
+
+    private static boolean isJar(Path file) {
+        try {
+            new ZipFile(file.toFile()).close();
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 

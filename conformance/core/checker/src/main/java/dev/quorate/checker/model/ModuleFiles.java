@@ -1,7 +1,10 @@
 package dev.quorate.checker.model;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -192,9 +195,17 @@ public final class ModuleFiles {
         return Stream.of(jars, entries, own)
                 .flatMap(List::stream)
                 .filter(entry -> !own.isEmpty() && Library.has(entry, INDEX))
-                .map(entry -> entry.toAbsolutePath().normalize())
+                .map(ModuleFiles::real)
                 .distinct()
                 .toList();
+    }
+
+    private static Path real(Path entry) {
+        try {
+            return entry.toRealPath();
+        } catch (IOException e) {
+            throw new UncheckedIOException(entry + ": cannot read it", e);
+        }
     }
 
     /** The entries with the Java code of the CommunityModules, which only an official TLC uses. */
@@ -205,8 +216,15 @@ public final class ModuleFiles {
         return all;
     }
 
-    /** Refuses an index that may drop its overrides with the bundled TLC. Their placeholders could give a wrong "ok". */
-    public void refuseOptionalOverrides() {
+    /** Refuses overrides that would mix the bundled TLC with another, or that may vanish with it and leave their placeholders. */
+    public void requireFitForBundledTlc() {
+        // An index comes first on the class path, and so does what its manifest names.
+        for (Path entry : Stream.concat(Library.withLinked(indexes()).stream(), overrides().stream())
+                .toList()) {
+            if (Library.has(entry, "tlc2/TLC.class")) {
+                throw new BadInputException(entry + ": the library has this other TLC; choose it with --tla2tools");
+            }
+        }
         for (Path entry : indexes()) {
             if (CommunityClasses.hidesMissingClasses(entry)) {
                 throw new BadInputException(entry
@@ -246,11 +264,30 @@ public final class ModuleFiles {
     private void add(String module) {
         if (!used.containsKey(module)) {
             used.put(module, find(module));
-            used.get(module).filter(Files::isReadable).map(ModuleFiles::textOf).ifPresent(text -> {
-                texts.add(text);
-                text.imports.forEach(this::add);
-            });
+            used.get(module)
+                    .filter(Files::isReadable)
+                    .map(ModuleFiles::textOf)
+                    .or(() -> amongStandardModules(module))
+                    .ifPresent(text -> {
+                        texts.add(text);
+                        text.imports.forEach(this::add);
+                    });
         }
+    }
+
+    /** TLC's process also finds a module that an entry of its class path adds to the standard ones. */
+    private Optional<Text> amongStandardModules(String module) {
+        String file = STANDARD.substring(1) + module + ".tla";
+        for (Path entry : entries) {
+            try {
+                if (bundled(module).isEmpty() && Library.has(entry, file)) {
+                    return Optional.of(Text.of(new String(Library.read(entry, file), StandardCharsets.UTF_8)));
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(entry + ": cannot read " + file, e);
+            }
+        }
+        return Optional.empty();
     }
 
     private static Text textOf(Path file) {

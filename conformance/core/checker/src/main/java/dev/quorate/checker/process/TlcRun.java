@@ -304,7 +304,7 @@ public final class TlcRun {
             throw new BadInputException(
                     "each of " + indexes + " has a class TLCOverrides, and TLC would ignore all but the first");
         } else if (options.jars().isEmpty()) {
-            files.refuseOptionalOverrides();
+            files.requireFitForBundledTlc();
             Path patched = folder.resolve(TlcProcess.PATCHED);
             TlcPatches.write(patched);
             return Library.join(Stream.of(List.of(patched), files.indexes(), Library.split(own), files.classPath())

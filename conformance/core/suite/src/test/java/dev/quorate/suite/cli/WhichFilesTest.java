@@ -86,6 +86,12 @@ class WhichFilesTest {
     void whatFollowsAnOfficialTlcIsPartOfTheLibrary() {
         String tools = ModuleFiles.onClassPath("tlc2/TLC.class").orElseThrow() + File.pathSeparator + box.folder();
         box.check("--tla2tools", tools + "/lib").assertEnds(0, "verified");
+        box.module("first/Bounds", "Holds(i) == FALSE");
+        box.write("quorate.yaml", "library: lib");
+        box.check("--library", box.folder() + "/first", "--tla2tools", tools + "/first")
+                .assertEnds(1, "violates Inv");
+        box.check("--tla2tools", tools + "/first").assertEnds(0, "verified");
+        box.write("quorate.yaml", "library: []");
         box.override("lib", "tlc2.module.Bounds", false);
         box.check("--tla2tools", tools + "/lib").assertEnds(1, "violates Inv", "Java overrides from");
         box.check("--tla2tools", tools + "/lib/*").assertEnds(2, "there is no such folder or jar");
