@@ -53,7 +53,7 @@ public record Checks(
         this(library, tlc, output, Engine.STEPS);
     }
 
-    /** The folders and jars with modules and overrides. What follows an official TLC on its class path comes last. */
+    /** The folders and jars with modules and overrides. The jars that come with an official TLC are last. */
     public List<Path> library() {
         Stream<Path> more =
                 Library.withLinked(tlc.jars()).stream().skip(1).map(entry -> Library.checked("--tla2tools", entry));

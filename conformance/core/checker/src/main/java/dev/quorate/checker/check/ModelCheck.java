@@ -6,6 +6,7 @@ import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModelFile;
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.model.Progress;
 import dev.quorate.checker.tlc.Alias;
 import dev.quorate.checker.tlc.ConfigurationSyntax;
@@ -34,6 +35,9 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
     private static final String LATE_CYCLES =
             "any liveness is checked after fixed numbers of states; a TLC from --tla2tools goes by the clock, and may find a cycle sooner";
 
+    private static final String SLOW_DEFINITIONS =
+            "some operators of the CommunityModules are far slower without their Java code, which needs --tla2tools";
+
     private static final int PATIENCE_SECONDS = 15;
 
     /** A model with a recorded size has ended before, but its spec may have changed since. */
@@ -43,27 +47,33 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
 
     /** Runs all phases of a check within the time limit. An error of the engine becomes the outcome. */
     ModelOutcome run() {
-        boolean mayNeverEnd = checks.usesBundledTlc()
-                && checks.tlc().simulation().isEmpty()
-                && hasOwnFile()
-                && !model.configuration().properties().isEmpty();
-        if (!mayNeverEnd) {
+        if (!checks.usesBundledTlc() || !hasOwnFile()) {
             return withinLimits();
         }
         int patience = model.expectation().distinct().isEmpty() ? PATIENCE_SECONDS : RECORDED_PATIENCE_SECONDS;
         Future<?> notice = CompletableFuture.runAsync(
-                () -> progress.accept(Progress.NOTE + LATE_CYCLES),
+                () -> whySlow().ifPresent(why -> progress.accept(Progress.NOTE + why)),
                 CompletableFuture.delayedExecutor(patience, TimeUnit.SECONDS));
         try {
             ModelOutcome outcome = withinLimits();
             return outcome.result()
                             .message()
                             .startsWith(TimeLimit.message(checks.tlc().timeout()))
-                    ? outcome.withNote(LATE_CYCLES)
+                    ? whySlow().map(outcome::withNote).orElse(outcome)
                     : outcome;
         } finally {
             notice.cancel(false);
         }
+    }
+
+    /** Why an official TLC may be much faster. */
+    private Optional<String> whySlow() {
+        if (!new ModuleFiles(model.module(), checks.library()).communityCode().isEmpty()) {
+            return Optional.of(SLOW_DEFINITIONS);
+        }
+        boolean mayHaveLiveness = checks.tlc().simulation().isEmpty()
+                && !model.configuration().properties().isEmpty();
+        return mayHaveLiveness ? Optional.of(LATE_CYCLES) : Optional.empty();
     }
 
     private ModelOutcome withinLimits() {
