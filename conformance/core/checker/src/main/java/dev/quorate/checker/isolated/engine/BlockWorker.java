@@ -58,7 +58,7 @@ final class BlockWorker {
         parent = -1;
         for (int i = 0; i < initial.size() && !hasEnded; i++) {
             int index = i;
-            evaluate(() -> expander.begin(initial.elementAt(index), findings::add), most, chunks);
+            evaluate(() -> expander.begin(initial.elementAt(index), false, findings::add), most, chunks);
         }
         flush(chunks);
     }
@@ -90,7 +90,7 @@ final class BlockWorker {
 
     private void expand(int[] state) {
         expander.adopt(state);
-        expander.expand(state, findings::add);
+        expander.expand(state, () -> false, findings::add);
     }
 
     private Ending ending(int mark, StateCodec.Reader reader) {

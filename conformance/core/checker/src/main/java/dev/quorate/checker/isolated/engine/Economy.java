@@ -37,6 +37,7 @@ final class Economy {
     private long nanos;
     private long work;
     private int portion = 1;
+    private long patience = WARM_UP * PERIOD_NANOS;
 
     Economy(StepEngine.Way way) {
         this.way = way;
@@ -48,6 +49,15 @@ final class Economy {
             case MEMOS -> false;
             case FASTER -> isPlainBetter != (left <= 0);
             case ALTERNATING -> portions % 5 == 1 || portions % 11 == 3;
+        };
+    }
+
+    /** Whether a portion that has taken this many nanoseconds must go on without memos. One state can have thousands of steps. */
+    boolean isLate(long time) {
+        return switch (way) {
+            case MEMOS -> false;
+            case FASTER -> time > patience;
+            case ALTERNATING -> portions % 4 == 2;
         };
     }
 
@@ -64,6 +74,12 @@ final class Economy {
         nanos += time;
         work += states + steps;
         if (nanos >= PERIOD_NANOS * 9 / 10) {
+            if (!isPlainBetter && left > 0 && time > patience) {
+                // The plain way gets its trial at once. But each state may take so long, or the garbage collector.
+                left = 1;
+                cost = 0;
+                patience *= 2;
+            }
             endPeriod((double) nanos / work);
             nanos = 0;
             work = 0;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,6 +19,9 @@ import tlc2.tool.impl.Tool;
  * search has to act on, in TLC's order ({@code tlc2.tool.Worker.addElement}).
  */
 final class Expander {
+    /** Reading the clock takes as long as a remembered step. */
+    private static final int STEPS_PER_CLOCK = 16;
+
     private final Worker worker;
     private final Graph graph;
     private final Known known;
@@ -96,21 +100,21 @@ final class Expander {
         next = new int[layout.cells.length];
     }
 
-    /** Checks an initial state. */
-    void begin(TLCState whole, Consumer<Finding> findings) {
+    /** Checks an initial state, with memos or without. */
+    void begin(TLCState whole, boolean isPlain, Consumer<Finding> findings) {
         int[] state = layout.numbers(whole);
         identify(state);
-        boolean isIn = graph.rules.allow(worker, state);
+        boolean isIn = isPlain ? tool.isInModel(whole) : graph.rules.allow(worker, state);
         if (isIn && selfCheck.isDue()) {
             selfCheck.ofIdentity(state, from);
         }
         boolean mayBeNew = !isIn || !known.has(from, fromSecond);
-        String violated = mayBeNew ? violatedAtFirst(state, whole) : null;
+        String violated = mayBeNew ? violatedAtFirst(state, whole, isPlain) : null;
         findings.accept(new Finding(1, 0, isIn ? from : 0, fromSecond, mayBeNew ? state : null, violated, null));
     }
 
-    private String violatedAtFirst(int[] state, TLCState whole) {
-        OptionalInt violated = graph.rules.violatedBy(worker, state);
+    private String violatedAtFirst(int[] state, TLCState whole, boolean isPlain) {
+        OptionalInt violated = isPlain ? violatedInvariant(whole) : graph.rules.violatedBy(worker, state);
         if (violated.isPresent() || selfCheck.isDue()) {
             selfCheck.ofInvariants(state, violated);
         }
@@ -146,7 +150,8 @@ final class Expander {
         }
     }
 
-    void expand(int[] state, Consumer<Finding> findings) {
+    /** @param isLate whether memos have taken too long. The remaining steps are then checked without them */
+    void expand(int[] state, BooleanSupplier isLate, Consumer<Finding> findings) {
         identify(state);
         if (graph.recorder != null) {
             graph.recorder.expand(state, from);
@@ -162,9 +167,15 @@ final class Expander {
             selfCheck.ofSteps(worker, state, moves);
             selfCheck.ofIdentity(state, from);
         }
-        for (Move move : moves) {
-            move.apply(worker, state, next);
-            step(state, move, isSample, findings);
+        boolean isPlain = false;
+        for (int i = 0; i < moves.size(); i++) {
+            isPlain |= i % STEPS_PER_CLOCK == 2 && isLate.getAsBoolean();
+            moves.get(i).apply(worker, state, next);
+            if (isPlain) {
+                stepPlainly(state, layout.whole(state), layout.whole(next), () -> {}, findings);
+            } else {
+                step(state, moves.get(i), isSample, findings);
+            }
         }
         end(isDeadlock, findings);
     }
@@ -180,24 +191,26 @@ final class Expander {
             if (!after.allAssigned()) {
                 throw new EngineRefusal("an action leaves a variable without a value");
             }
-            boolean isIn = tool.isInModel(after) && tool.isInActions(before, after);
-            // The tables need the values of a state outside the model only for a counterexample.
-            Runnable numbering = () -> layout.numbers(state, before, after, next);
-            if (isIn) {
-                numbering.run();
-            }
-            boolean mayBeNew = arrive(state, isIn);
-            OptionalInt invariant = mayBeNew
-                    ? SelfCheck.firstFalse(tool.getInvariants(), each -> tool.isValid(each, after))
-                    : OptionalInt.empty();
-            invariant.ifPresent(any -> numbering.run());
-            reportState(mayBeNew, invariant, findings);
-            OptionalInt property =
-                    SelfCheck.firstFalse(tool.getImpliedActions(), each -> tool.isValid(each, before, after));
-            property.ifPresent(any -> numbering.run());
-            reportStep(property, findings);
+            stepPlainly(state, before, after, () -> layout.numbers(state, before, after, next), findings);
         }
         end(checksDeadlock && steps.size() == 0, findings);
+    }
+
+    /** @param numbering sets {@link #next}. The tables need the values of a state outside the model only for a counterexample */
+    private void stepPlainly(
+            int[] state, TLCState before, TLCState after, Runnable numbering, Consumer<Finding> findings) {
+        boolean isIn = tool.isInModel(after) && tool.isInActions(before, after);
+        if (isIn) {
+            numbering.run();
+        }
+        boolean mayBeNew = arrive(state, isIn);
+        OptionalInt invariant = mayBeNew ? violatedInvariant(after) : OptionalInt.empty();
+        invariant.ifPresent(any -> numbering.run());
+        reportState(mayBeNew, invariant, findings);
+        OptionalInt property =
+                SelfCheck.firstFalse(tool.getImpliedActions(), each -> tool.isValid(each, before, after));
+        property.ifPresent(any -> numbering.run());
+        reportStep(property, findings);
     }
 
     private void end(boolean isDeadlock, Consumer<Finding> findings) {
@@ -264,6 +277,10 @@ final class Expander {
                     generated, from, 0, 0, layout.settled(next), null, tool.getImpliedActNames()[violated.getAsInt()]));
             generated = 0;
         }
+    }
+
+    private OptionalInt violatedInvariant(TLCState whole) {
+        return SelfCheck.firstFalse(tool.getInvariants(), each -> tool.isValid(each, whole));
     }
 
     /** All invariants held in the state before. */

@@ -60,6 +60,9 @@ final class ReadTracker {
     /** The part that this attempt has failed on. TLC may catch the exception, or replace it. */
     private Part touched;
 
+    /** The hidden part that an expression of this attempt had last. */
+    private Part latest;
+
     private Relayout relayout;
 
     /** Ends an attempt. */
@@ -113,6 +116,7 @@ final class ReadTracker {
         while (true) {
             attempt++;
             touched = null;
+            latest = null;
             relayout = null;
             try {
                 R result = evaluate.get();
@@ -120,6 +124,7 @@ final class ReadTracker {
                     return result;
                 }
             } catch (RuntimeException | StackOverflowError e) {
+                touched = touched == null && relayout == null ? suspect(e) : touched;
                 if (touched == null && relayout == null) {
                     giveUp(e, seesAll);
                     seesAll = true;
@@ -134,7 +139,14 @@ final class ReadTracker {
         }
     }
 
-    /** An error may be due to a hidden value that has gone unnoticed. So there is one more attempt, with none. */
+    /** TLC may reject a hidden value by its class alone, such as the index of a tuple. Null if no part can be to blame. */
+    private Part suspect(Throwable error) {
+        boolean isOfTlc =
+                !(error instanceof Relayout || error instanceof EngineRefusal || error instanceof StackOverflowError);
+        return isOfTlc && latest != null && !latest.isShown() ? latest : null;
+    }
+
+    /** An error may be due to any other hidden value, too. So there is one more attempt, with none. */
     private void giveUp(Throwable error, boolean seesAll) {
         if (error instanceof Relayout || error instanceof EngineRefusal) {
             throw (RuntimeException) error;
@@ -301,6 +313,7 @@ final class ReadTracker {
             if (value.isOriginal() && touched == null) {
                 source = expression;
                 sourceIn = attempt;
+                latest = this;
             }
             return value;
         }

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tlc2.tool.StateVec;
@@ -95,11 +97,15 @@ final class StateSearch {
         this.task = task;
         progress = new Progress(task.progress());
         this.tool = tool;
-        // A recorder learns the steps from the memos.
-        economy = new Economy(task.records().isPresent() ? StepEngine.Way.MEMOS : task.way());
+        economy = newEconomy();
         this.selfChecks = selfChecks;
         live = tool.livenessIsTrue() ? null : new LiveGraph();
         beginMemos();
+    }
+
+    private Economy newEconomy() {
+        // A recorder learns the steps from the memos.
+        return new Economy(task.records().isPresent() ? StepEngine.Way.MEMOS : task.way());
     }
 
     private Worker worker(int index) {
@@ -156,10 +162,7 @@ final class StateSearch {
     /** Searches the whole graph, or up to the first violation. */
     Optional<Violation> run() {
         try (Crew crew = new Crew(task)) {
-            for (int i = 0; i < initial.size(); i++) {
-                TimeLimit.check();
-                expanders.get(0).begin(initial.elementAt(i), this::add);
-            }
+            checkInitialStates();
             LivenessSchedule schedule = new LivenessSchedule(task.livenessAfter());
             while (!found.isEmpty()) {
                 if (live != null && schedule.isDue(distinct(), level + 1)) {
@@ -178,6 +181,19 @@ final class StateSearch {
         }
         task.progress().accept("looking for a cycle that violates a temporal property");
         return liveness.check(live.size()).map(this::violation);
+    }
+
+    private void checkInitialStates() {
+        // Their costs say little about those of steps.
+        Economy own = newEconomy();
+        for (int i = 0; i < initial.size(); i++) {
+            TimeLimit.check();
+            int foundBefore = found.size();
+            long start = System.nanoTime();
+            expanders.get(0).begin(initial.elementAt(i), own.isPlain(), this::add);
+            unseenFound.set(foundBefore, found.size(), own.isPlain());
+            own.spent(1, 0, System.nanoTime() - start);
+        }
     }
 
     /** The graph may be infinite. A fair cycle in a part of it is one in the whole, because ENABLED does not ask the graph. */
@@ -213,13 +229,13 @@ final class StateSearch {
                 }
                 end = Math.min(end, at - past + LivenessSchedule.STRIDE);
             }
-            boolean isPlain = economy.isPlain();
             int foundBefore = found.size();
             long steps = generated;
             long start = System.nanoTime();
+            AtomicBoolean isPlain = new AtomicBoolean(economy.isPlain());
             expand(last.subList(at, end), crew, isPlain, !unseen.get(at, end).isEmpty());
             economy.spent(end - at, generated - steps, System.nanoTime() - start);
-            unseenFound.set(foundBefore, found.size(), isPlain);
+            unseenFound.set(foundBefore, found.size(), isPlain.get());
             at = end;
             if (economy.drops(expressions.remembered.get())) {
                 beginMemos();
@@ -231,7 +247,15 @@ final class StateSearch {
         }
     }
 
-    private void expand(List<int[]> some, Crew crew, boolean isPlain, boolean areUnseen) {
+    /** @param isPlain becomes true if memos take too long */
+    private void expand(List<int[]> some, Crew crew, AtomicBoolean isPlain, boolean areUnseen) {
+        long start = System.nanoTime();
+        BooleanSupplier isLate = () -> {
+            if (economy.isLate(System.nanoTime() - start)) {
+                isPlain.set(true);
+            }
+            return isPlain.get();
+        };
         Level work = new Level(some, this::add, this::checkLimits);
         int size = Math.min(crew.size(), work.blocks());
         while (expanders.size() < size) {
@@ -239,15 +263,16 @@ final class StateSearch {
         }
         crew.run(
                 expanders.subList(0, size),
-                expander -> work.work(
-                        isPlain
-                                ? expander::expandPlainly
-                                : (state, findings) -> {
-                                    if (areUnseen) {
-                                        expander.adopt(state);
-                                    }
-                                    expander.expand(state, findings);
-                                }));
+                expander -> work.work((state, findings) -> {
+                    if (isPlain.get()) {
+                        expander.expandPlainly(state, findings);
+                        return;
+                    }
+                    if (areUnseen) {
+                        expander.adopt(state);
+                    }
+                    expander.expand(state, isLate, findings);
+                }));
         work.rethrow();
     }
 

@@ -22,6 +22,13 @@ class EconomyTest {
     }
 
     @Test
+    void oneVerySlowStateEndsTheWarmUp() {
+        assertTrue(economy.isLate(SECOND));
+        economy.spent(1, 1_000, SECOND);
+        assertTrue(economy.isPlain());
+    }
+
+    @Test
     void theFasterWayGetsTheTimeAlsoWhenThatChanges() {
         assertTrue(plainShare(1_000, 100_000) < 0.05);
         assertTrue(plainShare(300_000, 100_000) > 0.8);
