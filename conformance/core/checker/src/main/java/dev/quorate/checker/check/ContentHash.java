@@ -100,9 +100,10 @@ final class ContentHash {
             return Files.isRegularFile(place) ? add(place).add(TLC) : addClasses(type);
         }
 
-        /** A user's class path may bring any code, so with it no value equals another. */
+        /** A user's class path or index of overrides may bring any code, so with them no value equals another. */
         String value() {
             return System.getenv().getOrDefault("QUORATE_CLASSPATH", "").isEmpty()
+                            && System.getProperty(ModuleFiles.INDEX_CLASS) == null
                     ? hash(parts.toString().getBytes(StandardCharsets.UTF_8))
                     : UUID.randomUUID().toString();
         }

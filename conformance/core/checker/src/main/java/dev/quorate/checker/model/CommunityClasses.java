@@ -2,8 +2,11 @@ package dev.quorate.checker.model;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,8 +53,9 @@ final class CommunityClasses {
     private static final Pattern LINKING = Pattern.compile(
             "java/lang/(Throwable|(Linkage|NoClassDefFound|NoSuchMethod)?Error|(ClassNotFound|ReflectiveOperation)?Exception)");
 
-    /** The tag of a class in the constant pool. */
-    private static final int CLASS = 7;
+    // The tags in the constant pool: of a class, and of the fields and methods that are used.
+    private static final Set<Integer> CLASS = Set.of(7);
+    private static final Set<Integer> MEMBERS = Set.of(9, 10, 11);
 
     private CommunityClasses() {}
 
@@ -61,7 +65,7 @@ final class CommunityClasses {
             return false;
         }
         try {
-            for (String type : classesIn(Library.read(entry, ModuleFiles.INDEX))) {
+            for (String type : classesIn(Library.read(entry, ModuleFiles.INDEX), CLASS)) {
                 for (Map<String, Object> mark : annotationsIn(Library.read(entry, type + ".class"))) {
                     Object operator = mark.getOrDefault("identifier", mark.get("definition"));
                     if (mark.get("module") instanceof String module
@@ -77,10 +81,28 @@ final class CommunityClasses {
         }
     }
 
-    /** Whether an entry's index may catch the error of a missing class, as that of the CommunityModules does. Users copy it. */
-    static boolean hidesMissingClasses(Path entry) {
+    /**
+     * Whether an entry's index may catch the error of a missing class, as that of the CommunityModules does. Users copy it.
+     *
+     * @param library has the classes that the index calls, which count, too
+     */
+    static boolean hidesMissingClasses(Path entry, List<Path> library) {
         try {
-            return classesIn(Library.read(entry, ModuleFiles.INDEX)).stream().anyMatch(LINKING.asMatchPredicate());
+            Set<String> seen = new HashSet<>();
+            Deque<byte[]> called = new ArrayDeque<>(List.of(Library.read(entry, ModuleFiles.INDEX)));
+            while (!called.isEmpty()) {
+                byte[] code = called.poll();
+                if (classesIn(code, CLASS).stream().anyMatch(LINKING.asMatchPredicate())) {
+                    return true;
+                }
+                for (String type :
+                        classesIn(code, MEMBERS).stream().filter(seen::add).toList()) {
+                    for (Path other : library) {
+                        called.add(Library.read(other, type + ".class"));
+                    }
+                }
+            }
+            return false;
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw unreadable(entry, e);
         }
@@ -123,7 +145,7 @@ final class CommunityClasses {
         return found;
     }
 
-    private static List<String> classesIn(byte[] code) {
+    private static List<String> classesIn(byte[] code, Set<Integer> tags) {
         if (code.length == 0) {
             return List.of();
         }
@@ -131,8 +153,8 @@ final class CommunityClasses {
         char[] buffer = new char[reader.getMaxStringLength()];
         return IntStream.range(1, reader.getItemCount())
                 .map(reader::getItem)
-                .filter(at -> at > 0 && reader.readByte(at - 1) == CLASS)
-                .mapToObj(at -> reader.readUTF8(at, buffer))
+                .filter(at -> at > 0 && tags.contains(reader.readByte(at - 1)))
+                .mapToObj(at -> tags.equals(CLASS) ? reader.readUTF8(at, buffer) : reader.readClass(at, buffer))
                 .toList();
     }
 }

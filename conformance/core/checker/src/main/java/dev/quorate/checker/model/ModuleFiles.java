@@ -37,6 +37,9 @@ public final class ModuleFiles {
     private static final List<String> IMPLIED =
             List.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets", "Bags", "TLC", "Strings");
 
+    /** The class that lists overrides. For an official TLC, a property of the same name can choose other classes. */
+    public static final String INDEX_CLASS = "tlc2.overrides.TLCOverrides";
+
     static final String INDEX = "tlc2/overrides/TLCOverrides.class";
 
     /** The entries of the class path with such a class, but for ours, which only serves our own logs. */
@@ -181,10 +184,13 @@ public final class ModuleFiles {
 
     /** Those of them that list their overrides in a class {@code TLCOverrides}. TLC takes only the first such class. */
     public List<Path> indexes() {
-        return Stream.concat(entries.stream().filter(entry -> Library.has(entry, INDEX)), FOREIGN_INDEXES.stream())
-                .filter(this::fitsBundledTlc)
-                .distinct()
+        return entriesWithCode()
+                .filter(entry -> Library.has(entry, INDEX) && fitsBundledTlc(entry))
                 .toList();
+    }
+
+    private Stream<Path> entriesWithCode() {
+        return Stream.concat(entries.stream(), FOREIGN_INDEXES.stream()).distinct();
     }
 
     /** The same for an official TLC with these jars, where the CommunityModules' class competes with the spec's own. */
@@ -200,6 +206,28 @@ public final class ModuleFiles {
                 .toList();
     }
 
+    /**
+     * Where the classes are that the property {@link #INDEX_CLASS} lists.
+     *
+     * @throws BadInputException if one is neither in an entry nor on this class path. TLC would go on without it
+     */
+    public List<Path> withIndexes(String names, List<Path> classPath) {
+        List<Path> found = new ArrayList<>();
+        for (Path name : Library.split(names)) {
+            String file = name.toString().replace('.', '/') + ".class";
+            Path entry = Stream.concat(entries.stream(), classPath.stream())
+                    .filter(each -> Library.has(each, file))
+                    .findFirst()
+                    .orElseThrow(() -> new BadInputException(INDEX_CLASS + ": cannot find the class " + name
+                            + "; add its folder or jar with --library"));
+            if (isAbove(entry)) {
+                trusted(entry.resolve(file));
+            }
+            found.add(entry);
+        }
+        return found;
+    }
+
     private static Path real(Path entry) {
         try {
             return entry.toRealPath();
@@ -211,7 +239,7 @@ public final class ModuleFiles {
     /** The entries with the Java code of the CommunityModules, which only an official TLC uses. */
     public List<Path> communityCode() {
         List<Path> all =
-                entries.stream().filter(entry -> !fitsBundledTlc(entry)).toList();
+                entriesWithCode().filter(entry -> !fitsBundledTlc(entry)).toList();
         all.stream().filter(this::isAbove).forEach(above -> trusted(above.resolve("tlc2")));
         return all;
     }
@@ -226,9 +254,9 @@ public final class ModuleFiles {
             }
         }
         for (Path entry : indexes()) {
-            if (CommunityClasses.hidesMissingClasses(entry)) {
+            if (CommunityClasses.hidesMissingClasses(entry, entriesWithCode().toList())) {
                 throw new BadInputException(entry
-                        + ": its class TLCOverrides catches errors, and may leave out overrides that need a newer TLC."
+                        + ": its class TLCOverrides or a helper seems to catch errors, and may leave out overrides that need a newer TLC."
                         + " Remove the catch, or choose an official TLC with --tla2tools");
             }
         }

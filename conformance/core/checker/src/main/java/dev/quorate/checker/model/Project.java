@@ -42,6 +42,7 @@ public record Project(List<Path> library, Map<String, String> properties) {
     private static final Set<String> HARMLESS = Set.of(
             "file.encoding",
             "tlc2.TLC.ide",
+            ModuleFiles.INDEX_CLASS,
             "tlc2.tool.fp.FPSet.impl",
             "tlc2.tool.impl.Tool.cdot",
             "tlc2.tool.queue.IStateQueue",

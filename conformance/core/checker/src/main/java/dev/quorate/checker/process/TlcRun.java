@@ -7,6 +7,7 @@ import dev.quorate.checker.model.Folders;
 import dev.quorate.checker.model.Library;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModuleFiles;
+import dev.quorate.checker.model.Progress;
 import dev.quorate.checker.output.TlcOutput;
 import dev.quorate.checker.source.ModuleTexts;
 import dev.quorate.checker.tlc.ConfigurationSyntax;
@@ -185,8 +186,10 @@ public final class TlcRun {
         ModuleTexts modules = new ModuleTexts(model.module(), library);
         Process process = workspace.start(command(workspace.folder, job, modules), home());
         if (options.jars().isEmpty() && options.properties().containsKey("tlc2.tool.queue.IStateQueue")) {
-            printed.accept(TlcMessages.warning(
-                    "the bundled TLC always searches breadth first; IStateQueue needs --tla2tools"));
+            String ignored = "the bundled TLC always searches breadth first; IStateQueue needs --tla2tools";
+            // The search may never end without it.
+            progress.accept(Progress.NOTE + ignored);
+            printed.accept(TlcMessages.warning(ignored));
         }
         TlcOutput output = new TlcOutput(progress, printed);
         AtomicBoolean timedOut = new AtomicBoolean();
@@ -302,7 +305,9 @@ public final class TlcRun {
         List<Path> indexes = options.jars().isEmpty() ? files.indexes() : files.indexesAfter(options.jars());
         if (indexes.size() > 1) {
             throw new BadInputException(
-                    "each of " + indexes + " has a class TLCOverrides, and TLC would ignore all but the first");
+                    "each of " + indexes + " has a class TLCOverrides, and TLC would ignore all but the first."
+                            + " Rename yours, and use --tla2tools with -D%1$s=%1$s%2$sYours"
+                                    .formatted(ModuleFiles.INDEX_CLASS, File.pathSeparator));
         } else if (options.jars().isEmpty()) {
             files.requireFitForBundledTlc();
             Path patched = folder.resolve(TlcProcess.PATCHED);
@@ -314,9 +319,14 @@ public final class TlcRun {
 
         List<Path> ours =
                 Library.split(own).stream().filter(entry -> !isTlc(entry)).toList();
-        return Library.join(Stream.of(options.jars(), files.classPath(), files.communityCode(), library, ours)
-                .flatMap(List::stream)
-                .map(entry -> withoutSeparator(entry, folder)));
+        String named = options.properties()
+                .getOrDefault(ModuleFiles.INDEX_CLASS, System.getProperty(ModuleFiles.INDEX_CLASS, ""));
+        List<Path> withNamed = files.withIndexes(
+                named, Stream.concat(options.jars().stream(), ours.stream()).toList());
+        return Library.join(
+                Stream.of(options.jars(), files.classPath(), files.communityCode(), library, withNamed, ours)
+                        .flatMap(List::stream)
+                        .map(entry -> withoutSeparator(entry, folder)));
     }
 
     /** An entry whose name has the separator of a classpath gets a second name, in the temporary folder. */

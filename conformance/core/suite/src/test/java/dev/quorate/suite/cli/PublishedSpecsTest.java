@@ -154,8 +154,12 @@ class PublishedSpecsTest {
 
                     class Newer {}
 
+                    class Helper {
+                        static Class[] all() { try { return new Class[] {Newer.class}; } %s }
+                    }
+
                     public class TLCOverrides implements ITLCOverrides {
-                        public Class[] get() { try { return new Class[] {Newer.class}; } %s }
+                        public Class[] get() { return Helper.all(); }
                     }""".formatted(handler));
             compile("lib/tlc2/overrides/TLCOverrides.java");
             Files.delete(Path.of(at("lib/tlc2/overrides/Newer.class")));
