@@ -132,6 +132,20 @@ public final class CollectionOperators {
         return result;
     }
 
+    /** The first index that passes the test, or 0. The definition would also test the later items, which may fail. */
+    @Replaces(operator = "SequencesExt!SelectInSeq", definition = "a30ded49")
+    public static Value selectFirstOfAll(Value sequence, OpValue test) {
+        List<Value> items = items(sequence);
+        return select(items, 1, items.size(), test, false);
+    }
+
+    /** The same for the last such index. */
+    @Replaces(operator = "SequencesExt!SelectLastInSeq", definition = "ea53ef1f")
+    public static Value selectLastOfAll(Value sequence, OpValue test) {
+        List<Value> items = items(sequence);
+        return select(items, 1, items.size(), test, true);
+    }
+
     /** The first index in a range that passes the test, or 0. The definition would count from the start of the range. */
     @Replaces(operator = "SequencesExt!SelectInSubSeq", definition = "a8bfb103")
     public static Value selectFirst(Value sequence, IntValue from, IntValue to, OpValue test) {

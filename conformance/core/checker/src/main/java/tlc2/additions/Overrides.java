@@ -1,6 +1,7 @@
 package tlc2.additions;
 
 import dev.quorate.checker.isolated.SpecResolver;
+import dev.quorate.checker.model.ModuleFiles;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,8 +43,12 @@ public final class Overrides {
     /** Begins each refusal of a spec that may be right. TLC passes on only the text of an error, not its type. */
     public static final String UNSUPPORTED = "The bundled TLC cannot evaluate ";
 
-    private static final List<Class<?>> CODE =
-            List.of(CollectionOperators.class, GraphOperators.class, FileOperators.class, SearchOperators.class);
+    private static final List<Class<?>> CODE = List.of(
+            CollectionOperators.class,
+            GraphOperators.class,
+            NumberOperators.class,
+            FileOperators.class,
+            SearchOperators.class);
 
     /** The placeholders that we have no code for, with their fingerprints. */
     private static final Map<String, String> REFUSED = Map.ofEntries(
@@ -88,7 +93,10 @@ public final class Overrides {
      */
     public static Class<?> loadClass(
             TLAClass loader, String name, ExternalModuleTable modules, Defns names, int id, FilenameToStream files) {
-        if (name.equals("tlc2.overrides.TLCOverrides")) {
+        if (name.equals(ModuleFiles.INDEX_CLASS)) {
+            if (!System.getProperty(name, name).equals(name)) {
+                throw unsupported("the overrides that the property " + name + " names");
+            }
             FileOperators.setHome(((SpecResolver) files).home());
             new Overrides(modules, id).install(names);
         }

@@ -50,7 +50,7 @@ class NewerTlcTest {
         placeholders(
                 "SequencesExt",
                 "SetToSeq(s) SetToSeqs(s) FoldLeft(F(_,_),b,s) FoldRight(F(_,_),s,b)"
-                        + " SelectInSubSeq(s,i,j,T(_)) SelectLastInSubSeq(s,i,j,T(_))");
+                        + " SelectInSubSeq(s,i,j,T(_)) SelectLastInSubSeq(s,i,j,T(_)) SelectInSeq(s,T(_)) SelectLastInSeq(s,T(_))");
         placeholders("FiniteSetsExt", "kSubset(k,s) FoldSet(F(_,_),b,s)");
         placeholders("Functions", "FoldFunction(F(_,_),b,f) FoldFunctionOnSet(F(_,_),b,f,s)");
         placeholders("BagsExt", "FoldBag(F(_,_),b,s)");
@@ -72,12 +72,33 @@ class NewerTlcTest {
                 SelectInSubSeq(<<n, 9, n, n, n>>, 2, 4, LAMBDA x : x = n) = 3
                 SelectLastInSubSeq(<<n, 9, n, n, n>>, 2, 4, LAMBDA x : x = n) = 4
                 SelectInSubSeq(<<n>>, 1, 1, LAMBDA x : x = 9) = 0
+                SelectInSeq(<<9, n, "a">>, LAMBDA x : x = n) = 2 /\\ SelectLastInSeq(<<"a", n, 9>>, LAMBDA x : x = n) = 2
                 SimplePath([node |-> {n, 9}, edge |-> {<<n, 9>>, <<9, 9>>}]) = {<<n>>, <<9>>, <<n, 9>>}
                 AreConnectedIn(0, 2, [node |-> 0..3, edge |-> {<<i, i + 1>> : i \\in 0..n}]) = (n > 0)
                 ConnectedComponents([node |-> {n, 7, 8, 9}, edge |-> {{9, n}, {9, 8}}]) = {{7}, {n, 8, 9}}
                 CausalOrder(<<<<n, 1>>, <<n, 0>>>>, LAMBDA c : c, LAMBDA c : 2, LAMBDA c : DOMAIN c)[1] = <<n, 0>>""");
         run.assertEnds(0, "4 states");
         assertFalse(run.text().contains("checked by TLC"), run.text());
+    }
+
+    @Test
+    void operatorsOnNumbersDoNotOverflowOnTheWay() throws IOException {
+        placeholders("Bitwise", "And(x,y,i,m) Or(x,y,i,m) Xor(x,y,i,m) shiftR(x,i)");
+        placeholders("Combinatorics", "choose(m,k)");
+        placeholders("DyadicRationals", "Reduce(p)");
+        Run run = facts("Integers, Bitwise, Combinatorics, DyadicRationals", """
+                And(n, 1, 0, 0) = n % 2 /\\ Or(n, -1, 0, 0) = -1 /\\ Xor(2^30 + n, 2^30, 0, 0) = n
+                shiftR(-1, 28 + n) = 2^(4 - n) - 1
+                choose(33, 16) = 1166803110 /\\ choose(n, 2) = <<0, 0, 1, 3>>[n + 1]
+                Reduce([num |-> n, den |-> 4]) = [num |-> <<0, 1, 1, 3>>[n + 1], den |-> <<1, 4, 2, 4>>[n + 1]]""");
+        run.assertEnds(0, "4 states");
+        assertFalse(run.text().contains("checked by TLC"), run.text());
+    }
+
+    @Tag("long")
+    @Test
+    void overridesThatAPropertyNamesAreNotIgnored() throws IOException {
+        check("TLC", "", "", "-Dtlc2.overrides.TLCOverrides=Mine").assertEnds(2, "--tla2tools");
     }
 
     @Test
@@ -199,10 +220,10 @@ class NewerTlcTest {
         return check(modules, definitions, configuration, "--workers=1");
     }
 
-    private Run check(String modules, String definitions, String configuration, String workers) throws IOException {
+    private Run check(String modules, String definitions, String configuration, String option) throws IOException {
         module("Counter", "EXTENDS Naturals, " + modules + "\n" + COUNTER + definitions);
         Files.writeString(specs().resolve("Counter.cfg"), STEPS + configuration + "\n");
-        return Run.of("check", specs().toString(), workers, "--output=" + folder.resolve("output"));
+        return Run.of("check", specs().toString(), option, "--output=" + folder.resolve("output"));
     }
 
     private void placeholders(String name, String operators) throws IOException {

@@ -51,7 +51,8 @@ public final class Definitions {
             "tlc2.module.Strings",
             "tlc2.module.TLC",
             "tlc2.additions.CollectionOperators",
-            "tlc2.additions.GraphOperators");
+            "tlc2.additions.GraphOperators",
+            "tlc2.additions.NumberOperators");
 
     /** The operators among them whose value depends on more than their arguments. */
     private static final Set<String> IMPURE = Set.of("TLCGet", "TLCSet", "RandomElement", "JavaTime");
