@@ -131,14 +131,15 @@ record RecordedResult(Checks checks, boolean isRecording, boolean isRecorded) im
     public String repeatCommand(Model model) {
         List<String> words = new ArrayList<>(
                 List.of("quorate", "check", Folders.relative(model.file()).toString()));
-        checks.library()
+        checks.named()
                 .forEach(entry -> Collections.addAll(
                         words, "--library", Folders.relative(entry).toString()));
         if (!checks.tlc().jars().isEmpty()) {
             Collections.addAll(words, "--tla2tools", Library.join(checks.tlc().jars().stream()));
         }
+        checks.tlc().properties().forEach((name, value) -> words.add("-D" + name + "=" + value));
         return words.stream()
-                        .map(word -> word.contains(" ") ? '"' + word + '"' : word)
+                        .map(word -> word.matches("[\\w./:=,+@-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
                         .collect(Collectors.joining(" "))
                 + checks.tlc().simulation().map(walks -> " " + walks).orElse("");
     }

@@ -189,9 +189,10 @@ public final class Failure {
         return add("when", moment, 1);
     }
 
-    /** Adds the command that repeats the check. */
+    /** Adds the command that repeats the check. It stays on one line, so that it can be pasted. */
     public Failure repeat(String command) {
-        return add("repeat", command, 3);
+        lines.add(label("repeat") + command);
+        return this;
     }
 
     /**

@@ -41,8 +41,15 @@ class FailureTest {
         List<String> many = Collections.nCopies(30, text);
         Failure simulated = Failure.of(text).event(text).state(text).differs(many);
         many.forEach(simulated::node);
-        assertFits(simulated.when(text).repeat("quorate " + "x".repeat(150)).trace("x"));
-        assertFits(Failure.of(text).event(text).because(many).repeat(text).trace("x"));
+        assertFits(simulated.when(text).repeat("x").trace("x"));
+        assertFits(Failure.of(text).event(text).because(many).repeat("x").trace("x"));
+    }
+
+    @Test
+    void aLongCommandCanBePasted() {
+        String command = "quorate" + " --option".repeat(50);
+        assertEquals(
+                "repeat    " + command, Failure.of("x").repeat(command).lines().get(1));
     }
 
     private static void assertFits(Failure failure) {

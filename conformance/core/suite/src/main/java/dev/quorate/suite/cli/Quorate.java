@@ -166,8 +166,20 @@ public final class Quorate {
             err.println(e.getMessage());
             return Status.UNDECIDED.exitStatus();
         }
-        err.println("quorate: internal error; please report it with this stack trace:");
-        e.printStackTrace(err);
+        if (!isShuttingDown()) {
+            err.println("quorate: internal error; please report it with this stack trace:");
+            e.printStackTrace(err);
+        }
         return Status.UNDECIDED.exitStatus();
+    }
+
+    /** After Ctrl-C, temporary files vanish while they are in use. */
+    private static boolean isShuttingDown() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(new Thread());
+            return false;
+        } catch (IllegalStateException e) {
+            return true;
+        }
     }
 }
