@@ -2,7 +2,9 @@ package dev.quorate.server.replica;
 
 import dev.quorate.core.Command;
 import dev.quorate.server.replica.SnapshotFile.Header;
+import dev.quorate.server.storage.DiskException;
 import dev.quorate.summary.StateSummary;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -145,6 +147,29 @@ public final class AppliedState<S, A> {
     Runnable load(long index, SnapshotStore snapshots, SnapshotReference reference) {
         SnapshotFile<S> loaded = snapshots.read(machine, reference);
         return () -> restore(index, loaded);
+    }
+
+    /**
+     * Builds a dropped state again. Any thread may do this.
+     *
+     * @param later the commands that were applied after the snapshot, or from the start if there is none
+     * @return brings the state back
+     */
+    Runnable rebuild(SnapshotStore snapshots, Optional<SnapshotReference> start, Iterator<Command> later) {
+        S built = start.map(reference -> snapshots.read(machine, reference).state())
+                .orElseGet(machine::initial);
+        while (later.hasNext()) {
+            built = machine.apply(built, later.next()).state();
+        }
+        if (machine.summary(built).digest() != summary.digest()) {
+            throw new DiskException("the snapshot and the log lead to another state than before");
+        }
+        S same = built;
+        return () -> {
+            state = same;
+            loading = false;
+            listener.restored(same);
+        };
     }
 
     /** Continues after entries that have left the initial state unchanged. */

@@ -173,6 +173,11 @@ public final class Compaction {
         return fits(logBytes + largestState() + largestState() / STATE_TO_LOG);
     }
 
+    /** Whether the state fits beside the applied entries, and this many bytes of other ones. */
+    boolean hasRoomForState(long unappliedBytes) {
+        return fits(machine.bytes() + logBytes() + droppedLogBytes(false) + unappliedBytes);
+    }
+
     /** The room beside the log. It is at least half of what fits, because Zab may receive a second log before it drops its own. */
     private long largestState() {
         long half = options.memory() / 2;

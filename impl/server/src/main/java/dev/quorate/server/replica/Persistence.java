@@ -221,6 +221,11 @@ final class Persistence<S, E, M> {
         return !writing.isIdle();
     }
 
+    /** Whether a checkpoint is being written whose log starts before this index. It keeps that log in memory. */
+    boolean keepsLogBefore(long index) {
+        return isWritingCheckpoint() && checkpointed < index;
+    }
+
     /** A number that grows while checkpoints are written. */
     long checkpointRecords() {
         return checkpointRecords.sum();

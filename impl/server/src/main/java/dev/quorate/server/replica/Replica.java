@@ -47,6 +47,9 @@ public final class Replica<S, E, M> implements Turns {
     /** The core pauses if the entries that wait to be applied have grown by the bytes of this many turns. */
     private static final long BACKLOG_TURNS = 8;
 
+    /** A log of this fraction of the memory fits beside a full log and a full state. */
+    private static final long SHORT_LOGS_IN_MEMORY = 16;
+
     /** Sends messages to other replicas. */
     public interface Network {
         /** Sends a message. May lose it, but must not block. */
@@ -361,7 +364,8 @@ public final class Replica<S, E, M> implements Turns {
                 && (disk.pendingBytes() >= options.turnBytes()
                         || (!status.leads()
                                 && (backlog.growth(disk.recordedBytes()) > BACKLOG_TURNS * options.turnBytes()
-                                        || replaysFullLog())));
+                                        || replaysFullLog()
+                                        || (isRebuilding() && !isUnappliedLogShort()))));
     }
 
     /** Suppose that such a log could grow like any backlog. Each restart would add to it, until no start succeeds. */
@@ -502,9 +506,45 @@ public final class Replica<S, E, M> implements Turns {
 
     // Snapshots.
 
-    /** Whether another replica's snapshot has replaced the log, and is not loaded yet. */
+    /** Whether the replica has no state to which it could apply its log. */
     private boolean mustLoad() {
+        return isLogReplaced() || machine.isLoading();
+    }
+
+    /** Whether another replica's snapshot has replaced the log, and is not loaded yet. */
+    private boolean isLogReplaced() {
         return driver.status().snapshotIndex() > machine.applied();
+    }
+
+    /** Whether the core collects its leader's log beside its own, as Zab does until it has all of it. */
+    private boolean receivesLog() {
+        return adapter.log().catchUpIndex(self, driver.state())
+                        > driver.status().lastIndex()
+                || receivesSnapshot();
+    }
+
+    /** Whether that log begins with another snapshot. */
+    private boolean receivesSnapshot() {
+        List<Command> own = adapter.log().snapshot(driver.state());
+        for (List<Command> one : adapter.log().snapshots(driver.state())) {
+            if (!one.isEmpty() && !one.equals(own)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isRebuilding() {
+        return !loader.loading().isIdle() && !isLogReplaced();
+    }
+
+    /** What was recorded while the log could not be applied. */
+    private long unappliedBytes() {
+        return disk.recordedBytes() - recordedBeforeLoad;
+    }
+
+    private boolean isUnappliedLogShort() {
+        return unappliedBytes() < options.memory() / SHORT_LOGS_IN_MEMORY;
     }
 
     private boolean canLoad() {
@@ -526,9 +566,37 @@ public final class Replica<S, E, M> implements Turns {
 
     private void load() {
         // A snapshot that is being written needs the old state. Together with the new one, that is too much memory.
-        if (canLoad() && !compaction.isWriting()) {
-            loader.load(driver.releasedStatus().snapshotIndex(), adapter.log().snapshot(driver.released()));
+        if (compaction.isWriting()) {
+            return;
         }
+        S state = driver.released();
+        if (canLoad()) {
+            long index = driver.releasedStatus().snapshotIndex();
+            // A state that made room for two logs cannot return while a checkpoint has the first.
+            if (!machine.isLoading() || !disk.keepsLogBefore(index) || isUnappliedLogShort()) {
+                loader.load(index, adapter.log().snapshot(state));
+            }
+        } else if (!mustLoad() && receivesSnapshot()) {
+            long unapplied = machine.applied() < replayUntil ? replayBytes() : unappliedBytes();
+            if (!compaction.hasRoomForState(unapplied) && !hasDamagedSnapshot(state)) {
+                LOG.info("{}: dropped its state, to make room for the log of its leader", self);
+                machine.drop();
+            }
+        } else if (needsDroppedState()) {
+            recordedBeforeLoad = disk.recordedBytes();
+            loader.rebuild(
+                    driver.releasedStatus().snapshotIndex(),
+                    adapter.log().snapshot(state),
+                    index -> adapter.log().command(state, index));
+        }
+    }
+
+    /** Whether it goes on with its own log after all, or must write a snapshot before it can hear a leader again. */
+    private boolean needsDroppedState() {
+        return machine.isLoading()
+                && !isLogReplaced()
+                && !isRebuilding()
+                && (driver.status().leader().isPresent() || (health.isSilent() && compaction.hasFailed()));
     }
 
     private Set<Command> neededSnapshots() {
@@ -564,7 +632,10 @@ public final class Replica<S, E, M> implements Turns {
         if (due.isPresent() && due.get().index() <= driver.status().commitIndex()) {
             machine.referTo(due.get().reference());
             driver.step(adapter.log().compact(self, due.get().index()));
-            compaction.done();
+            // Zab compacts nothing while it receives a log.
+            if (driver.status().snapshotIndex() >= due.get().index()) {
+                compaction.done();
+            }
         }
     }
 
@@ -581,10 +652,12 @@ public final class Replica<S, E, M> implements Turns {
             driver.takeBack();
             giveUp(DiskHealth.FULL, e.getMessage());
         }
-        recordedBeforeLoad = mustLoad() ? recordedBeforeLoad : disk.recordedBytes();
-        long unapplied = disk.recordedBytes() - recordedBeforeLoad;
+        recordedBeforeLoad =
+                isLogReplaced() || receivesLog() || isRebuilding() ? recordedBeforeLoad : disk.recordedBytes();
+        // Silence helps only if a task will free memory meanwhile.
+        long unapplied = isLogReplaced() || compaction.isWriting() ? unappliedBytes() : 0;
         boolean isLogTooLong = compaction.failsTooLong()
-                || (!status.leads() && (compaction.fillsMemory(unapplied, mustLoad()) || compaction.isLogFull()));
+                || (!status.leads() && (compaction.fillsMemory(unapplied, isLogReplaced()) || compaction.isLogFull()));
         // Falling silent forgets the backlog. So a disk that works now and then would let a waiting replay grow each
         // time.
         boolean replayWaits = machine.applied() < replayUntil && compaction.isWriting();
@@ -635,7 +708,7 @@ public final class Replica<S, E, M> implements Turns {
     private void apply() {
         S state = driver.released();
         Status released = driver.releasedStatus();
-        if (mustLoad()) {
+        if (isLogReplaced()) {
             replayUntil = driver.status().lastIndex();
             recordedBeforeReplay = recordedBeforeLoad;
         }
@@ -684,9 +757,9 @@ public final class Replica<S, E, M> implements Turns {
         }
     }
 
-    /** Whether the replica has not applied all committed entries yet. */
+    /** Whether the state lacks committed entries. */
     private boolean isBehind() {
-        return machine.applied() < driver.releasedStatus().commitIndex();
+        return machine.applied() < driver.releasedStatus().commitIndex() || machine.isLoading();
     }
 
     /** Answers reads, fails the waiting requests if the leadership was lost, and publishes the status. */
@@ -725,6 +798,9 @@ public final class Replica<S, E, M> implements Turns {
         }
         if (backlog.lastsLong(driver.alarms().now())) {
             all.add("it is behind with applying its log");
+        }
+        if (machine.isLoading() && !isLogReplaced()) {
+            all.add("it has dropped its state, to make room for the log of a leader");
         }
         if (hasDamagedSnapshot(driver.released())) {
             all.add("its snapshot is damaged; do not stop it before it has written a new one");

@@ -3,7 +3,11 @@ package dev.quorate.server.replica;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.server.storage.DiskException;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +43,7 @@ record StateLoader(
         loading.poll()
                 .filter(loaded -> loaded.index() == index)
                 .ifPresent(loaded -> loaded.install().run());
-        return index <= machine.applied();
+        return index <= machine.applied() && !machine.isLoading();
     }
 
     /** Starts to load a snapshot in the background, unless one is being loaded. There is no state until it is complete. */
@@ -53,6 +57,22 @@ record StateLoader(
                     index == headStart ? 0 : SnapshotReference.parse(snapshot).applied());
             loading.start(() -> new Loaded(index, read(index, snapshot)));
         }
+    }
+
+    /**
+     * Starts to build the state again, if it was dropped for a snapshot that the core has not adopted after all. Only while nothing is loaded.
+     *
+     * @param log the command at each index after the snapshot
+     */
+    void rebuild(long index, List<Command> snapshot, LongFunction<Optional<Command>> log) {
+        LOG.info("{}: building the state again from its snapshot and log", node);
+        Optional<SnapshotReference> start =
+                index == headStart ? Optional.empty() : Optional.of(SnapshotReference.parse(snapshot));
+        Iterator<Command> later = LongStream.rangeClosed(index + 1, machine.applied())
+                .mapToObj(log)
+                .flatMap(Optional::stream)
+                .iterator();
+        loading.start(() -> new Loaded(index, machine.rebuild(snapshots, start, later)));
     }
 
     /** The snapshot of a head start has no file: its entries changed nothing. */

@@ -13,6 +13,7 @@ import dev.quorate.server.wire.Encoder;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
@@ -262,17 +263,20 @@ class LargeStateReplicaTest {
         return seen;
     }
 
-    /** Once, it ran out of heap. Only a leader can slow the clients down. */
+    /** Only a leader can slow the clients down. A restart may load a state that was deleted, so a full one must still fit. */
     @ParameterizedTest
     @EnumSource
     void theLogOfAFollowerStaysShortWhileItWritesASnapshot(TestAdapters engines) {
-        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY), 1)) {
-            Replicas.Running slow = cluster.at(follower(cluster));
-            List<Runnable> tasks = new ArrayList<>();
-            slow.background = tasks::add;
-            assertLogFitsIntoMemory(cluster, slow, 1);
-            assertCatchesUp(cluster, slow, tasks);
-        }
+        Map.of(Long.MAX_VALUE, 1.0, (long) QUOTA, 0.5).forEach((quota, share) -> {
+            try (Replicas cluster =
+                    new Replicas(engines, OPTIONS.withMemory(MEMORY).withQuota(quota), 1)) {
+                Replicas.Running slow = cluster.at(follower(cluster));
+                List<Runnable> tasks = new ArrayList<>();
+                slow.background = tasks::add;
+                assertLogFitsIntoMemory(cluster, slow, share);
+                assertCatchesUp(cluster, slow, tasks);
+            }
+        });
     }
 
     @ParameterizedTest
@@ -316,16 +320,43 @@ class LargeStateReplicaTest {
         IntStream.range(0, commands).forEach(i -> cluster.apply(cluster.command(deletion)));
     }
 
-    /** A restart may load a state that was deleted, or receive a large one. */
-    @ParameterizedTest
-    @EnumSource
-    void theLogLeavesRoomForAFullState(TestAdapters engines) {
-        try (Replicas cluster = new Replicas(engines, OPTIONS.withMemory(MEMORY).withQuota(QUOTA), 1)) {
-            Replicas.Running slow = cluster.at(follower(cluster));
+    @Test
+    void aDroppedStateReturnsIfTheNextLeaderSendsNoSnapshot() {
+        try (Replicas cluster = withKeys(TestAdapters.ZAB, OPTIONS, 800)) {
+            Replicas.Running leader = cluster.leader();
+            NodeId late = follower(cluster);
+            cluster.options = OPTIONS.withMemory(MEMORY);
+            cluster.restart(late, cluster.disk(late));
+            Replicas.Running slow = cluster.at(late);
+            assertTrue(cluster.until(() -> slow.value("k799").isPresent(), 20 * Replicas.SECOND));
+            cluster.isolate(late);
+            // The third one keeps its log.
+            NodeId third = TestAdapters.NODES.stream()
+                    .filter(id -> !id.equals(late) && !id.equals(cluster.id(leader)))
+                    .findAny()
+                    .orElseThrow();
+            cluster.at(third).background = task -> {};
+            while (leader.replica.status().snapshotIndex()
+                    <= slow.replica.status().lastIndex()) {
+                cluster.apply(cluster.put("k", VALUE));
+            }
+            cluster.limitLinks(MEMORY);
+            cluster.pass(5 * Replicas.SECOND);
+            cluster.heal();
+            assertTrue(cluster.until(slow.machine::isLoading, 20 * Replicas.SECOND));
+            long snapshot = slow.replica.status().snapshotIndex();
+            assertTrue(snapshot < slow.machine.applied(), "it has its own log");
+
             List<Runnable> tasks = new ArrayList<>();
             slow.background = tasks::add;
-            assertLogFitsIntoMemory(cluster, slow, 0.5);
+            cluster.stop(cluster.id(leader));
+            cluster.options = Replica.Options.DEFAULT;
+            cluster.restart(third, cluster.disk(third));
+            cluster.apply(cluster.put("k", "without its state"));
+            assertTrue(slow.machine.isLoading());
+            assertEquals(snapshot, slow.replica.status().snapshotIndex());
             assertCatchesUp(cluster, slow, tasks);
+            assertEquals(cluster.leader().machine.summary(), slow.machine.summary());
         }
     }
 

@@ -108,6 +108,16 @@ final class Replicas implements AutoCloseable {
         }
 
         @Override
+        public long revision(S state) {
+            return machine.revision(state);
+        }
+
+        @Override
+        public long droppedBytes(S before, Applied<S, A> after, long shrinkage, long held) {
+            return machine.droppedBytes(before, after, shrinkage, held);
+        }
+
+        @Override
         public StateSummary summary(S state) {
             return machine.summary(state);
         }

@@ -1,0 +1,239 @@
+package dev.quorate.server.replica;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.quorate.core.NodeId;
+import dev.quorate.etcd.KeyRange;
+import dev.quorate.etcd.Request;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
+import net.jqwik.api.constraints.Size;
+
+/**
+ * Searches for writes, faults and restarts after which the states and logs of a replica take more than {@link
+ * Replica.Options#memory}. It measures the objects, so it does not share the estimates of {@link Compaction}. One replica is
+ * sick. In the end it is mended, and must catch up.
+ *
+ * <p>Only strings count. Messages, and the gaps in the heap, have the rest of it.
+ */
+class MemoryProperties {
+    /** All sizes are those of a server with a heap of 1 GB, divided by this. */
+    private static final int SCALE = 16;
+
+    private static final long HEAP = (1L << 30) / SCALE;
+    private static final String VALUE = "v".repeat(1_100_000 / SCALE);
+    private static final Replica.Options REAL = Replica.Options.DEFAULT;
+    private static final Replica.Options OPTIONS = new Replica.Options(
+                    REAL.turn(),
+                    REAL.turnBytes() / SCALE,
+                    REAL.waiting(),
+                    REAL.compactEvery() / SCALE,
+                    REAL.kept() / SCALE,
+                    REAL.pieceBytes())
+            .withApplied(REAL.applied() / SCALE)
+            .withQuota(HEAP / 3)
+            .withMemory(HEAP - HEAP / 5);
+
+    enum Step {
+        /** New keys, up to the quota. */
+        FILL,
+        /** Half a quota of new values for the keys. */
+        OVERWRITE,
+        /** A tenth of that. */
+        TRICKLE,
+        DELETE_ALL,
+        // Each of these stalls one kind of task, or lets it run again.
+        SNAPSHOTS,
+        CHECKPOINTS,
+        LOADS,
+        TRANSFERS,
+        /** The stalled tasks end, but the next ones stall again. */
+        FINISH_TASKS,
+        /** Half a quota is overwritten while the sick replica is cut off. */
+        ISOLATE,
+        RESTART,
+        RESTART_LEADER,
+        WAIT
+    }
+
+    @Tag("soak")
+    @Property(tries = 100)
+    void statesAndLogsFit(
+            @ForAll TestAdapters protocol, @ForAll long seed, @ForAll @Size(min = 10, max = 25) List<Step> steps) {
+        try (Replicas cluster = new Replicas(protocol, OPTIONS, seed)) {
+            Run run = new Run(cluster);
+            steps.forEach(run::take);
+            run.end();
+        }
+    }
+
+    /** Once, the old state, the old log and the leader's log filled the heap, again at each start. */
+    @Tag("long")
+    @Example
+    void zabHasRoomForASecondLog() {
+        List<Step> steps = new ArrayList<>(List.of(
+                Step.FILL,
+                Step.OVERWRITE,
+                Step.SNAPSHOTS,
+                Step.DELETE_ALL,
+                Step.OVERWRITE,
+                Step.OVERWRITE,
+                Step.TRANSFERS,
+                Step.OVERWRITE,
+                Step.RESTART,
+                Step.OVERWRITE));
+        steps.addAll(Collections.nCopies(7, Step.TRICKLE));
+        statesAndLogsFit(TestAdapters.ZAB, 1, steps);
+    }
+
+    private static final class Run {
+        private final Replicas cluster;
+        private final NodeId sick;
+        /** The tasks that wait, by the class that has started them. */
+        private final Map<String, List<Runnable>> stalled = new TreeMap<>();
+
+        private int keys;
+        private int writes;
+        private Step step;
+
+        Run(Replicas cluster) {
+            this.cluster = cluster;
+            NodeId leader = cluster.id(cluster.leader());
+            sick = TestAdapters.NODES.stream()
+                    .filter(id -> !id.equals(leader))
+                    .findFirst()
+                    .orElseThrow();
+            restart(sick);
+        }
+
+        void take(Step next) {
+            step = next;
+            switch (step) {
+                case FILL -> {
+                    while ((keys + 10L) * VALUE.length() < OPTIONS.quota()) {
+                        put(keys++);
+                    }
+                }
+                case OVERWRITE -> overwrite(OPTIONS.quota() / 2);
+                case TRICKLE -> overwrite(OPTIONS.quota() / 20);
+                case DELETE_ALL -> {
+                    cluster.apply(cluster.command(new Request.DeleteRange(new KeyRange("k", "l"), false)));
+                    keys = 0;
+                    put(0);
+                }
+                case SNAPSHOTS -> toggle(Compaction.class);
+                case CHECKPOINTS -> toggle(Persistence.class);
+                case LOADS -> toggle(StateLoader.class);
+                case TRANSFERS -> toggle(SnapshotTransfers.class);
+                case FINISH_TASKS -> stalled.values().forEach(Run::finish);
+                case ISOLATE -> {
+                    cluster.isolate(sick);
+                    overwrite(OPTIONS.quota() / 2);
+                    cluster.heal();
+                }
+                case RESTART -> restart(sick);
+                case RESTART_LEADER -> restart(cluster.id(cluster.leader()));
+                case WAIT -> pass(3 * Replicas.SECOND);
+            }
+            pass(Replicas.SECOND / 2);
+        }
+
+        void end() {
+            stalled.values().forEach(Run::finish);
+            stalled.clear();
+            take(Step.WAIT);
+            cluster.apply(cluster.put("last", "v"));
+            for (int i = 0;
+                    cluster.all().stream().anyMatch(one -> one.value("last").isEmpty());
+                    i++) {
+                assertTrue(
+                        i < 20,
+                        () -> "it does not catch up: "
+                                + cluster.at(sick).replica.status());
+                take(Step.WAIT);
+            }
+        }
+
+        private void overwrite(long bytes) {
+            for (long done = 0; done < bytes; done += VALUE.length()) {
+                put(writes % Math.max(1, keys));
+            }
+        }
+
+        /** Leaves no old revision. */
+        private void put(int key) {
+            cluster.apply(cluster.put("k" + key, VALUE));
+            cluster.apply(cluster.command(
+                    new Request.Compact(cluster.leader().state().store().revision())));
+            writes++;
+            if (writes % 16 == 0) {
+                measure(cluster.at(sick));
+                measure(cluster.leader());
+            }
+        }
+
+        private void restart(NodeId id) {
+            cluster.stop(id);
+            cluster.start(id);
+            if (id.equals(sick)) {
+                stalled.values().forEach(List::clear);
+                cluster.at(id).background = this::begin;
+            }
+            measure(cluster.at(id));
+        }
+
+        private void begin(Runnable task) {
+            StackWalker.getInstance()
+                    .walk(calls -> calls.map(call -> stalled.get(call.getClassName()))
+                            .filter(Objects::nonNull)
+                            .findFirst())
+                    .ifPresentOrElse(tasks -> tasks.add(task), task);
+        }
+
+        private void toggle(Class<?> owner) {
+            if (stalled.putIfAbsent(owner.getName(), new ArrayList<>()) != null) {
+                finish(stalled.remove(owner.getName()));
+            }
+        }
+
+        private static void finish(List<Runnable> tasks) {
+            tasks.forEach(Runnable::run);
+            tasks.clear();
+        }
+
+        /** Measures whenever much was sent. */
+        private void pass(long micros) {
+            long[] sent = {cluster.sentBytes()};
+            cluster.until(
+                    () -> {
+                        if (cluster.sentBytes() > sent[0] + HEAP / 50) {
+                            sent[0] = cluster.sentBytes();
+                            measure(cluster.at(sick));
+                        }
+                        return false;
+                    },
+                    micros);
+            cluster.all().forEach(this::measure);
+        }
+
+        private void measure(Replicas.Running one) {
+            one.applied.clear();
+            long used = HeapSize.ofStrings(
+                    List.of(one.replica, cluster.id(one).equals(sick) ? stalled : Map.of()),
+                    Set.of(Replicas.class, Replicas.Running.class, MemoryDisk.class));
+
+            assertTrue(
+                    used <= OPTIONS.memory(),
+                    () -> "%d%% of the heap in %s: %s".formatted(100 * used / HEAP, step, one.replica.status()));
+        }
+    }
+}
