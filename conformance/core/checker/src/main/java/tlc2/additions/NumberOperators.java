@@ -10,8 +10,8 @@ import tlc2.value.impl.Value;
 import util.UniqueString;
 
 /**
- * The CommunityModules' operators on numbers whose definitions are too slow, or overflow. As in their Java code, the bits of
- * a negative number are those of its two's complement.
+ * The CommunityModules' operators on numbers whose definitions are too slow, or overflow. Where their Java code and
+ * their definition give different bits, we refuse: a spec may be meant for either.
  *
  * <p>All are pure functions, and fail on the engine's hidden values.
  */
@@ -21,25 +21,38 @@ public final class NumberOperators {
     /** The operator {@code &}. Only the recursive definition needs the last two arguments. */
     @Replaces(operator = "Bitwise!And", definition = "0f875265")
     public static Value and(IntValue x, IntValue y, Value bit, Value rest) {
+        requireNatural(Math.max(x.val, y.val));
         return IntValue.gen(x.val & y.val);
     }
 
     /** The same for {@code |}. */
     @Replaces(operator = "Bitwise!Or", definition = "1a5b8ea0")
     public static Value or(IntValue x, IntValue y, Value bit, Value rest) {
+        requireNatural(Math.min(x.val, y.val));
         return IntValue.gen(x.val | y.val);
     }
 
     /** The same for {@code ^^}. */
     @Replaces(operator = "Bitwise!Xor", definition = "b0e21f1e")
     public static Value xor(IntValue x, IntValue y, Value bit, Value rest) {
+        requireNatural(Math.min(x.val, y.val));
         return IntValue.gen(x.val ^ y.val);
     }
 
-    /** A logical shift. The distance counts modulo 32. */
+    /** A shift by 0 to 31 bits. */
     @Replaces(operator = "Bitwise!shiftR", definition = "ce28f112")
     public static Value shiftRight(IntValue number, IntValue distance) {
+        requireNatural(number.val);
+        if (distance.val < 0 || distance.val >= Integer.SIZE) {
+            throw Overrides.unsupported("a shift by " + distance + " bits");
+        }
         return IntValue.gen(number.val >>> distance.val);
+    }
+
+    private static void requireNatural(int number) {
+        if (number < 0) {
+            throw Overrides.unsupported("the bits of the negative number " + number);
+        }
     }
 
     /** The binomial coefficient. */

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Specs that were written for a newer TLC or for the CommunityModules, on the bundled TLC. */
 class NewerTlcTest {
@@ -87,12 +88,20 @@ class NewerTlcTest {
         placeholders("Combinatorics", "choose(m,k)");
         placeholders("DyadicRationals", "Reduce(p)");
         Run run = facts("Integers, Bitwise, Combinatorics, DyadicRationals", """
-                And(n, 1, 0, 0) = n % 2 /\\ Or(n, -1, 0, 0) = -1 /\\ Xor(2^30 + n, 2^30, 0, 0) = n
-                shiftR(-1, 28 + n) = 2^(4 - n) - 1
+                And(n, 1, 0, 0) = n % 2 /\\ Or(n, 3, 0, 0) = 3 /\\ Xor(2^30 + n, 2^30, 0, 0) = n
+                shiftR(15, n) = 2^(4 - n) - 1
                 choose(33, 16) = 1166803110 /\\ choose(n, 2) = <<0, 0, 1, 3>>[n + 1]
                 Reduce([num |-> n, den |-> 4]) = [num |-> <<0, 1, 1, 3>>[n + 1], den |-> <<1, 4, 2, 4>>[n + 1]]""");
         run.assertEnds(0, "4 states");
         assertFalse(run.text().contains("checked by TLC"), run.text());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"shiftR(n - 4, 1)", "shiftR(5, 32 + n)", "Or(n, -1, 0, 0)"})
+    void bitsWithTwoMeaningsAreRefused(String number) throws IOException {
+        placeholders("Bitwise", "Or(x,y,i,m) shiftR(x,i)");
+        facts("Integers, Bitwise", number + " # 7").assertEnds(2, "--tla2tools");
     }
 
     @Tag("long")
