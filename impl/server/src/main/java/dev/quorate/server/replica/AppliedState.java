@@ -66,8 +66,11 @@ public final class AppliedState<S, A> {
         }
     }
 
-    /** An entry weighs one, plus one for every so many characters. */
+    /** The weight of an entry is its memory in units of this many bytes, rounded up. */
     static final int CHARACTERS = 256;
+
+    /** The memory of an entry beside the characters of its command. */
+    static final int ENTRY_BYTES = 128;
 
     /** Is told what is applied, in order, by the thread that applies it. */
     public interface Listener<S, A> {
@@ -88,7 +91,7 @@ public final class AppliedState<S, A> {
     }
 
     private static long weight(Command command) {
-        return 1L + command.name().length() / CHARACTERS;
+        return 1L + (ENTRY_BYTES + command.name().length()) / CHARACTERS;
     }
 
     /** The state after the last applied entry. Empty before the first command, and while a snapshot is loaded. */

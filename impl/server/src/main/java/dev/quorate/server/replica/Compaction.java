@@ -90,6 +90,14 @@ public final class Compaction {
     /** The last entry of that log, which may not be applied yet. */
     private long checkpointIndex;
 
+    /** The index of the snapshot before that log. */
+    private long checkpointStart;
+
+    /** The bytes of that log that are not applied. They never will be if a snapshot overtakes them. */
+    private long checkpointRest;
+
+    private boolean isCheckpointOvertaken;
+
     /** A snapshot on disk that covers the log up to an index. */
     record Written(long index, SnapshotReference reference) {}
 
@@ -223,17 +231,27 @@ public final class Compaction {
     /** The entries that have left the log, but that a checkpoint still has. */
     private long droppedLogBytes(boolean mustLoad) {
         long end = mustLoad ? checkpointTo : Math.min(logStart(), checkpointTo);
-        return Math.max(0, end - checkpointFrom) * AppliedState.CHARACTERS;
+        return Math.max(0, end - checkpointFrom) * AppliedState.CHARACTERS
+                + (isCheckpointOvertaken ? checkpointRest : 0);
     }
 
     /** A checkpoint keeps the log between these indexes in memory, even if that is compacted meanwhile. */
-    void checkpointBegan(long snapshotIndex, long lastIndex) {
+    void checkpointBegan(long snapshotIndex, long lastIndex, long unappliedBytes) {
+        checkpointStart = snapshotIndex;
+        checkpointRest = unappliedBytes;
+        isCheckpointOvertaken = false;
         checkpointFrom = snapshotIndex > machine.applied() ? machine.weight() : logStart();
         checkpointTo = machine.weight();
         checkpointIndex = lastIndex;
     }
 
+    /** Another replica's snapshot has replaced the log up to this index. */
+    void logReplaced(long index) {
+        isCheckpointOvertaken |= index > checkpointStart;
+    }
+
     void checkpointEnded() {
+        checkpointRest = 0;
         checkpointFrom = 0;
         checkpointTo = 0;
         checkpointIndex = 0;
@@ -295,6 +313,9 @@ public final class Compaction {
 
     void appliedEntry() {
         if (machine.applied() <= checkpointIndex) {
+            checkpointRest = machine.applied() == checkpointIndex && !isCheckpointOvertaken
+                    ? 0
+                    : Math.max(0, checkpointRest - (machine.weight() - checkpointTo) * AppliedState.CHARACTERS);
             checkpointTo = machine.weight();
         }
     }
@@ -371,7 +392,9 @@ public final class Compaction {
     void admitted(Command command) {
         if (isOverdue()) {
             spent += (long) SNAPSHOT_TO_LOG
-                    * (AppliedState.CHARACTERS + command.name().length());
+                    * (AppliedState.CHARACTERS
+                            + AppliedState.ENTRY_BYTES
+                            + command.name().length());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.server.replica;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -25,8 +26,10 @@ public interface Pace {
 
             @Override
             public void take(long bytes) {
-                if (!urgent) {
-                    LockSupport.parkNanos(reserve(bytes) - System.nanoTime());
+                long nanos = urgent ? 0 : reserve(bytes) - System.nanoTime();
+                // A short sleep takes much longer than it should, and a checkpoint may have a million records.
+                if (nanos > TimeUnit.MILLISECONDS.toNanos(1)) {
+                    LockSupport.parkNanos(nanos);
                 }
             }
 

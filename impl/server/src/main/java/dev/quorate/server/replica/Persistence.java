@@ -226,6 +226,11 @@ final class Persistence<S, E, M> {
         return isWritingCheckpoint() && checkpointed < index;
     }
 
+    /** Lifts the limit on the speed of a checkpoint while the replica waits for it. */
+    void hurry(boolean isAwaited) {
+        pace.hurry(isAwaited && isWritingCheckpoint());
+    }
+
     /** A number that grows while checkpoints are written. */
     long checkpointRecords() {
         return checkpointRecords.sum();

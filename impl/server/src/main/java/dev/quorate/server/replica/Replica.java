@@ -66,7 +66,7 @@ public final class Replica<S, E, M> implements Turns {
      * @param turnBytes a turn takes no more inputs when about this many bytes are waiting to be written
      * @param waiting maximum number of reads that wait
      * @param compactEvery maximum number of entries applied between two compactions, or a quarter of the size of the state
-     *     if that is larger. An entry counts one more for every 256 characters. Each time a replica picks a random
+     *     if that is larger. An entry counts one for every 256 bytes of its memory. Each time a replica picks a random
      *     number between half of it and all of it. Otherwise all replicas would compact at the same time, and none
      *     could serve clients
      * @param kept how many entries remain after the snapshot for replicas that lag behind, counted likewise. With fewer
@@ -187,6 +187,9 @@ public final class Replica<S, E, M> implements Turns {
 
     /** {@link Persistence#recordedBytes} at the start of the log that is replayed. Negative after a restart. */
     private long recordedBeforeReplay;
+
+    /** About where the log begins that the core {@link #receivesLog receives}. */
+    private long receivedFrom = Long.MAX_VALUE;
 
     private volatile ReplicaStatus status;
     private volatile Optional<Configuration> configuration;
@@ -378,7 +381,17 @@ public final class Replica<S, E, M> implements Turns {
     }
 
     private long replayBytes() {
-        return disk.recordedBytes() - recordedBeforeReplay;
+        return disk.recordedBytes() - recordedBeforeReplay + overhead(true);
+    }
+
+    /** The memory that entries take beside their records: those that are being received, and perhaps the own ones. */
+    private long overhead(boolean withOwnLog) {
+        long own = withOwnLog ? driver.status().lastIndex() - driver.status().snapshotIndex() : 0;
+        return (own + Math.max(0, catchUpIndex() - receivedFrom)) * AppliedState.ENTRY_BYTES;
+    }
+
+    private long catchUpIndex() {
+        return adapter.log().catchUpIndex(self, driver.state());
     }
 
     private long nextOwnTurn(long now) {
@@ -518,9 +531,7 @@ public final class Replica<S, E, M> implements Turns {
 
     /** Whether the core collects its leader's log beside its own, as Zab does until it has all of it. */
     private boolean receivesLog() {
-        return adapter.log().catchUpIndex(self, driver.state())
-                        > driver.status().lastIndex()
-                || receivesSnapshot();
+        return catchUpIndex() > driver.status().lastIndex() || receivesSnapshot();
     }
 
     /** Whether that log begins with another snapshot. */
@@ -540,7 +551,7 @@ public final class Replica<S, E, M> implements Turns {
 
     /** What was recorded while the log could not be applied. */
     private long unappliedBytes() {
-        return disk.recordedBytes() - recordedBeforeLoad;
+        return disk.recordedBytes() - recordedBeforeLoad + overhead(isLogReplaced());
     }
 
     private boolean isUnappliedLogShort() {
@@ -548,7 +559,13 @@ public final class Replica<S, E, M> implements Turns {
     }
 
     private boolean canLoad() {
-        return driver.releasedStatus().snapshotIndex() > machine.applied();
+        long index = driver.releasedStatus().snapshotIndex();
+        // A state that made room for two logs cannot return while a checkpoint has the first.
+        boolean waits = machine.isLoading()
+                && loader.loading().isIdle()
+                && disk.keepsLogBefore(index)
+                && !isUnappliedLogShort();
+        return index > machine.applied() && !waits;
     }
 
     private boolean needsSnapshotDisk() {
@@ -571,11 +588,7 @@ public final class Replica<S, E, M> implements Turns {
         }
         S state = driver.released();
         if (canLoad()) {
-            long index = driver.releasedStatus().snapshotIndex();
-            // A state that made room for two logs cannot return while a checkpoint has the first.
-            if (!machine.isLoading() || !disk.keepsLogBefore(index) || isUnappliedLogShort()) {
-                loader.load(index, adapter.log().snapshot(state));
-            }
+            loader.load(driver.releasedStatus().snapshotIndex(), adapter.log().snapshot(state));
         } else if (!mustLoad() && receivesSnapshot()) {
             long unapplied = machine.applied() < replayUntil ? replayBytes() : unappliedBytes();
             if (!compaction.hasRoomForState(unapplied) && !hasDamagedSnapshot(state)) {
@@ -654,10 +667,12 @@ public final class Replica<S, E, M> implements Turns {
         }
         recordedBeforeLoad =
                 isLogReplaced() || receivesLog() || isRebuilding() ? recordedBeforeLoad : disk.recordedBytes();
+        receivedFrom = receivesLog() ? Math.min(receivedFrom, catchUpIndex()) : Long.MAX_VALUE;
         // Silence helps only if a task will free memory meanwhile.
         long unapplied = isLogReplaced() || compaction.isWriting() ? unappliedBytes() : 0;
         boolean isLogTooLong = compaction.failsTooLong()
                 || (!status.leads() && (compaction.fillsMemory(unapplied, isLogReplaced()) || compaction.isLogFull()));
+        disk.hurry(isLogTooLong || (isLogReplaced() && !canLoad()));
         // Falling silent forgets the backlog. So a disk that works now and then would let a waiting replay grow each
         // time.
         boolean replayWaits = machine.applied() < replayUntil && compaction.isWriting();
@@ -694,8 +709,12 @@ public final class Replica<S, E, M> implements Turns {
             }
         }
         if (disk.isCheckpointDue(state, health.isSilent(), now)) {
+            long replayed = (machine.weight() - machine.weightAtRestore()) * AppliedState.CHARACTERS;
+            long unapplied = machine.applied() < replayUntil && !isLogReplaced()
+                    ? Math.max(0, replayBytes() - replayed)
+                    : unappliedBytes();
             compaction.checkpointBegan(
-                    driver.status().snapshotIndex(), driver.status().lastIndex());
+                    driver.status().snapshotIndex(), driver.status().lastIndex(), unapplied);
             cleanup.checkpointing(adapter.log().snapshots(state));
             disk.checkpoint(state, now);
         } else {
@@ -709,6 +728,7 @@ public final class Replica<S, E, M> implements Turns {
         S state = driver.released();
         Status released = driver.releasedStatus();
         if (isLogReplaced()) {
+            compaction.logReplaced(driver.status().snapshotIndex());
             replayUntil = driver.status().lastIndex();
             recordedBeforeReplay = recordedBeforeLoad;
         }

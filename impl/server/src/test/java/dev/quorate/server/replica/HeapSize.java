@@ -31,22 +31,25 @@ public final class HeapSize {
         return GraphStats.parseInstance(roots).totalSize();
     }
 
-    /** The length of all strings that an object reaches, without passing through objects of some classes. */
-    static long ofStrings(Object root, Set<Class<?>> outside) {
+    /** The bytes of all that an object reaches, but for buffers, and without passing through objects of some classes. */
+    static long withoutBuffers(Object root, Set<Class<?>> outside) {
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         List<Object> open = new ArrayList<>(List.of(root));
-        long length = 0;
+        long bytes = 0;
         while (!open.isEmpty()) {
             Object next = open.remove(open.size() - 1);
             if (next == null
                     || next instanceof Class
                     || next instanceof Thread
+                    || next instanceof byte[]
+                    || next instanceof long[]
                     || outside.contains(next.getClass())
                     || !seen.add(next)) {
                 continue;
             }
+            bytes += VM.current().sizeOf(next);
             if (next instanceof String text) {
-                length += text.length();
+                bytes += text.length();
             } else if (next instanceof Object[] items) {
                 Collections.addAll(open, items);
             } else {
@@ -55,7 +58,7 @@ public final class HeapSize {
                         .forEach(offset -> open.add(VM.current().getObject(next, offset)));
             }
         }
-        return length;
+        return bytes;
     }
 
     private static List<Long> references(Class<?> type) {

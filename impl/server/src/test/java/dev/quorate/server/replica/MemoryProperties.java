@@ -23,7 +23,7 @@ import net.jqwik.api.constraints.Size;
  * Replica.Options#memory}. It measures the objects, so it does not share the estimates of {@link Compaction}. One replica is
  * sick. In the end it is mended, and must catch up.
  *
- * <p>Only strings count. Messages, and the gaps in the heap, have the rest of it.
+ * <p>Buffers do not count. They and the gaps between objects have the rest of the heap.
  */
 class MemoryProperties {
     /** All sizes are those of a server with a heap of 1 GB, divided by this. */
@@ -31,6 +31,7 @@ class MemoryProperties {
 
     private static final long HEAP = (1L << 30) / SCALE;
     private static final String VALUE = "v".repeat(1_100_000 / SCALE);
+    private static final Set<Class<?>> HARNESS = Set.of(Replicas.class, Replicas.Running.class, MemoryDisk.class);
     private static final Replica.Options REAL = Replica.Options.DEFAULT;
     private static final Replica.Options OPTIONS = new Replica.Options(
                     REAL.turn(),
@@ -93,6 +94,47 @@ class MemoryProperties {
                 Step.OVERWRITE));
         steps.addAll(Collections.nCopies(7, Step.TRICKLE));
         statesAndLogsFit(TestAdapters.ZAB, 1, steps);
+    }
+
+    /** Once, it counted as empty, because a snapshot had replaced that log before it was applied. */
+    @Tag("long")
+    @Example
+    void theCheckpointOfARecoveredLogCounts() {
+        statesAndLogsFit(
+                TestAdapters.RAFT,
+                1,
+                List.of(
+                        Step.CHECKPOINTS,
+                        Step.OVERWRITE,
+                        Step.SNAPSHOTS,
+                        Step.OVERWRITE,
+                        Step.OVERWRITE,
+                        Step.FILL,
+                        Step.RESTART,
+                        Step.WAIT,
+                        Step.OVERWRITE));
+    }
+
+    /** The search has only long values, because a full log of short ones would take minutes. */
+    @Tag("long")
+    @Property
+    void shortEntriesWeighWhatTheyTake(@ForAll TestAdapters protocol) {
+        try (Replicas cluster = new Replicas(protocol, REAL, 1)) {
+            Replicas.Running leader = cluster.leader();
+            cluster.apply(cluster.put("k", "v"));
+            for (int length = 1; length < 300; length += 30) {
+                long bytes = HeapSize.withoutBuffers(leader.replica, HARNESS);
+                long weight = leader.machine.weight();
+                for (int i = 0; i < 256; i++) {
+                    cluster.apply(cluster.command(new Request.DeleteRange(KeyRange.of("x".repeat(length)), false)));
+                }
+                long used = HeapSize.withoutBuffers(leader.replica, HARNESS) - bytes;
+                long counted = (leader.machine.weight() - weight) * AppliedState.CHARACTERS;
+                assertTrue(
+                        used <= counted * 1.1,
+                        "keys of %d characters take %d bytes, not %d".formatted(length, used, counted));
+            }
+        }
     }
 
     private static final class Run {
@@ -227,9 +269,8 @@ class MemoryProperties {
 
         private void measure(Replicas.Running one) {
             one.applied.clear();
-            long used = HeapSize.ofStrings(
-                    List.of(one.replica, cluster.id(one).equals(sick) ? stalled : Map.of()),
-                    Set.of(Replicas.class, Replicas.Running.class, MemoryDisk.class));
+            long used = HeapSize.withoutBuffers(
+                    List.of(one.replica, cluster.id(one).equals(sick) ? stalled : Map.of()), HARNESS);
 
             assertTrue(
                     used <= OPTIONS.memory(),
