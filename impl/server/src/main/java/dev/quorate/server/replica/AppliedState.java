@@ -155,7 +155,7 @@ public final class AppliedState<S, A> {
     /**
      * Builds a dropped state again. Any thread may do this.
      *
-     * @param later the commands that were applied after the snapshot, or from the start if there is none
+     * @param later the commands that were applied after the snapshot. Without a snapshot, all of them
      * @return brings the state back
      */
     Runnable rebuild(SnapshotStore snapshots, Optional<SnapshotReference> start, Iterator<Command> later) {
