@@ -70,7 +70,7 @@ public final class CollectionOperators {
     }
 
     /** Applies {@code op(element, result)}, from the smallest element on. */
-    @Replaces(operator = "FiniteSetsExt!FoldSet", definition = "5607b3d8")
+    @Replaces(operator = "FiniteSetsExt!FoldSet", definition = "5607b3d8", differs = true)
     public static Value foldSet(OpValue op, Value base, Value set) {
         Value result = base;
         for (Value element : elements(set)) {
@@ -80,7 +80,7 @@ public final class CollectionOperators {
     }
 
     /** Applies {@code op(function[index], result)}, from the smallest index on. */
-    @Replaces(operator = "Functions!FoldFunctionOnSet", definition = "9b9026e4")
+    @Replaces(operator = "Functions!FoldFunctionOnSet", definition = "9b9026e4", differs = true)
     public static Value foldFunctionOnSet(OpValue op, Value base, Applicable function, Value indices) {
         Value result = base;
         for (Value index : elements(indices)) {
@@ -90,7 +90,7 @@ public final class CollectionOperators {
     }
 
     /** The same for all indices. Before 2026, its definition did not use FoldFunctionOnSet. */
-    @Replaces(operator = "Functions!FoldFunction", definition = "c90f3531")
+    @Replaces(operator = "Functions!FoldFunction", definition = "c90f3531", differs = true)
     public static Value foldFunction(OpValue op, Value base, Applicable function) {
         return foldFunctionOnSet(op, base, function, function.getDomain());
     }
@@ -117,7 +117,7 @@ public final class CollectionOperators {
     }
 
     /** Applies {@code op(result, element)} for each copy. The definition would use the base more than once. */
-    @Replaces(operator = "BagsExt!FoldBag", definition = "4dad130a")
+    @Replaces(operator = "BagsExt!FoldBag", definition = "4dad130a", differs = true)
     public static Value foldBag(OpValue op, Value base, Applicable bag) {
         Value result = base;
         for (Value element : elements(bag.getDomain())) {
@@ -133,27 +133,27 @@ public final class CollectionOperators {
     }
 
     /** The first index that passes the test, or 0. The definition would also test the later items, which may fail. */
-    @Replaces(operator = "SequencesExt!SelectInSeq", definition = "a30ded49")
+    @Replaces(operator = "SequencesExt!SelectInSeq", definition = "a30ded49", differs = true)
     public static Value selectFirstOfAll(Value sequence, OpValue test) {
         List<Value> items = items(sequence);
         return select(items, 1, items.size(), test, false);
     }
 
     /** The same for the last such index. */
-    @Replaces(operator = "SequencesExt!SelectLastInSeq", definition = "ea53ef1f")
+    @Replaces(operator = "SequencesExt!SelectLastInSeq", definition = "ea53ef1f", differs = true)
     public static Value selectLastOfAll(Value sequence, OpValue test) {
         List<Value> items = items(sequence);
         return select(items, 1, items.size(), test, true);
     }
 
     /** The first index in a range that passes the test, or 0. The definition would count from the start of the range. */
-    @Replaces(operator = "SequencesExt!SelectInSubSeq", definition = "a8bfb103")
+    @Replaces(operator = "SequencesExt!SelectInSubSeq", definition = "a8bfb103", differs = true)
     public static Value selectFirst(Value sequence, IntValue from, IntValue to, OpValue test) {
         return select(items(sequence), from.val, to.val, test, false);
     }
 
     /** The same for the last such index. */
-    @Replaces(operator = "SequencesExt!SelectLastInSubSeq", definition = "b17eac19")
+    @Replaces(operator = "SequencesExt!SelectLastInSubSeq", definition = "b17eac19", differs = true)
     public static Value selectLast(Value sequence, IntValue from, IntValue to, OpValue test) {
         return select(items(sequence), from.val, to.val, test, true);
     }

@@ -97,8 +97,9 @@ public final class Overrides {
             if (!System.getProperty(name, name).equals(name)) {
                 throw unsupported("the overrides that the property " + name + " names");
             }
-            FileOperators.setHome(((SpecResolver) files).home());
-            new Overrides(modules, id).install(names);
+            ModuleFiles spec = ((SpecResolver) files).files();
+            FileOperators.setHome(spec.home());
+            new Overrides(modules, id).install(names, spec);
         }
         Class<?> found = loader.loadClass(name);
         // TLC has this class, but no such module. So the module is the user's own.
@@ -107,7 +108,7 @@ public final class Overrides {
 
     private record Replacement(OpDefNode definition, Value meaning) {}
 
-    private void install(Defns names) {
+    private void install(Defns names, ModuleFiles spec) {
         // Find all before changing any, because a fingerprint leaves out operators that are written in Java.
         List<Replacement> found = new ArrayList<>();
         for (Class<?> type : CODE) {
@@ -115,6 +116,7 @@ public final class Overrides {
                 Replaces mark = method.getAnnotation(Replaces.class);
                 if (mark != null) {
                     published(mark.operator(), mark.definition())
+                            .filter(definition -> !mark.differs() || spec.followsCommunityCode())
                             .ifPresent(definition -> found.add(new Replacement(definition, meaning(method, mark))));
                 }
             }

@@ -174,9 +174,10 @@ final class ContentHash {
         if (IMPURE.stream().anyMatch(files::mentions) || !files.overrides().isEmpty()) {
             return UUID.randomUUID().toString();
         }
-        return files.all().stream()
-                .map(file -> file.getFileName() + " " + hashOf(file) + "\n")
-                .collect(Collectors.joining());
+        return files.followsCommunityCode() + "\n"
+                + files.all().stream()
+                        .map(file -> file.getFileName() + " " + hashOf(file) + "\n")
+                        .collect(Collectors.joining());
     }
 
     private static List<Long> stampOf(Path file) {

@@ -50,6 +50,9 @@ public interface BlockEngine extends AutoCloseable {
             for (Path file : files.all()) {
                 modules.put(file.getFileName().toString(), ModelFile.readModule(file));
             }
+            if (files.followsCommunityCode()) {
+                modules.put(ModuleFiles.COMMUNITY_SOURCE, "");
+            }
             return new Source(model.module().getFileName().toString(), modules, model.text());
         }
     }

@@ -31,9 +31,9 @@ public final class SpecResolver implements FilenameToStream {
         this.files = files;
     }
 
-    /** The folder of the root module. */
-    public Path home() {
-        return files.home();
+    /** The files of the spec. */
+    public ModuleFiles files() {
+        return files;
     }
 
     @Override
@@ -43,7 +43,7 @@ public final class SpecResolver implements FilenameToStream {
             // TLC then asks its own class loader, which has the overrides.
             return null;
         } else if (new File(file).isAbsolute() || !file.endsWith(".tla")) {
-            return home().resolve(file).toFile();
+            return files.home().resolve(file).toFile();
         }
         String module = file.substring(0, file.length() - ".tla".length());
         return Optional.of(copies.resolve(file))
@@ -51,7 +51,7 @@ public final class SpecResolver implements FilenameToStream {
                 .or(() -> files.find(module))
                 .<File>map(path -> new TLAFile(path.toString(), this))
                 .or(() -> Optional.ofNullable(STANDARD.computeIfAbsent(module, this::extract)))
-                .orElse(home().resolve(file).toFile());
+                .orElse(files.home().resolve(file).toFile());
     }
 
     @Override

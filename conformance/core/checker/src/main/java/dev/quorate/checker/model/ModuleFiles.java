@@ -42,6 +42,9 @@ public final class ModuleFiles {
 
     static final String INDEX = "tlc2/overrides/TLCOverrides.class";
 
+    /** A checkout of the CommunityModules has this file beside its modules. */
+    public static final String COMMUNITY_SOURCE = "tlc2/overrides/IOUtils.java";
+
     /** The entries of the class path with such a class, but for ours, which only serves our own logs. */
     private static final List<Path> FOREIGN_INDEXES = ModuleFiles.class
             .getClassLoader()
@@ -242,6 +245,11 @@ public final class ModuleFiles {
                 entriesWithCode().filter(entry -> !fitsBundledTlc(entry)).toList();
         all.stream().filter(this::isAbove).forEach(above -> trusted(above.resolve("tlc2")));
         return all;
+    }
+
+    /** Whether the spec comes with that code, compiled or as source. Without it, TLC evaluates the definitions. */
+    public boolean followsCommunityCode() {
+        return !communityCode().isEmpty() || entries.stream().anyMatch(entry -> Library.has(entry, COMMUNITY_SOURCE));
     }
 
     /** Refuses overrides that would mix the bundled TLC with another, or that may vanish with it and leave their placeholders. */

@@ -3,6 +3,7 @@ package dev.quorate.suite.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.quorate.checker.model.ModuleFiles;
 import dev.quorate.checker.trace.Itf;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,6 +109,16 @@ class NewerTlcTest {
     @Test
     void overridesThatAPropertyNamesAreNotIgnored() throws IOException {
         check("TLC", "", "", "-Dtlc2.overrides.TLCOverrides=Mine").assertEnds(2, "--tla2tools");
+    }
+
+    /** Once, a fold had the order of the Java code although TLC, without that code, takes the opposite one. */
+    @Test
+    void copiedModulesWithoutTheirJavaCodeMeanWhatTheyDefine() throws IOException {
+        placeholders("FiniteSetsExt", "FoldSet(F(_,_),b,s)");
+        String fact = "FoldSet(LAMBDA x, last : x, 0, {n, 9}) = 9";
+        facts("FiniteSetsExt", fact).assertEnds(0, "4 states");
+        Files.delete(specs().resolve(ModuleFiles.COMMUNITY_SOURCE));
+        facts("FiniteSetsExt", fact).assertEnds(1, "unbounded CHOOSE");
     }
 
     @Test
@@ -236,6 +247,9 @@ class NewerTlcTest {
     }
 
     private void placeholders(String name, String operators) throws IOException {
+        Path source = specs().resolve(ModuleFiles.COMMUNITY_SOURCE);
+        Files.createDirectories(source.getParent());
+        Files.writeString(source, "");
         module(name, (operators + " ").replace(" ", " == CHOOSE value : TRUE\n"));
     }
 

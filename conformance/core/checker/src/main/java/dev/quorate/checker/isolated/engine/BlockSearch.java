@@ -107,7 +107,9 @@ final class BlockSearch implements BlockEngine {
             Path folder = Files.createTempDirectory("quorate-source-");
             try {
                 for (Map.Entry<String, String> module : source.modules().entrySet()) {
-                    Files.writeString(folder.resolve(module.getKey()), module.getValue());
+                    Path file = folder.resolve(module.getKey());
+                    Files.createDirectories(file.getParent());
+                    Files.writeString(file, module.getValue());
                 }
                 Path configuration = Files.writeString(folder.resolve("model.cfg"), source.configuration());
                 return Specs.read(folder.resolve(source.root()), configuration, List.of());
