@@ -27,7 +27,7 @@ public final class Compaction {
     private static final int STATE_TO_LOG = 4;
 
     /** The second half of that growth keeps pace with the snapshot: one byte of log for eight of the snapshot. */
-    private static final int SNAPSHOT_TO_LOG = 2 * STATE_TO_LOG;
+    static final int SNAPSHOT_TO_LOG = 2 * STATE_TO_LOG;
 
     /** A log is kept for others only while the disk has this many times its size left, beside two more snapshots. */
     private static final int FREE_TO_LOG = 4;
@@ -143,7 +143,7 @@ public final class Compaction {
 
     /**
      * Whether the log is about to fill the heap while a snapshot or a checkpoint is written, or a snapshot is loaded. A leader usually slows the clients down long
-     * before, but a follower cannot.
+     * before. A follower can do so only if the leader needs it.
      *
      * @param unappliedBytes how much of the log waits until a snapshot is loaded
      * @param mustLoad whether a snapshot will replace the state. It may be much larger
@@ -159,6 +159,15 @@ public final class Compaction {
         // The log is durable, so it must fit beside any state. A restart may load one that has been deleted since.
         return Math.max(sinceMark, built) + unappliedBytes + dropped > limit() * AppliedState.CHARACTERS
                 && !fits(log + Math.max(states + dropped, largestState()));
+    }
+
+    /**
+     * Whether memory lasts only if the log keeps pace with the rest of the snapshot. Each entry may also replace a value, and
+     * some are logged, but not applied yet.
+     */
+    boolean isShortOfMemory() {
+        long rest = Math.max(0, machine.bytesAtMark() - (snapshots.streamed() - streamedBefore));
+        return isWriting() && fillsMemory(2 * (rest / SNAPSHOT_TO_LOG + 2L * options.turnBytes()), false);
     }
 
     /** Whether the log is too long even without the growth that each snapshot allows. Restarts would add that up. */
@@ -204,10 +213,6 @@ public final class Compaction {
      * @param isReplay whether the entries were there before the state. They may then take a quarter of the largest state
      */
     boolean holdsBack(boolean isBacklogLong, boolean isReplay) {
-        if (isBacklogLong) {
-            // The core may pause because of this very backlog, and would never notice the snapshot's end.
-            poll();
-        }
         holdsBacklog =
                 isBacklogLong && isWriting() && fillsMemory(isReplay ? options.memory() / 2 / STATE_TO_LOG : 0, false);
         if (holdsBacklog) {
@@ -300,7 +305,7 @@ public final class Compaction {
     void mark(boolean wanted) {
         long limit = limit();
         // Soon, clients must keep pace with the snapshot.
-        snapshots.hurry(!writing.isIdle() && (machine.sinceMark() >= limit / 2 || lacksMemory()));
+        snapshots.hurry(!writing.isIdle() && (machine.sinceMark() >= limit / 2 || lacksMemory() || isShortOfMemory()));
         boolean isLong = machine.sinceMark() >= (wanted ? limit + limit / 2 : limit);
         if (writing.isIdle() && written.isEmpty() && (isLong || isSlowToReplay())) {
             write();

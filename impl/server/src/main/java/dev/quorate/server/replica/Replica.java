@@ -156,6 +156,7 @@ public final class Replica<S, E, M> implements Turns {
     private final SnapshotCleanup cleanup;
     private final SnapshotScrubber scrubber;
     private final DiskHealth health;
+    private final FollowerThrottle throttle;
     private final List<Service> services;
     private final Network network;
     private final Options options;
@@ -257,6 +258,7 @@ public final class Replica<S, E, M> implements Turns {
         cleanup = new SnapshotCleanup(self, snapshots, new BackgroundTask<>(background, this::wake));
         scrubber = new SnapshotScrubber(self, snapshots, new BackgroundTask<>(background, this::wake));
         health = new DiskHealth(self, disk, snapshots, driver::start);
+        throttle = new FollowerThrottle(options.turnBytes());
         this.services = Stream.concat(Stream.of(transfers, catchUps, stalls, complaints), services.stream())
                 .toList();
         requests = new ClientRequests<>(self, adapter, driver, machine, compaction, options);
@@ -367,6 +369,7 @@ public final class Replica<S, E, M> implements Turns {
                 && (disk.pendingBytes() >= options.turnBytes()
                         || (!status.leads()
                                 && (backlog.growth(disk.recordedBytes()) > BACKLOG_TURNS * options.turnBytes()
+                                        || throttle.pauses(disk.recordedBytes())
                                         || replaysFullLog()
                                         || (isRebuilding() && !isUnappliedLogShort()))));
     }
@@ -396,7 +399,7 @@ public final class Replica<S, E, M> implements Turns {
 
     private long nextOwnTurn(long now) {
         return health.isSilent() || isBackedUp()
-                ? health.next(now)
+                ? Math.min(health.next(now), throttle.next(now, disk.recordedBytes()))
                 : Math.min(health.next(now), Math.min(driver.alarms().next(), requests.next(now)));
     }
 
@@ -597,9 +600,13 @@ public final class Replica<S, E, M> implements Turns {
             }
         } else if (needsDroppedState()) {
             recordedBeforeLoad = disk.recordedBytes();
+            long first = driver.releasedStatus().snapshotIndex();
+            // It may have completed a snapshot while it could not compact its log.
+            Optional<Compaction.Written> newer = compaction.written().filter(own -> own.index() > first);
             loader.rebuild(
-                    driver.releasedStatus().snapshotIndex(),
-                    adapter.log().snapshot(state),
+                    newer.map(Compaction.Written::index).orElse(first),
+                    newer.map(own -> List.of(own.reference().command()))
+                            .orElse(adapter.log().snapshot(state)),
                     index -> adapter.log().command(state, index));
         }
     }
@@ -631,7 +638,6 @@ public final class Replica<S, E, M> implements Turns {
      * entries, and need the next snapshot, perhaps for ever. So compaction waits, as in etcd, but only while there is room.
      */
     private void compact() {
-        compaction.poll();
         compaction.dropDamaged(driver::liveSnapshots);
         boolean isDamaged = hasDamagedSnapshot(driver.state());
         if ((isDamaged || compaction.hasFailed()) && !mustLoad()) {
@@ -665,6 +671,9 @@ public final class Replica<S, E, M> implements Turns {
             driver.takeBack();
             giveUp(DiskHealth.FULL, e.getMessage());
         }
+        // Also while the core pauses, because it may wait for this very snapshot.
+        compaction.poll();
+        throttle.look(now, compaction.isShortOfMemory(), snapshots.streamed(), disk.recordedBytes());
         recordedBeforeLoad =
                 isLogReplaced() || receivesLog() || isRebuilding() ? recordedBeforeLoad : disk.recordedBytes();
         receivedFrom = receivesLog() ? Math.min(receivedFrom, catchUpIndex()) : Long.MAX_VALUE;

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,10 +24,10 @@ record StateLoader(
     /**
      * A snapshot that was read.
      *
-     * @param index the index of the last entry that it covers
+     * @param fits whether it is still of use, given the index of the log's snapshot
      * @param install replaces the state
      */
-    record Loaded(long index, Runnable install) {}
+    record Loaded(LongPredicate fits, Runnable install) {}
 
     /**
      * Loads a snapshot, and returns when the state is complete.
@@ -41,7 +42,7 @@ record StateLoader(
     /** Whether the state includes everything that the log's snapshot covers. */
     boolean hasReached(long index) {
         loading.poll()
-                .filter(loaded -> loaded.index() == index)
+                .filter(loaded -> loaded.fits().test(index))
                 .ifPresent(loaded -> loaded.install().run());
         return index <= machine.applied() && !machine.isLoading();
     }
@@ -55,7 +56,7 @@ record StateLoader(
                     "{}: loading the snapshot {}",
                     node,
                     index == headStart ? 0 : SnapshotReference.parse(snapshot).applied());
-            loading.start(() -> new Loaded(index, read(index, snapshot)));
+            loading.start(() -> new Loaded(now -> now == index, read(index, snapshot)));
         }
     }
 
@@ -72,7 +73,7 @@ record StateLoader(
                 .mapToObj(log)
                 .flatMap(Optional::stream)
                 .iterator();
-        loading.start(() -> new Loaded(index, machine.rebuild(snapshots, start, later)));
+        loading.start(() -> new Loaded(now -> now <= machine.applied(), machine.rebuild(snapshots, start, later)));
     }
 
     /** The snapshot of a head start has no file: its entries changed nothing. */

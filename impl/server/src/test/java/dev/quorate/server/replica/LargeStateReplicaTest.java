@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -210,6 +211,48 @@ class LargeStateReplicaTest {
 
             assertTrue(bursts.stream().filter(writes -> writes > 0).count() > bursts.size() / 2, bursts::toString);
             assertTrue(bursts.stream().mapToInt(writes -> writes).sum() <= keys / 8, bursts::toString);
+        }
+    }
+
+    /** Once, it called its disk sick and fell silent, which stopped the cluster for 2 s. */
+    @ParameterizedTest
+    @EnumSource
+    void aNeededFollowerWithASlowerSnapshotSlowsTheClientsDown(TestAdapters engines) {
+        int keys = 4_000;
+        long bytes = (long) keys * VALUE.length();
+        Replica.Options options = new Replica.Options(64, 1 << 16, 100, 100, 20, PIECE).withMemory(5 * bytes / 2);
+        try (Replicas cluster = withKeys(engines, options, keys)) {
+            Replicas.Running leader = cluster.leader();
+            NodeId down = follower(cluster);
+            cluster.stop(down);
+            Replicas.Running slow = cluster.all().stream()
+                    .filter(one -> one != leader)
+                    .findAny()
+                    .orElseThrow();
+            Request deletion = new Request.DeleteRange(KeyRange.of(VALUE), false);
+            BooleanSupplier write = () -> cluster.ask(leader, cluster.command(deletion), Replicas.SECOND / 10);
+            List<Runnable> tasks = new ArrayList<>();
+            slow.background = tasks::add;
+            List<Integer> bursts = new ArrayList<>();
+            slow.beforePiece = () -> {
+                int writes = 0;
+                // Even the fastest clients need some time to fill the memory.
+                while (writes < keys / 40 && write.getAsBoolean()) {
+                    writes++;
+                }
+                bursts.add(writes);
+                assertEquals(List.of(), slow.replica.status().alarms(), bursts::toString);
+            };
+
+            while (bursts.isEmpty()) {
+                assertTrue(write.getAsBoolean());
+                if (!tasks.isEmpty()) {
+                    tasks.remove(0).run();
+                }
+            }
+
+            assertTrue(write.getAsBoolean(), bursts::toString);
+            assertTrue(bursts.get(bursts.size() - 1) < keys / 40, bursts::toString);
         }
     }
 

@@ -66,6 +66,25 @@ class MemoryProperties {
         WAIT
     }
 
+    /** Random steps alone rarely fill a log, and the faults lie beyond that. */
+    @Tag("soak")
+    @Property(tries = 100)
+    void theyAlsoFitAfterAFullLog(
+            @ForAll TestAdapters protocol,
+            @ForAll long seed,
+            @ForAll boolean deletes,
+            @ForAll @Size(min = 5, max = 15) List<Step> steps) {
+        List<Step> all = new ArrayList<>(List.of(
+                Step.CHECKPOINTS,
+                Step.FILL,
+                Step.SNAPSHOTS,
+                deletes ? Step.DELETE_ALL : Step.WAIT,
+                Step.OVERWRITE,
+                Step.OVERWRITE));
+        all.addAll(steps);
+        statesAndLogsFit(protocol, seed, all);
+    }
+
     @Tag("soak")
     @Property(tries = 100)
     void statesAndLogsFit(
