@@ -96,7 +96,7 @@ public final class CollectionOperators {
     }
 
     /** Applies {@code op(result, item)}, from the first item on. */
-    @Replaces(operator = "SequencesExt!FoldLeft", definition = "f5eafa1a")
+    @Replaces(operator = "SequencesExt!FoldLeft", definition = "f5eafa1a", differs = true)
     public static Value foldLeft(OpValue op, Value base, Value sequence) {
         Value result = base;
         for (Value item : items(sequence)) {
@@ -106,7 +106,7 @@ public final class CollectionOperators {
     }
 
     /** Applies {@code op(item, result)}, from the last item on. */
-    @Replaces(operator = "SequencesExt!FoldRight", definition = "c3f6e1c4")
+    @Replaces(operator = "SequencesExt!FoldRight", definition = "c3f6e1c4", differs = true)
     public static Value foldRight(OpValue op, Value sequence, Value base) {
         List<Value> items = items(sequence);
         Value result = base;

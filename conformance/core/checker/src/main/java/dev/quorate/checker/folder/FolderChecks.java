@@ -293,6 +293,9 @@ public final class FolderChecks {
                 files.communityCode()
                         .forEach(entry ->
                                 used.add("without the Java code in " + relative(entry) + " (it needs --tla2tools)"));
+                if (files.communityCode().isEmpty() && files.followsCommunityCode()) {
+                    used.add("the CommunityModules as if they were compiled");
+                }
             }
             facts.put("used", String.join(", ", used));
         }

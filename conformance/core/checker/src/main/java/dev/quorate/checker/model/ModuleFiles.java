@@ -249,7 +249,8 @@ public final class ModuleFiles {
 
     /** Whether the spec comes with that code, compiled or as source. Without it, TLC evaluates the definitions. */
     public boolean followsCommunityCode() {
-        return !communityCode().isEmpty() || entries.stream().anyMatch(entry -> Library.has(entry, COMMUNITY_SOURCE));
+        return !communityCode().isEmpty()
+                || entriesWith(COMMUNITY_SOURCE).findAny().isPresent();
     }
 
     /** Refuses overrides that would mix the bundled TLC with another, or that may vanish with it and leave their placeholders. */

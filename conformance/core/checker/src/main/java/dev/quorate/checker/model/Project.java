@@ -181,7 +181,7 @@ public record Project(List<Path> library, Map<String, String> properties) {
     public static List<Path> libraryInThisJvm(Path module, List<Path> given) {
         Project project = around(module.toAbsolutePath().getParent());
         requireInThisJvm(project.properties);
-        return project.under(given, Map.of()).library;
+        return Library.withLinked(project.under(given, Map.of()).library);
     }
 
     /** This project with a library and properties that take precedence, such as those of the command line. */
