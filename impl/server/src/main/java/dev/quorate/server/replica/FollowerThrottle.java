@@ -7,7 +7,7 @@ package dev.quorate.server.replica;
  */
 final class FollowerThrottle {
     /** Half an election timeout. The leader must not miss this follower. */
-    private static final long LONGEST_PAUSE = 500_000;
+    private static final long LONGEST_PAUSE = 250_000;
 
     /** A snapshot that advances by no step in this time is not worth the wait. */
     private static final long STEP_MICROS = 1_000_000;
@@ -34,7 +34,7 @@ final class FollowerThrottle {
      * Called at the start of each turn.
      *
      * @param streamed {@link SnapshotStore#streamed}
-     * @param recorded {@link Persistence#recordedBytes}
+     * @param recorded a count of bytes that grows with the log
      */
     void look(long now, boolean isShortOfMemory, long streamed, long recorded) {
         long most = recorded + stepBytes / Compaction.SNAPSHOT_TO_LOG;

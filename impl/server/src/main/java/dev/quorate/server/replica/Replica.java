@@ -369,7 +369,7 @@ public final class Replica<S, E, M> implements Turns {
                 && (disk.pendingBytes() >= options.turnBytes()
                         || (!status.leads()
                                 && (backlog.growth(disk.recordedBytes()) > BACKLOG_TURNS * options.turnBytes()
-                                        || throttle.pauses(disk.recordedBytes())
+                                        || throttle.pauses(loggedBytes())
                                         || replaysFullLog()
                                         || (isRebuilding() && !isUnappliedLogShort()))));
     }
@@ -381,6 +381,11 @@ public final class Replica<S, E, M> implements Turns {
                 && !compaction.hasRoomForReplay(replayBytes())
                 && machine.applied() < driver.status().commitIndex()
                 && !mustLoad();
+    }
+
+    /** A count that grows by the memory of each new entry. */
+    private long loggedBytes() {
+        return disk.recordedBytes() + (driver.status().lastIndex() - options.headStart()) * AppliedState.CHARACTERS;
     }
 
     private long replayBytes() {
@@ -399,7 +404,7 @@ public final class Replica<S, E, M> implements Turns {
 
     private long nextOwnTurn(long now) {
         return health.isSilent() || isBackedUp()
-                ? Math.min(health.next(now), throttle.next(now, disk.recordedBytes()))
+                ? Math.min(health.next(now), throttle.next(now, loggedBytes()))
                 : Math.min(health.next(now), Math.min(driver.alarms().next(), requests.next(now)));
     }
 
@@ -602,7 +607,10 @@ public final class Replica<S, E, M> implements Turns {
             recordedBeforeLoad = disk.recordedBytes();
             long first = driver.releasedStatus().snapshotIndex();
             // It may have completed a snapshot while it could not compact its log.
-            Optional<Compaction.Written> newer = compaction.written().filter(own -> own.index() > first);
+            Optional<Compaction.Written> newer = compaction
+                    .written()
+                    .filter(own -> own.index() > first
+                            && !snapshots.isDamaged(List.of(own.reference().command())));
             loader.rebuild(
                     newer.map(Compaction.Written::index).orElse(first),
                     newer.map(own -> List.of(own.reference().command()))
@@ -673,7 +681,7 @@ public final class Replica<S, E, M> implements Turns {
         }
         // Also while the core pauses, because it may wait for this very snapshot.
         compaction.poll();
-        throttle.look(now, compaction.isShortOfMemory(), snapshots.streamed(), disk.recordedBytes());
+        throttle.look(now, compaction.isShortOfMemory(), snapshots.streamed(), loggedBytes());
         recordedBeforeLoad =
                 isLogReplaced() || receivesLog() || isRebuilding() ? recordedBeforeLoad : disk.recordedBytes();
         receivedFrom = receivesLog() ? Math.min(receivedFrom, catchUpIndex()) : Long.MAX_VALUE;
