@@ -70,7 +70,7 @@ public final class CollectionOperators {
     }
 
     /** Applies {@code op(element, result)}, from the smallest element on. */
-    @Replaces(operator = "FiniteSetsExt!FoldSet", definition = "5607b3d8", differs = true)
+    @Replaces(operator = "FiniteSetsExt!FoldSet", definition = "5607b3d8")
     public static Value foldSet(OpValue op, Value base, Value set) {
         Value result = base;
         for (Value element : elements(set)) {
@@ -80,7 +80,7 @@ public final class CollectionOperators {
     }
 
     /** Applies {@code op(function[index], result)}, from the smallest index on. */
-    @Replaces(operator = "Functions!FoldFunctionOnSet", definition = "9b9026e4", differs = true)
+    @Replaces(operator = "Functions!FoldFunctionOnSet", definition = "9b9026e4")
     public static Value foldFunctionOnSet(OpValue op, Value base, Applicable function, Value indices) {
         Value result = base;
         for (Value index : elements(indices)) {
@@ -90,13 +90,13 @@ public final class CollectionOperators {
     }
 
     /** The same for all indices. Before 2026, its definition did not use FoldFunctionOnSet. */
-    @Replaces(operator = "Functions!FoldFunction", definition = "c90f3531", differs = true)
+    @Replaces(operator = "Functions!FoldFunction", definition = "c90f3531")
     public static Value foldFunction(OpValue op, Value base, Applicable function) {
         return foldFunctionOnSet(op, base, function, function.getDomain());
     }
 
     /** Applies {@code op(result, item)}, from the first item on. */
-    @Replaces(operator = "SequencesExt!FoldLeft", definition = "f5eafa1a", differs = true)
+    @Replaces(operator = "SequencesExt!FoldLeft", definition = "f5eafa1a")
     public static Value foldLeft(OpValue op, Value base, Value sequence) {
         Value result = base;
         for (Value item : items(sequence)) {
@@ -106,7 +106,7 @@ public final class CollectionOperators {
     }
 
     /** Applies {@code op(item, result)}, from the last item on. */
-    @Replaces(operator = "SequencesExt!FoldRight", definition = "c3f6e1c4", differs = true)
+    @Replaces(operator = "SequencesExt!FoldRight", definition = "c3f6e1c4")
     public static Value foldRight(OpValue op, Value sequence, Value base) {
         List<Value> items = items(sequence);
         Value result = base;
@@ -117,7 +117,7 @@ public final class CollectionOperators {
     }
 
     /** Applies {@code op(result, element)} for each copy. The definition would use the base more than once. */
-    @Replaces(operator = "BagsExt!FoldBag", definition = "4dad130a", differs = true)
+    @Replaces(operator = "BagsExt!FoldBag", definition = "4dad130a")
     public static Value foldBag(OpValue op, Value base, Applicable bag) {
         Value result = base;
         for (Value element : elements(bag.getDomain())) {
@@ -133,27 +133,27 @@ public final class CollectionOperators {
     }
 
     /** The first index that passes the test, or 0. The definition would also test the later items, which may fail. */
-    @Replaces(operator = "SequencesExt!SelectInSeq", definition = "a30ded49", differs = true)
+    @Replaces(operator = "SequencesExt!SelectInSeq", definition = "a30ded49")
     public static Value selectFirstOfAll(Value sequence, OpValue test) {
         List<Value> items = items(sequence);
         return select(items, 1, items.size(), test, false);
     }
 
     /** The same for the last such index. */
-    @Replaces(operator = "SequencesExt!SelectLastInSeq", definition = "ea53ef1f", differs = true)
+    @Replaces(operator = "SequencesExt!SelectLastInSeq", definition = "ea53ef1f")
     public static Value selectLastOfAll(Value sequence, OpValue test) {
         List<Value> items = items(sequence);
         return select(items, 1, items.size(), test, true);
     }
 
     /** The first index in a range that passes the test, or 0. The definition would count from the start of the range. */
-    @Replaces(operator = "SequencesExt!SelectInSubSeq", definition = "a8bfb103", differs = true)
+    @Replaces(operator = "SequencesExt!SelectInSubSeq", definition = "a8bfb103")
     public static Value selectFirst(Value sequence, IntValue from, IntValue to, OpValue test) {
         return select(items(sequence), from.val, to.val, test, false);
     }
 
     /** The same for the last such index. */
-    @Replaces(operator = "SequencesExt!SelectLastInSubSeq", definition = "b17eac19", differs = true)
+    @Replaces(operator = "SequencesExt!SelectLastInSubSeq", definition = "b17eac19")
     public static Value selectLast(Value sequence, IntValue from, IntValue to, OpValue test) {
         return select(items(sequence), from.val, to.val, test, true);
     }

@@ -105,7 +105,7 @@ public final class GraphOperators {
      * Sorts a log by the sums of its vector clocks. An entry that happened before another has the smaller sum. The
      * definition leaves the order of concurrent entries open, and the CommunityModules' code may choose another.
      */
-    @Replaces(operator = "VectorClocks!CausalOrder", definition = "1134229e", differs = true)
+    @Replaces(operator = "VectorClocks!CausalOrder", definition = "1134229e")
     public static Value causalOrder(Value log, OpValue clock, Value node, OpValue domain) {
         return tuple(items(log).stream()
                 .sorted(Comparator.comparingInt(entry -> sum(call(clock, entry), domain)))

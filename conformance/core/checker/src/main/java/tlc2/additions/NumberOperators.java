@@ -19,28 +19,28 @@ public final class NumberOperators {
     private NumberOperators() {}
 
     /** The operator {@code &}. Only the recursive definition needs the last two arguments. */
-    @Replaces(operator = "Bitwise!And", definition = "0f875265", differs = true)
+    @Replaces(operator = "Bitwise!And", definition = "0f875265")
     public static Value and(IntValue x, IntValue y, Value bit, Value rest) {
         requireNatural(Math.max(x.val, y.val));
         return IntValue.gen(x.val & y.val);
     }
 
     /** The same for {@code |}. */
-    @Replaces(operator = "Bitwise!Or", definition = "1a5b8ea0", differs = true)
+    @Replaces(operator = "Bitwise!Or", definition = "1a5b8ea0")
     public static Value or(IntValue x, IntValue y, Value bit, Value rest) {
         requireNatural(Math.min(x.val, y.val));
         return IntValue.gen(x.val | y.val);
     }
 
     /** The same for {@code ^^}. */
-    @Replaces(operator = "Bitwise!Xor", definition = "b0e21f1e", differs = true)
+    @Replaces(operator = "Bitwise!Xor", definition = "b0e21f1e")
     public static Value xor(IntValue x, IntValue y, Value bit, Value rest) {
         requireNatural(Math.min(x.val, y.val));
         return IntValue.gen(x.val ^ y.val);
     }
 
     /** A shift by 0 to 31 bits. */
-    @Replaces(operator = "Bitwise!shiftR", definition = "ce28f112", differs = true)
+    @Replaces(operator = "Bitwise!shiftR", definition = "ce28f112")
     public static Value shiftRight(IntValue number, IntValue distance) {
         requireNatural(number.val);
         if (distance.val < 0 || distance.val >= Integer.SIZE) {
@@ -56,7 +56,7 @@ public final class NumberOperators {
     }
 
     /** The binomial coefficient. */
-    @Replaces(operator = "Combinatorics!choose", definition = "e8a42d8f", differs = true)
+    @Replaces(operator = "Combinatorics!choose", definition = "e8a42d8f")
     public static Value binomial(IntValue n, IntValue k) {
         if (n.val < 0 || k.val < 0) {
             throw CollectionOperators.expected("natural numbers", n + " and " + k);
@@ -69,7 +69,7 @@ public final class NumberOperators {
     }
 
     /** A fraction in its lowest terms. */
-    @Replaces(operator = "DyadicRationals!Reduce", definition = "21485572", differs = true)
+    @Replaces(operator = "DyadicRationals!Reduce", definition = "21485572")
     public static Value reduce(Applicable fraction) {
         UniqueString[] names = {UniqueString.uniqueStringOf("num"), UniqueString.uniqueStringOf("den")};
         int numerator = field(fraction, names[0]);

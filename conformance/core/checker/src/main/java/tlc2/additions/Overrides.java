@@ -43,12 +43,12 @@ public final class Overrides {
     /** Begins each refusal of a spec that may be right. TLC passes on only the text of an error, not its type. */
     public static final String UNSUPPORTED = "The bundled TLC cannot evaluate ";
 
-    private static final List<Class<?>> CODE = List.of(
-            CollectionOperators.class,
-            GraphOperators.class,
-            NumberOperators.class,
-            FileOperators.class,
-            SearchOperators.class);
+    /** In place of the CommunityModules' Java code. If a spec comes without that, TLC evaluates the definitions, and so do we. */
+    private static final List<Class<?>> COMMUNITY_CODE =
+            List.of(CollectionOperators.class, GraphOperators.class, NumberOperators.class);
+
+    /** For the modules of a newer TLC, and for placeholders. */
+    private static final List<Class<?>> CODE = List.of(FileOperators.class, SearchOperators.class);
 
     /** The placeholders that we have no code for, with their fingerprints. */
     private static final Map<String, String> REFUSED = Map.ofEntries(
@@ -111,12 +111,13 @@ public final class Overrides {
     private void install(Defns names, ModuleFiles spec) {
         // Find all before changing any, because a fingerprint leaves out operators that are written in Java.
         List<Replacement> found = new ArrayList<>();
-        for (Class<?> type : CODE) {
+        List<Class<?>> code = new ArrayList<>(spec.followsCommunityCode() ? COMMUNITY_CODE : List.of());
+        code.addAll(CODE);
+        for (Class<?> type : code) {
             for (Method method : type.getMethods()) {
                 Replaces mark = method.getAnnotation(Replaces.class);
                 if (mark != null) {
                     published(mark.operator(), mark.definition())
-                            .filter(definition -> !mark.differs() || spec.followsCommunityCode())
                             .ifPresent(definition -> found.add(new Replacement(definition, meaning(method, mark))));
                 }
             }

@@ -15,12 +15,6 @@ import java.lang.annotation.Target;
     /** The fingerprint of the published definition. Not needed if its body is an unbounded CHOOSE. */
     String definition() default "";
 
-    /**
-     * Whether the method follows the CommunityModules' Java code where their definition gives another value, or an error. It
-     * is then used only if the spec comes with that code.
-     */
-    boolean differs() default false;
-
     /** Whether TLC may evaluate it once, before the search, if its arguments are constant. */
     boolean isConstant() default true;
 }

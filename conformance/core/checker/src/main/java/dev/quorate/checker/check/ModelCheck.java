@@ -38,6 +38,9 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
     private static final String SLOW_DEFINITIONS =
             "some operators of the CommunityModules are far slower without their Java code, which needs --tla2tools";
 
+    private static final String COPIED_DEFINITIONS =
+            "copies of the CommunityModules, such as SequencesExt, can be far slower unless --library names their jar";
+
     private static final int PATIENCE_SECONDS = 15;
 
     /** A model with a recorded size has ended before, but its spec may have changed since. */
@@ -68,8 +71,11 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
 
     /** Why an official TLC may be much faster. */
     private Optional<String> whySlow() {
-        if (!new ModuleFiles(model.module(), checks.library()).communityCode().isEmpty()) {
+        ModuleFiles files = new ModuleFiles(model.module(), checks.library());
+        if (!files.communityCode().isEmpty()) {
             return Optional.of(SLOW_DEFINITIONS);
+        } else if (files.mentions("SequencesExt") && !files.followsCommunityCode()) {
+            return Optional.of(COPIED_DEFINITIONS);
         }
         boolean mayHaveLiveness = checks.tlc().simulation().isEmpty()
                 && !model.configuration().properties().isEmpty();

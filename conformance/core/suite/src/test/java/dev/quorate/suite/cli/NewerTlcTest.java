@@ -112,13 +112,19 @@ class NewerTlcTest {
     }
 
     /** Once, a fold had the order of the Java code although TLC, without that code, takes the opposite one. */
-    @Test
-    void copiedModulesWithoutTheirJavaCodeMeanWhatTheyDefine() throws IOException {
-        placeholders("FiniteSetsExt", "FoldSet(F(_,_),b,s)");
-        String fact = "FoldSet(LAMBDA x, last : x, 0, {n, 9}) = 9";
-        facts("FiniteSetsExt", fact).assertEnds(0, "4 states");
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            FiniteSetsExt ; FoldSet(F(_,_),b,s)   ; FoldSet(LAMBDA x, last : x, 0, {n, 9}) = 9
+            Graphs        ; AreConnectedIn(a,b,g) ; AreConnectedIn(n, n, [node |-> {n}, edge |-> {}])
+            Bitwise       ; shiftR(x,i)           ; shiftR(n, 0) = n
+            """)
+    void copiedModulesWithoutTheirJavaCodeMeanWhatTheyDefine(String name, String operator, String fact)
+            throws IOException {
+        placeholders(name, operator);
+        facts(name, fact).assertEnds(0, "4 states");
         Files.delete(specs().resolve(ModuleFiles.COMMUNITY_SOURCE));
-        facts("FiniteSetsExt", fact).assertEnds(1, "unbounded CHOOSE");
+        facts(name, fact).assertEnds(1, "unbounded CHOOSE");
     }
 
     @Test
