@@ -176,8 +176,13 @@ public final class Compaction {
     }
 
     private boolean exceedsCap() {
-        return logBytes() > Math.max(options.quota(), 3 * limit() * AppliedState.CHARACTERS)
-                && !fits(logBytes() + largestState());
+        return exceedsCap(logBytes());
+    }
+
+    /** Whether a log of this size is longer than any that a replica keeps. */
+    boolean exceedsCap(long logBytes) {
+        return logBytes > Math.max(options.quota(), 3 * limit() * AppliedState.CHARACTERS)
+                && !fits(logBytes + largestState());
     }
 
     /** Whether messages may wait for a fetched snapshot. Their own limit leaves no room for the old state of one that is written. */
@@ -225,7 +230,8 @@ public final class Compaction {
         return holdsBacklog || fillsMemory(0, false) || isLogFull();
     }
 
-    private long logBytes() {
+    /** The memory of the applied entries that are still in the log. */
+    long logBytes() {
         return (machine.weight() - logStart()) * AppliedState.CHARACTERS;
     }
 

@@ -166,6 +166,7 @@ public final class Replica<S, E, M> implements Turns {
     private final ClientRequests<S, E> requests;
 
     private final ApplyBacklog backlog = new ApplyBacklog();
+    private final ReceivedLog receivedLog = new ReceivedLog();
     private final Deque<Input> inbox = new ArrayDeque<>();
 
     /** Whether another turn is due at once. */
@@ -188,9 +189,6 @@ public final class Replica<S, E, M> implements Turns {
 
     /** {@link Persistence#recordedBytes} at the start of the log that is replayed. Negative after a restart. */
     private long recordedBeforeReplay;
-
-    /** About where the log begins that the core {@link #receivesLog receives}. */
-    private long receivedFrom = Long.MAX_VALUE;
 
     private volatile ReplicaStatus status;
     private volatile Optional<Configuration> configuration;
@@ -395,7 +393,7 @@ public final class Replica<S, E, M> implements Turns {
     /** The memory that entries take beside their records: those that are being received, and perhaps the own ones. */
     private long overhead(boolean withOwnLog) {
         long own = withOwnLog ? driver.status().lastIndex() - driver.status().snapshotIndex() : 0;
-        return (own + Math.max(0, catchUpIndex() - receivedFrom)) * AppliedState.ENTRY_BYTES;
+        return (own + receivedLog.entries(catchUpIndex())) * AppliedState.ENTRY_BYTES;
     }
 
     private long catchUpIndex() {
@@ -553,6 +551,29 @@ public final class Replica<S, E, M> implements Turns {
         return false;
     }
 
+    private void watchReceivedLog() {
+        long index = catchUpIndex();
+        boolean isCatchingUp = index > driver.status().commitIndex();
+        // After a truncation, that log may have fewer entries than the own one, but longer ones.
+        if (receivesLog() || (isCatchingUp && index < driver.status().lastIndex())) {
+            limitReceivedLog();
+        } else if (!isCatchingUp) {
+            receivedLog.ended();
+        }
+    }
+
+    private void limitReceivedLog() {
+        receivedLog.look(adapter.log().snapshots(driver.state()), catchUpIndex(), disk.recordedBytes());
+        // If the leader offers the same log again, it really keeps that much, and may need this follower to go on.
+        long slack = receivedLog.attempts() * (options.memory() / SHORT_LOGS_IN_MEMORY);
+        long kept = receivesSnapshot() ? 0 : compaction.logBytes();
+        if (compaction.exceedsCap(kept + receivedLog.bytes(catchUpIndex(), disk.recordedBytes()) - slack)) {
+            LOG.warn("{}: begins to catch up again, because the log of its leader grew too long meanwhile", self);
+            receivedLog.brokenOff();
+            driver.step(adapter.log().resign(self));
+        }
+    }
+
     private boolean isRebuilding() {
         return !loader.loading().isIdle() && !isLogReplaced();
     }
@@ -682,9 +703,10 @@ public final class Replica<S, E, M> implements Turns {
         // Also while the core pauses, because it may wait for this very snapshot.
         compaction.poll();
         throttle.look(now, compaction.isShortOfMemory(), snapshots.streamed(), loggedBytes());
+        watchReceivedLog();
         recordedBeforeLoad =
                 isLogReplaced() || receivesLog() || isRebuilding() ? recordedBeforeLoad : disk.recordedBytes();
-        receivedFrom = receivesLog() ? Math.min(receivedFrom, catchUpIndex()) : Long.MAX_VALUE;
+
         // Silence helps only if a task will free memory meanwhile.
         long unapplied = isLogReplaced() || compaction.isWriting() ? unappliedBytes() : 0;
         boolean isLogTooLong = compaction.failsTooLong()

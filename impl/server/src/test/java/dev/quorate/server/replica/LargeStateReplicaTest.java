@@ -404,6 +404,24 @@ class LargeStateReplicaTest {
     }
 
     @Test
+    void aNeededFollowerOfZabTakesALogThatIsLongerThanItsOwnCap() {
+        try (Replicas cluster = new Replicas(TestAdapters.ZAB, Replica.Options.DEFAULT, 1)) {
+            NodeId late = follower(cluster);
+            cluster.stop(late);
+            // Several bursts.
+            int scale = 20;
+            lengthenLog(cluster, 40 * scale);
+            Replicas.Running leader = cluster.leader();
+            cluster.all().stream().filter(one -> one != leader).map(cluster::id).forEach(cluster::stop);
+            cluster.limitLinks(10L * scale * MEMORY);
+            cluster.options = OPTIONS.withMemory((long) scale * MEMORY).withQuota((long) scale * QUOTA);
+            cluster.start(late);
+
+            cluster.apply(cluster.put("k", "again"));
+        }
+    }
+
+    @Test
     void aFullLogDoesNotGrowWhileItIsReplayed() {
         try (Replicas cluster = new Replicas(TestAdapters.RAFT, Replica.Options.DEFAULT, 1)) {
             NodeId id = follower(cluster);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -132,6 +133,42 @@ class MemoryProperties {
                         Step.RESTART,
                         Step.WAIT,
                         Step.OVERWRITE));
+    }
+
+    /** Once, Zab collected all that the clients wrote meanwhile. The search does not hit such a narrow range of speeds. */
+    @Tag("long")
+    @Property
+    void aFollowerThatIsNoFasterThanTheClientsKeepsItsLogShort(@ForAll TestAdapters protocol) {
+        long memory = 150 << 20;
+        String value = "v".repeat(1 << 18);
+        // The leader keeps more than the follower lags behind.
+        Replica.Options options = new Replica.Options(
+                        REAL.turn(), REAL.turnBytes(), REAL.waiting(), 100_000, 49_000, REAL.pieceBytes())
+                .withQuota(memory / 3)
+                .withMemory(memory);
+        try (Replicas cluster = new Replicas(protocol, options, 1)) {
+            NodeId slow = new Run(cluster).sick;
+            LongConsumer write = bytes -> {
+                for (long left = bytes; left > value.length() / 2; left -= value.length()) {
+                    cluster.apply(cluster.command(new Request.DeleteRange(KeyRange.of(value), false)));
+                }
+                cluster.all().forEach(one -> one.applied.clear());
+            };
+            cluster.stop(slow);
+            write.accept(10 << 20);
+            cluster.start(slow);
+            for (int burst = 0; burst < 40; burst++) {
+                long before = cluster.sentBytes();
+                cluster.until(() -> cluster.sentBytes() > before + value.length(), 3 * Replicas.SECOND);
+                cluster.pause(slow);
+                write.accept(cluster.sentBytes() - before);
+                cluster.resume(slow);
+                long used = HeapSize.withoutBuffers(cluster.at(slow).replica, HARNESS);
+                assertTrue(used + options.quota() <= memory, used + " bytes after burst " + burst);
+            }
+            cluster.apply(cluster.put("last", "v"));
+            assertTrue(cluster.until(() -> cluster.at(slow).value("last").isPresent(), 20 * Replicas.SECOND));
+        }
     }
 
     /** The search has only long values, because a full log of short ones would take minutes. */
