@@ -78,6 +78,11 @@ public final class Mailbox<T> {
         return size.get();
     }
 
+    /** About how much memory they hold. */
+    long bytes() {
+        return bytes.get();
+    }
+
     /** Whether no item is waiting. */
     public boolean isEmpty() {
         return queue.isEmpty();

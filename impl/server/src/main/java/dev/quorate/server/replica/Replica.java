@@ -702,7 +702,9 @@ public final class Replica<S, E, M> implements Turns {
         }
         // Also while the core pauses, because it may wait for this very snapshot.
         compaction.poll();
-        throttle.look(now, compaction.isShortOfMemory(), snapshots.streamed(), loggedBytes());
+        // A leader that sends so far ahead does not wait for this follower.
+        boolean isAwaited = mailbox.bytes() < Mailbox.MAX_BYTES / 4;
+        throttle.look(now, isAwaited && compaction.isShortOfMemory(), snapshots.streamed(), loggedBytes());
         watchReceivedLog();
         recordedBeforeLoad =
                 isLogReplaced() || receivesLog() || isRebuilding() ? recordedBeforeLoad : disk.recordedBytes();
