@@ -28,6 +28,24 @@ public final class CollectionOperators {
         return tuple(elements(set));
     }
 
+    /** As a guard of an action, the definition would branch at each item that matches. */
+    @Replaces(operator = "SequencesExt!Contains", definition = "c74954b0")
+    public static Value contains(Value sequence, Value wanted) {
+        return items(sequence).stream().anyMatch(item -> item.equals(wanted)) ? BoolValue.ValTrue : BoolValue.ValFalse;
+    }
+
+    /** As a guard of an action, the definition would take a stack frame for each pair of arguments. */
+    @Replaces(operator = "Functions!IsInjective", definition = "e4c6a914")
+    public static Value isInjective(Applicable function) {
+        List<Value> values = elements(function.getDomain()).stream()
+                .map(index -> function.apply(index, EvalControl.Clear))
+                .toList();
+        return IntStream.range(0, values.size())
+                        .anyMatch(i -> values.subList(0, i).contains(values.get(i)))
+                ? BoolValue.ValFalse
+                : BoolValue.ValTrue;
+    }
+
     /** All orders of the elements. */
     @Replaces(operator = "SequencesExt!SetToSeqs", definition = "6588dedc")
     public static Value setToSeqs(Value set) {

@@ -52,6 +52,14 @@ public final class GraphOperators {
         return Graph.of(graph, CollectionOperators::set).hasPath(from, to);
     }
 
+    /** As a guard of an action, the definition would take a stack frame for each pair of nodes. */
+    @Replaces(operator = "Graphs!IsStronglyConnected", definition = "c53be2a5")
+    public static Value isStronglyConnected(Applicable record) {
+        Graph forward = Graph.of(record, CollectionOperators::tuple);
+        Graph backward = Graph.of(record, ends -> tuple(List.of(ends.get(1), ends.get(0))));
+        return forward.isRooted() && backward.isRooted() ? BoolValue.ValTrue : BoolValue.ValFalse;
+    }
+
     /** The connected components of an undirected graph, as sets of nodes. */
     @Replaces(operator = "UndirectedGraphs!ConnectedComponents", definition = "bc0e96c5")
     public static Value components(Applicable record) {
@@ -82,6 +90,11 @@ public final class GraphOperators {
                 found.addAll(successors(found.get(i), found));
             }
             return found;
+        }
+
+        /** Whether the first node reaches all others. */
+        boolean isRooted() {
+            return nodes.isEmpty() || reachable(nodes.get(0)).size() == nodes.size();
         }
 
         Value hasPath(Value from, Value to) {

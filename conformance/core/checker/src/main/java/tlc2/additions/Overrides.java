@@ -99,7 +99,7 @@ public final class Overrides {
             }
             ModuleFiles spec = ((SpecResolver) files).files();
             FileOperators.setHome(spec.home());
-            new Overrides(modules, id).install(names, spec);
+            new Overrides(modules, id).install(names, spec.communityOperators());
         }
         Class<?> found = loader.loadClass(name);
         // TLC has this class, but no such module. So the module is the user's own.
@@ -108,15 +108,14 @@ public final class Overrides {
 
     private record Replacement(OpDefNode definition, Value meaning) {}
 
-    private void install(Defns names, ModuleFiles spec) {
+    private void install(Defns names, List<String> communityOperators) {
         // Find all before changing any, because a fingerprint leaves out operators that are written in Java.
         List<Replacement> found = new ArrayList<>();
-        List<Class<?>> code = new ArrayList<>(spec.followsCommunityCode() ? COMMUNITY_CODE : List.of());
-        code.addAll(CODE);
-        for (Class<?> type : code) {
+        for (Class<?> type :
+                Stream.concat(COMMUNITY_CODE.stream(), CODE.stream()).toList()) {
             for (Method method : type.getMethods()) {
                 Replaces mark = method.getAnnotation(Replaces.class);
-                if (mark != null) {
+                if (mark != null && (CODE.contains(type) || communityOperators.contains(mark.operator()))) {
                     published(mark.operator(), mark.definition())
                             .ifPresent(definition -> found.add(new Replacement(definition, meaning(method, mark))));
                 }

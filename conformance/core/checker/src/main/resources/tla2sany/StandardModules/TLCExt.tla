@@ -4,10 +4,11 @@ LOCAL INSTANCE TLC
 
 AssertEq(left, right) == IF left = right THEN TRUE ELSE Print(<<left, "differs from", right>>, FALSE)
 
-TLCNoOp(value) == value
+(* The tuple keeps TLC from splitting a guard into actions.                *)
+TLCNoOp(value) == <<value>>[1]
 
 (* Only a hint that the value may be cached.                                 *)
-TLCCache(value, key) == value
+TLCCache(value, key) == <<value>>[1]
 
 (* The class tlc2.additions.SearchOperators gives these two their meaning.   *)
 Trace == CHOOSE states : TRUE

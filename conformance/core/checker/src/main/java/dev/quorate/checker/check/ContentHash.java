@@ -174,7 +174,7 @@ final class ContentHash {
         if (IMPURE.stream().anyMatch(files::mentions) || !files.overrides().isEmpty()) {
             return UUID.randomUUID().toString();
         }
-        return files.followsCommunityCode() + "\n"
+        return files.communityOperators() + "\n"
                 + files.all().stream()
                         .map(file -> file.getFileName() + " " + hashOf(file) + "\n")
                         .collect(Collectors.joining());

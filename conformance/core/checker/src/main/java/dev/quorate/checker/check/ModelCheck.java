@@ -74,7 +74,7 @@ record ModelCheck(Checks checks, Model model, Criteria criteria, Consumer<String
         ModuleFiles files = new ModuleFiles(model.module(), checks.library());
         if (!files.communityCode().isEmpty()) {
             return Optional.of(SLOW_DEFINITIONS);
-        } else if (files.mentions("SequencesExt") && !files.followsCommunityCode()) {
+        } else if (files.mentions("SequencesExt") && files.communityOperators().isEmpty()) {
             return Optional.of(COPIED_DEFINITIONS);
         }
         boolean mayHaveLiveness = checks.tlc().simulation().isEmpty()

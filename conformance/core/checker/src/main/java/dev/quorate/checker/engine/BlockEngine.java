@@ -50,9 +50,7 @@ public interface BlockEngine extends AutoCloseable {
             for (Path file : files.all()) {
                 modules.put(file.getFileName().toString(), ModelFile.readModule(file));
             }
-            if (files.followsCommunityCode()) {
-                modules.put(ModuleFiles.COMMUNITY_SOURCE, "");
-            }
+            modules.put(ModuleFiles.COMMUNITY_SOURCE, ModuleFiles.communitySource(files.communityOperators()));
             return new Source(model.module().getFileName().toString(), modules, model.text());
         }
     }

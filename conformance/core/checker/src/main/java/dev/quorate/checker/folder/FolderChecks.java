@@ -293,7 +293,8 @@ public final class FolderChecks {
                 files.communityCode()
                         .forEach(entry ->
                                 used.add("without the Java code in " + relative(entry) + " (it needs --tla2tools)"));
-                if (files.communityCode().isEmpty() && files.followsCommunityCode()) {
+                if (files.communityCode().isEmpty()
+                        && !files.communityOperators().isEmpty()) {
                     used.add("the CommunityModules as if they were compiled");
                 }
             }

@@ -1,6 +1,7 @@
 package dev.quorate.checker.model;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -50,6 +51,9 @@ final class CommunityClasses {
             .flatMap(words -> Stream.of(words).skip(1).map(operator -> words[0] + "!" + operator))
             .collect(Collectors.toUnmodifiableSet());
 
+    private static final Pattern ANNOTATION =
+            Pattern.compile("(?m)^\\h*@\\w+\\((?:identifier|definition) = \"(\\w+)\", module = \"(\\w+)\"");
+
     private static final Pattern LINKING = Pattern.compile(
             "java/lang/(Throwable|(Linkage|NoClassDefFound|NoSuchMethod)?Error|(ClassNotFound|ReflectiveOperation)?Exception)");
 
@@ -64,18 +68,52 @@ final class CommunityClasses {
         if (!Library.has(entry, "tlc2/overrides/IOUtils.class")) {
             return false;
         }
+        return compiledIn(entry).stream().allMatch(one -> !modules.contains(one.module) || one.isKnown());
+    }
+
+    /** The operators, such as {@code Graphs!SimplePath}, that the classes in a folder or jar override. Each release has added some. */
+    static Stream<String> ofClasses(Path entry) {
+        return compiledIn(entry).stream().map(Overridden::name);
+    }
+
+    /** The same for their sources. */
+    static Stream<String> ofSources(Path entry) {
+        StringBuilder text = new StringBuilder();
+        try {
+            for (String module :
+                    KNOWN.stream().map(name -> name.split("!", 2)[0]).distinct().toList()) {
+                text.append(
+                        new String(Library.read(entry, "tlc2/overrides/" + module + ".java"), StandardCharsets.UTF_8));
+            }
+        } catch (IOException e) {
+            throw unreadable(entry, e);
+        }
+        return ANNOTATION.matcher(text).results().map(found -> found.group(2) + "!" + found.group(1));
+    }
+
+    private record Overridden(String type, String module, Object operator) {
+        String name() {
+            return module + "!" + operator;
+        }
+
+        boolean isKnown() {
+            // In 2021, the folds of Functions were in the class SequencesExt.
+            return KNOWN.contains(name()) && type.matches("tlc2/overrides/(SequencesExt|" + module + ")");
+        }
+    }
+
+    private static List<Overridden> compiledIn(Path entry) {
+        List<Overridden> found = new ArrayList<>();
         try {
             for (String type : classesIn(Library.read(entry, ModuleFiles.INDEX), CLASS)) {
                 for (Map<String, Object> mark : annotationsIn(Library.read(entry, type + ".class"))) {
-                    Object operator = mark.getOrDefault("identifier", mark.get("definition"));
-                    if (mark.get("module") instanceof String module
-                            && modules.contains(module)
-                            && !isKnown(type, module, operator)) {
-                        return false;
+                    if (mark.get("module") instanceof String module) {
+                        found.add(
+                                new Overridden(type, module, mark.getOrDefault("identifier", mark.get("definition"))));
                     }
                 }
             }
-            return true;
+            return found;
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw unreadable(entry, e);
         }
@@ -110,11 +148,6 @@ final class CommunityClasses {
 
     private static BadInputException unreadable(Path entry, Exception e) {
         return new BadInputException(entry + ": cannot read its Java overrides: " + e.getMessage(), e);
-    }
-
-    private static boolean isKnown(String type, String module, Object operator) {
-        // In 2021, the folds of Functions were in the class SequencesExt.
-        return KNOWN.contains(module + "!" + operator) && type.matches("tlc2/overrides/(SequencesExt|" + module + ")");
     }
 
     /** The values of each annotation of a method. */

@@ -247,10 +247,25 @@ public final class ModuleFiles {
         return all;
     }
 
-    /** Whether the spec comes with that code, compiled or as source. Without it, TLC evaluates the definitions. */
-    public boolean followsCommunityCode() {
-        return !communityCode().isEmpty()
-                || entriesWith(COMMUNITY_SOURCE).findAny().isPresent();
+    /**
+     * The operators, sorted and such as {@code Graphs!SimplePath}, for which the spec comes with that code, compiled or as source.
+     * For all others, TLC evaluates the definition.
+     */
+    public List<String> communityOperators() {
+        List<Path> compiled = communityCode();
+        // TLC takes only the first index.
+        Stream<String> names = compiled.isEmpty()
+                ? entriesWith(COMMUNITY_SOURCE).limit(1).flatMap(CommunityClasses::ofSources)
+                : CommunityClasses.ofClasses(compiled.get(0));
+        return names.distinct().sorted().toList();
+    }
+
+    /** A text for {@link #COMMUNITY_SOURCE} that gives a copy of the spec these {@link #communityOperators}. */
+    public static String communitySource(List<String> operators) {
+        return operators.stream()
+                .map(name -> name.split("!", 2))
+                .map(parts -> "@TLAPlusOperator(identifier = \"%s\", module = \"%s\")\n".formatted(parts[1], parts[0]))
+                .collect(Collectors.joining());
     }
 
     /** Refuses overrides that would mix the bundled TLC with another, or that may vanish with it and leave their placeholders. */

@@ -8,7 +8,10 @@ import dev.quorate.checker.trace.Itf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,18 +54,21 @@ class NewerTlcTest {
     void theEngineUsesOurCodeForPublishedOperators() throws IOException {
         placeholders(
                 "SequencesExt",
-                "SetToSeq(s) SetToSeqs(s) FoldLeft(F(_,_),b,s) FoldRight(F(_,_),s,b)"
+                "Contains(s,e) SetToSeq(s) SetToSeqs(s) FoldLeft(F(_,_),b,s) FoldRight(F(_,_),s,b)"
                         + " SelectInSubSeq(s,i,j,T(_)) SelectLastInSubSeq(s,i,j,T(_)) SelectInSeq(s,T(_)) SelectLastInSeq(s,T(_))");
         placeholders("FiniteSetsExt", "kSubset(k,s) FoldSet(F(_,_),b,s)");
-        placeholders("Functions", "FoldFunction(F(_,_),b,f) FoldFunctionOnSet(F(_,_),b,f,s)");
+        placeholders("Functions", "IsInjective(f) FoldFunction(F(_,_),b,f) FoldFunctionOnSet(F(_,_),b,f,s)");
         placeholders("BagsExt", "FoldBag(F(_,_),b,s)");
-        placeholders("Graphs", "SimplePath(g) AreConnectedIn(a,b,g)");
+        placeholders("Graphs", "IsStronglyConnected(g) SimplePath(g) AreConnectedIn(a,b,g)");
         placeholders("UndirectedGraphs", "ConnectedComponents(g)");
         placeholders("VectorClocks", "CausalOrder(s,C(_),N(_),D(_))");
         Run run = facts(
                 "TLC, Sequences, SequencesExt, FiniteSetsExt, Functions, BagsExt, Graphs, UndirectedGraphs, VectorClocks",
                 """
                 SetToSeq({9, n, 9}) = <<n, 9>>
+                Contains(<<n, "a">>, n) /\\ Contains(<<1, 9>>, n) = (n = 1)
+                IsInjective(<<n, 9, 2>>) = (n # 2) /\\ IsInjective(<<>>)
+                IsStronglyConnected([node |-> 0..1, edge |-> {<<0, 1>>, <<n, 0>>}]) = (n = 1)
                 SetToSeqs({n, 9}) = {<<n, 9>>, <<9, n>>} /\\ SetToSeqs({}) = {<<>>}
                 kSubset(2, {n, 8, 9}) = {{n, 8}, {n, 9}, {8, 9}} /\\ kSubset(0, {n}) = {{}} /\\ kSubset(2, {n}) = {}
                 FoldLeft(Append, <<>>, <<9, n>>) = <<9, n>>
@@ -123,8 +129,19 @@ class NewerTlcTest {
             throws IOException {
         placeholders(name, operator);
         facts(name, fact).assertEnds(0, "4 states");
-        Files.delete(specs().resolve(ModuleFiles.COMMUNITY_SOURCE));
+        // An older release has code only for other operators.
+        Files.writeString(
+                specs().resolve(ModuleFiles.COMMUNITY_SOURCE), ModuleFiles.communitySource(List.of("IOUtils!atoi")));
         facts(name, fact).assertEnds(1, "unbounded CHOOSE");
+    }
+
+    @Test
+    void aCachedGuardIsEvaluatedAsAWhole() throws IOException {
+        check(
+                        "TLCExt",
+                        "Guarded == TLCCache(n = 0 \\/ 4 % n < 4, n) /\\ Up",
+                        "CONSTANT Next <- Guarded CHECK_DEADLOCK FALSE")
+                .assertEnds(0, "4 states");
     }
 
     @Test
@@ -255,7 +272,11 @@ class NewerTlcTest {
     private void placeholders(String name, String operators) throws IOException {
         Path source = specs().resolve(ModuleFiles.COMMUNITY_SOURCE);
         Files.createDirectories(source.getParent());
-        Files.writeString(source, "");
+        List<String> names = Stream.of(operators.split(" ", -1))
+                .map(head -> name + "!" + head.replaceFirst("[(].*", ""))
+                .toList();
+        Files.writeString(
+                source, ModuleFiles.communitySource(names), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         module(name, (operators + " ").replace(" ", " == CHOOSE value : TRUE\n"));
     }
 
