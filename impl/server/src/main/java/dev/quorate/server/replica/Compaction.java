@@ -230,8 +230,7 @@ public final class Compaction {
         return holdsBacklog || fillsMemory(0, false) || isLogFull();
     }
 
-    /** The memory of the applied entries that are still in the log. */
-    long logBytes() {
+    private long logBytes() {
         return (machine.weight() - logStart()) * AppliedState.CHARACTERS;
     }
 

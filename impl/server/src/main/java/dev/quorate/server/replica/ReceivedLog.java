@@ -1,5 +1,6 @@
 package dev.quorate.server.replica;
 
+import java.util.function.LongSupplier;
 import dev.quorate.core.Command;
 import java.util.List;
 
@@ -15,8 +16,12 @@ final class ReceivedLog {
     private long firstIndex = Long.MAX_VALUE;
     private long recordedBefore;
 
-    /** Called in each turn while a log is received. */
-    void look(List<List<Command>> snapshots, long index, long recordedBytes) {
+    /**
+ * Called in each turn while a log is received.
+ *
+ * @param keptBytes measures the part that the follower had before, which takes a while
+ */
+    void look(List<List<Command>> snapshots, long index, long recordedBytes, LongSupplier keptBytes) {
         if (!snapshots.equals(beginning)) {
             beginning = snapshots;
             attempts = 1;
@@ -24,7 +29,7 @@ final class ReceivedLog {
         }
         if (index < firstIndex) {
             firstIndex = index;
-            recordedBefore = recordedBytes;
+            recordedBefore = recordedBytes - keptBytes.getAsLong();
         }
     }
 
@@ -42,7 +47,7 @@ final class ReceivedLog {
         return Math.max(0, index - firstIndex);
     }
 
-    /** Their memory. */
+    /** The memory of the whole log. */
     long bytes(long index, long recordedBytes) {
         return recordedBytes - recordedBefore + entries(index) * AppliedState.ENTRY_BYTES;
     }

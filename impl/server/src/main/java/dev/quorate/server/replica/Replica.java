@@ -1,5 +1,6 @@
 package dev.quorate.server.replica;
 
+import java.util.stream.LongStream;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.ReplicatedLog;
@@ -563,18 +564,24 @@ public final class Replica<S, E, M> implements Turns {
     }
 
     private void limitReceivedLog() {
-        receivedLog.look(adapter.log().snapshots(driver.state()), catchUpIndex(), disk.recordedBytes());
-        // If the leader offers the same log again, it really keeps that much, and may need this follower to go on.
+        receivedLog.look(adapter.log().snapshots(driver.state()), catchUpIndex(), disk.recordedBytes(), this::keptLogBytes);
+ // If the leader offers the same log again, it really keeps that much, and may need this follower to go on.
         long slack = receivedLog.attempts() * (options.memory() / SHORT_LOGS_IN_MEMORY);
-        long kept = receivesSnapshot() ? 0 : compaction.logBytes();
-        if (compaction.exceedsCap(kept + receivedLog.bytes(catchUpIndex(), disk.recordedBytes()) - slack)) {
+        
+        if (compaction.exceedsCap(receivedLog.bytes(catchUpIndex(), disk.recordedBytes()) - slack)) {
             LOG.warn("{}: begins to catch up again, because the log of its leader grew too long meanwhile", self);
             receivedLog.brokenOff();
             driver.step(adapter.log().resign(self));
         }
     }
 
-    private boolean isRebuilding() {
+    /** The memory of the own entries that the received ones extend. After a restart, they are not applied, and not counted yet. */
+private long keptLogBytes() {
+long last = receivesSnapshot() ? 0 : Math.min(driver.status().lastIndex(), catchUpIndex());
+return LongStream.rangeClosed(driver.status().snapshotIndex() + 1, last).mapToObj(index -> adapter.log().command(driver.state(), index))
+.flatMap(Optional::stream).mapToLong(command -> AppliedState.ENTRY_BYTES + command.name().length()).sum(); }
+
+private boolean isRebuilding() {
         return !loader.loading().isIdle() && !isLogReplaced();
     }
 
