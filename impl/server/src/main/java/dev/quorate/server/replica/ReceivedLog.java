@@ -1,8 +1,8 @@
 package dev.quorate.server.replica;
 
-import java.util.function.LongSupplier;
 import dev.quorate.core.Command;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Measures the log that a follower of Zab collects before it joins its leader. None of it can be compacted. Suppose that the
@@ -17,10 +17,10 @@ final class ReceivedLog {
     private long recordedBefore;
 
     /**
- * Called in each turn while a log is received.
- *
- * @param keptBytes measures the part that the follower had before, which takes a while
- */
+     * Called in each turn while a log is received.
+     *
+     * @param keptBytes measures the part that the follower had before, which takes a while
+     */
     void look(List<List<Command>> snapshots, long index, long recordedBytes, LongSupplier keptBytes) {
         if (!snapshots.equals(beginning)) {
             beginning = snapshots;

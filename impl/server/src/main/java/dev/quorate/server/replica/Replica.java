@@ -1,6 +1,5 @@
 package dev.quorate.server.replica;
 
-import java.util.stream.LongStream;
 import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.ReplicatedLog;
@@ -24,6 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -564,10 +564,11 @@ public final class Replica<S, E, M> implements Turns {
     }
 
     private void limitReceivedLog() {
-        receivedLog.look(adapter.log().snapshots(driver.state()), catchUpIndex(), disk.recordedBytes(), this::keptLogBytes);
- // If the leader offers the same log again, it really keeps that much, and may need this follower to go on.
+        receivedLog.look(
+                adapter.log().snapshots(driver.state()), catchUpIndex(), disk.recordedBytes(), this::keptLogBytes);
+        // If the leader offers the same log again, it really keeps that much, and may need this follower to go on.
         long slack = receivedLog.attempts() * (options.memory() / SHORT_LOGS_IN_MEMORY);
-        
+
         if (compaction.exceedsCap(receivedLog.bytes(catchUpIndex(), disk.recordedBytes()) - slack)) {
             LOG.warn("{}: begins to catch up again, because the log of its leader grew too long meanwhile", self);
             receivedLog.brokenOff();
@@ -576,12 +577,16 @@ public final class Replica<S, E, M> implements Turns {
     }
 
     /** The memory of the own entries that the received ones extend. After a restart, they are not applied, and not counted yet. */
-private long keptLogBytes() {
-long last = receivesSnapshot() ? 0 : Math.min(driver.status().lastIndex(), catchUpIndex());
-return LongStream.rangeClosed(driver.status().snapshotIndex() + 1, last).mapToObj(index -> adapter.log().command(driver.state(), index))
-.flatMap(Optional::stream).mapToLong(command -> AppliedState.ENTRY_BYTES + command.name().length()).sum(); }
+    private long keptLogBytes() {
+        long last = receivesSnapshot() ? 0 : Math.min(driver.status().lastIndex(), catchUpIndex());
+        return LongStream.rangeClosed(driver.status().snapshotIndex() + 1, last)
+                .mapToObj(index -> adapter.log().command(driver.state(), index))
+                .flatMap(Optional::stream)
+                .mapToLong(command -> AppliedState.ENTRY_BYTES + command.name().length())
+                .sum();
+    }
 
-private boolean isRebuilding() {
+    private boolean isRebuilding() {
         return !loader.loading().isIdle() && !isLogReplaced();
     }
 

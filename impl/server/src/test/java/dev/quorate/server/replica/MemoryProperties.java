@@ -138,15 +138,19 @@ class MemoryProperties {
     /** Once, Zab collected all that the clients wrote meanwhile. The search does not hit such a narrow range of speeds. */
     @Tag("long")
     @Property
-    void aFollowerThatIsNoFasterThanTheClientsKeepsItsLogShort(@ForAll TestAdapters protocol) { chase(protocol, 0, 40); }
+    void aFollowerThatIsNoFasterThanTheClientsKeepsItsLogShort(@ForAll TestAdapters protocol) {
+        chase(protocol, 0, 40);
+    }
 
-/** Once, only its applied entries counted. This ends before it gets a second log, for which it would drop its state. */
-@Tag("long")
-@Example
-void theLogThatItHadBeforeItsRestartCountsToo() { chase(TestAdapters.ZAB, 40 << 20, 20); }
+    /** Once, only its applied entries counted. This ends before it gets a second log, for which it would drop its state. */
+    @Tag("long")
+    @Example
+    void theLogThatItHadBeforeItsRestartCountsToo() {
+        chase(TestAdapters.ZAB, 40 << 20, 20);
+    }
 
-/** The follower's log must leave room for a full state. */
-private static void chase(TestAdapters protocol, long ownBytes, int bursts) {
+    /** The follower's log must leave room for a full state. */
+    private static void chase(TestAdapters protocol, long ownBytes, int bursts) {
         long memory = 150 << 20;
         String value = "v".repeat(1 << 18);
         // The leader keeps more than the follower lags behind.
@@ -163,8 +167,8 @@ private static void chase(TestAdapters protocol, long ownBytes, int bursts) {
                 cluster.all().forEach(one -> one.applied.clear());
             };
             cluster.at(slow).background = task -> {};
-write.accept(ownBytes);
-cluster.stop(slow);
+            write.accept(ownBytes);
+            cluster.stop(slow);
             write.accept(10 << 20);
             cluster.start(slow);
             for (int burst = 0; burst < bursts; burst++) {
