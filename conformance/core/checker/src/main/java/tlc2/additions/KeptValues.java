@@ -54,6 +54,20 @@ public final class KeptValues {
                 .toList()
                 .forEach(name -> keep(tool, name));
         refuseCachedDraws(tool, root);
+        Stream.of(root.getOpDefs()).forEach(definition -> refuseUnnoticedSample(tool, root, definition));
+    }
+
+    /** TLC would draw it at each use. A newer one may not, if it has Java code in place of the operator with that parameter. */
+    private static void refuseUnnoticedSample(Tool tool, ModuleNode root, OpDefNode definition) {
+        if (definition.getArity() == 0
+                && definition.getLevel() == LevelConstants.ConstantLevel
+                && definition.equals(tool.lookup(definition, Context.Empty, false))
+                && !isConstant(tool, definition)
+                && draws(tool, root, definition)
+                && !Definitions.dependsOnState(tool, definition.getBody(), Context.Empty)) {
+            throw Overrides.unsupported("the random value " + definition.getName()
+                    + ", because an operator in it has a parameter with the name of a variable");
+        }
     }
 
     /** Our {@code TLCCache} remembers nothing, so a wrong key does no harm. But a random value would be drawn again. */

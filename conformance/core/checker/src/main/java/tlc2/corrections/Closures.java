@@ -14,6 +14,8 @@ import tlc2.tool.impl.EngineMode;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.MethodValue;
+import tlc2.value.impl.OpLambdaValue;
 import util.Assert;
 
 /**
@@ -22,6 +24,11 @@ import util.Assert;
  */
 public final class Closures {
     private Closures() {}
+
+    /** Whether a value is an operator that TLC can apply to values, in TLA+ or in Java. */
+    public static boolean isOperator(Object value) {
+        return value instanceof OpLambdaValue || value instanceof MethodValue;
+    }
 
     /**
      * Evaluates the body of a LAMBDA or of a lazy function. TLC passes the flags of the caller. The right flags follow

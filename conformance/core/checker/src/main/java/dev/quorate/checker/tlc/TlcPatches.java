@@ -72,6 +72,8 @@ public final class TlcPatches {
                     "tlc2/tool/impl/SymbolNodeValueLookupProvider.getVal(",
                     "tlc2/util/Context.lookup",
                     CLOSURES + "lookUpArgument"),
+            // The test may be one of the CommunityModules' operators that we have in Java.
+            instanceOf("tlc2/module/Sequences.SelectSeq(", VALUE + "OpLambdaValue", CLOSURES + "isOperator"),
             // 1145, 1302 and 726
             body(LAMBDA + ".toTuple(", FUNCTIONS + "toTuple", "this"),
             before(LAMBDA + ".toFcnRcd(", FUNCTIONS + "applyExcepts", "this"),

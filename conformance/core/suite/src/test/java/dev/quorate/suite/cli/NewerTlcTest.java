@@ -67,7 +67,7 @@ class NewerTlcTest {
                 """
                 SetToSeq({9, n, 9}) = <<n, 9>>
                 Contains(<<n, "a">>, n) /\\ Contains(<<1, 9>>, n) = (n = 1)
-                IsInjective(<<n, 9, 2>>) = (n # 2) /\\ IsInjective(<<>>)
+                IsInjective(<<n, 9, 2>>) = (n # 2) /\\ SelectSeq(<<<<n, n>>, <<>>>>, IsInjective) = <<<<>>>>
                 IsStronglyConnected([node |-> 0..1, edge |-> {<<0, 1>>, <<n, 0>>}]) = (n = 1)
                 SetToSeqs({n, 9}) = {<<n, 9>>, <<9, n>>} /\\ SetToSeqs({}) = {<<>>}
                 kSubset(2, {n, 8, 9}) = {{n, 8}, {n, 9}, {8, 9}} /\\ kSubset(0, {n}) = {{}} /\\ kSubset(2, {n}) = {}
@@ -133,6 +133,14 @@ class NewerTlcTest {
         Files.writeString(
                 specs().resolve(ModuleFiles.COMMUNITY_SOURCE), ModuleFiles.communitySource(List.of("IOUtils!atoi")));
         facts(name, fact).assertEnds(1, "unbounded CHOOSE");
+    }
+
+    @Tag("long")
+    @Test
+    void aSampleThatTlcTakesForAStateFunctionIsRefused() throws IOException {
+        module("Ranges", "EXTENDS Naturals\nUpTo(n) == 1..n");
+        check("TLC, Ranges", "Drawn == RandomElement(UpTo(999)) Same == Drawn + n = Drawn + n", "INVARIANT Same")
+                .assertEnds(2, "the random value Drawn");
     }
 
     @Test
