@@ -47,9 +47,11 @@ final class ReceivedLog {
         return Math.max(0, index - firstIndex);
     }
 
-    /** The memory of the whole log. */
+    /** The memory of the whole log; 0 between two attempts. */
     long bytes(long index, long recordedBytes) {
-        return recordedBytes - recordedBefore + entries(index) * AppliedState.ENTRY_BYTES;
+        return firstIndex == Long.MAX_VALUE
+                ? 0
+                : recordedBytes - recordedBefore + entries(index) * AppliedState.ENTRY_BYTES;
     }
 
     /** One more than how often a log with this beginning was broken off. */

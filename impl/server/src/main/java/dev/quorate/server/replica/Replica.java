@@ -761,7 +761,7 @@ public final class Replica<S, E, M> implements Turns {
                 disk.requestCheckpoint();
             }
         }
-        if (disk.isCheckpointDue(state, health.isSilent(), now)) {
+        if (disk.isCheckpointDue(state, health.isSilent(), now) && !receivesLongLog()) {
             long replayed = (machine.weight() - machine.weightAtRestore()) * AppliedState.CHARACTERS;
             long unapplied = machine.applied() < replayUntil && !isLogReplaced()
                     ? Math.max(0, replayBytes() - replayed)
@@ -773,6 +773,11 @@ public final class Replica<S, E, M> implements Turns {
         } else {
             disk.sync(state);
         }
+    }
+
+    /** If the core gave that log up, a slow checkpoint would keep it in memory beside the next one. */
+    private boolean receivesLongLog() {
+        return receivedLog.bytes(catchUpIndex(), disk.recordedBytes()) > options.memory() / SHORT_LOGS_IN_MEMORY;
     }
 
     // Effects.

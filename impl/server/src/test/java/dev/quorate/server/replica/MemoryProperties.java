@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.function.ObjIntConsumer;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -139,18 +140,33 @@ class MemoryProperties {
     @Tag("long")
     @Property
     void aFollowerThatIsNoFasterThanTheClientsKeepsItsLogShort(@ForAll TestAdapters protocol) {
-        chase(protocol, 0, 40);
+        chase(protocol, 0, 40, (run, burst) -> {});
     }
 
     /** Once, only its applied entries counted. This ends before it gets a second log, for which it would drop its state. */
     @Tag("long")
     @Example
     void theLogThatItHadBeforeItsRestartCountsToo() {
-        chase(TestAdapters.ZAB, 40 << 20, 20);
+        chase(TestAdapters.ZAB, 40 << 20, 20, (run, burst) -> {});
+    }
+
+    /** Each attempt that is given up asks for a checkpoint. Once, the second began late, and kept the third attempt. */
+    @Tag("long")
+    @Example
+    void noCheckpointKeepsALogThatWasGivenUp() {
+        chase(TestAdapters.ZAB, 0, 40, (run, burst) -> {
+            if (burst == 0) {
+                run.toggle(Persistence.class);
+                run.breakOffCatchUp();
+                run.breakOffCatchUp();
+            } else if (burst == 15) {
+                run.stalled.values().forEach(Run::finish);
+            }
+        });
     }
 
     /** The follower's log must leave room for a full state. */
-    private static void chase(TestAdapters protocol, long ownBytes, int bursts) {
+    private static void chase(TestAdapters protocol, long ownBytes, int bursts, ObjIntConsumer<Run> beforeBurst) {
         long memory = 150 << 20;
         String value = "v".repeat(1 << 18);
         // The leader keeps more than the follower lags behind.
@@ -159,7 +175,8 @@ class MemoryProperties {
                 .withQuota(memory / 3)
                 .withMemory(memory);
         try (Replicas cluster = new Replicas(protocol, options, 1)) {
-            NodeId slow = new Run(cluster).sick;
+            Run run = new Run(cluster);
+            NodeId slow = run.sick;
             LongConsumer write = bytes -> {
                 for (long left = bytes; left > value.length() / 2; left -= value.length()) {
                     cluster.apply(cluster.command(new Request.DeleteRange(KeyRange.of(value), false)));
@@ -171,13 +188,15 @@ class MemoryProperties {
             cluster.stop(slow);
             write.accept(10 << 20);
             cluster.start(slow);
+            cluster.at(slow).background = run::begin;
             for (int burst = 0; burst < bursts; burst++) {
+                beforeBurst.accept(run, burst);
                 long before = cluster.sentBytes();
                 cluster.until(() -> cluster.sentBytes() > before + value.length(), 3 * Replicas.SECOND);
                 cluster.pause(slow);
                 write.accept(cluster.sentBytes() - before);
                 cluster.resume(slow);
-                long used = HeapSize.withoutBuffers(cluster.at(slow).replica, HARNESS);
+                long used = HeapSize.withoutBuffers(List.of(cluster.at(slow).replica, run.stalled), HARNESS);
                 assertTrue(used + options.quota() <= memory, used + " bytes after burst " + burst);
             }
             cluster.apply(cluster.put("last", "v"));
@@ -273,6 +292,16 @@ class MemoryProperties {
                                 + cluster.at(sick).replica.status());
                 take(Step.WAIT);
             }
+        }
+
+        /** Lets the sick replica get one burst of entries, and then lose its leader. */
+        private void breakOffCatchUp() {
+            long before = cluster.sentBytes();
+            cluster.until(() -> cluster.sentBytes() > before + VALUE.length(), 10 * Replicas.SECOND);
+            cluster.passExactly(300);
+            cluster.isolate(sick);
+            cluster.pass(6 * Replicas.SECOND);
+            cluster.heal();
         }
 
         private void overwrite(long bytes) {
