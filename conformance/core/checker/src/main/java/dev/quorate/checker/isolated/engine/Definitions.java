@@ -163,6 +163,13 @@ public final class Definitions {
                 && method.getName().startsWith("Random");
     }
 
+    /** Whether this is Java code of ours that only keeps TLC from splitting a guard. It means just what the definition does. */
+    public static boolean followsItsDefinition(Object meaning) {
+        return meaning instanceof MethodValue java
+                && methodOf(java).getDeclaringClass().getName().equals("tlc2.additions.CollectionOperators")
+                && Set.of("contains", "isInjective").contains(methodOf(java).getName());
+    }
+
     private static Method methodOf(MethodValue operator) {
         try {
             Field field = MethodValue.class.getDeclaredField("md");
