@@ -321,7 +321,7 @@ public final class Replica<S, E, M> implements Turns {
             driver.start();
         }
         // With a slow disk, what earlier turns have left over would grow without a limit.
-        if (inbox.stream().mapToLong(Input::bytes).sum() < Options.DEFAULT.turnBytes()) {
+        if (inboxBytes() < Options.DEFAULT.turnBytes()) {
             mailbox.drain(inbox, options.turn() - inbox.size());
         }
         watchDisk(now);
@@ -341,6 +341,10 @@ public final class Replica<S, E, M> implements Turns {
         }
         flush();
         return again || !(isBackedUp() || (mailbox.isEmpty() && inbox.isEmpty())) ? now : next;
+    }
+
+    private long inboxBytes() {
+        return inbox.stream().mapToLong(Input::bytes).sum();
     }
 
     private void runCore(long now) {
@@ -632,7 +636,9 @@ public final class Replica<S, E, M> implements Turns {
             loader.load(driver.releasedStatus().snapshotIndex(), adapter.log().snapshot(state));
         } else if (!mustLoad() && receivesSnapshot()) {
             long unapplied = machine.applied() < replayUntil ? replayBytes() : unappliedBytes();
-            if (!compaction.hasRoomForState(unapplied) && !hasDamagedSnapshot(state)) {
+            // Those counts miss entries that it has adopted earlier, and never applied.
+            boolean hasRoom = compaction.hasRoomForState(unapplied) && isUnappliedLogShort();
+            if (!hasRoom && !hasDamagedSnapshot(state)) {
                 LOG.info("{}: dropped its state, to make room for the log of its leader", self);
                 machine.drop();
             }
@@ -715,8 +721,8 @@ public final class Replica<S, E, M> implements Turns {
         // Also while the core pauses, because it may wait for this very snapshot.
         compaction.poll();
         // A leader that sends so far ahead does not wait for this follower.
-        boolean isAwaited = mailbox.bytes() < Mailbox.MAX_BYTES / 4;
-        throttle.look(now, isAwaited && compaction.isShortOfMemory(), snapshots.streamed(), loggedBytes());
+        boolean mustSlowDown = compaction.isShortOfMemory() && mailbox.bytes() + inboxBytes() < Mailbox.MAX_BYTES / 4;
+        throttle.look(now, mustSlowDown, snapshots.streamed(), loggedBytes());
         watchReceivedLog();
         recordedBeforeLoad =
                 isLogReplaced() || receivesLog() || isRebuilding() ? recordedBeforeLoad : disk.recordedBytes();
