@@ -1,10 +1,10 @@
 package dev.quorate.prover.isolated;
 
-import dev.quorate.checker.isolated.engine.Definitions;
 import dev.quorate.checker.isolated.GraphState;
 import dev.quorate.checker.isolated.SpecEvaluator;
 import dev.quorate.checker.isolated.TlcMaker;
 import dev.quorate.checker.isolated.TlcValues;
+import dev.quorate.checker.isolated.engine.Definitions;
 import dev.quorate.checker.model.BadInputException;
 import dev.quorate.checker.model.Model;
 import dev.quorate.checker.model.ModuleFiles;
@@ -169,7 +169,11 @@ final class TlcReader implements Spec.Reader, Spec {
         int tool = evaluator.tool().getId();
         Set<OpDeclNode> declared = new HashSet<>(List.of(evaluator.root().getVariableDecls()));
         declared.addAll(List.of(evaluator.root().getConstantDecls()));
-        expander = new Expander(declared, hidden, replaced, body -> body.getToolObject(tool) instanceof OpValue code && !Definitions.followsItsDefinition(code));
+        expander = new Expander(
+                declared,
+                hidden,
+                replaced,
+                body -> body.getToolObject(tool) instanceof OpValue code && !Definitions.followsItsDefinition(code));
     }
 
     private void refuseActionsInModules() {
