@@ -253,7 +253,11 @@ public final class ModuleFiles {
      */
     public List<String> communityOperators() {
         List<Path> compiled = communityCode();
-        // TLC takes only the first index.
+        // TLC takes only the first index, which may be the user's own.
+        if (!compiled.isEmpty()
+                && entriesWithCode().takeWhile(this::fitsBundledTlc).anyMatch(entry -> Library.has(entry, INDEX))) {
+            return List.of();
+        }
         Stream<String> names = compiled.isEmpty()
                 ? entriesWith(COMMUNITY_SOURCE).limit(1).flatMap(CommunityClasses::ofSources)
                 : CommunityClasses.ofClasses(compiled.get(0));
