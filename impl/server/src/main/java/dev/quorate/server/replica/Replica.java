@@ -636,9 +636,7 @@ public final class Replica<S, E, M> implements Turns {
             loader.load(driver.releasedStatus().snapshotIndex(), adapter.log().snapshot(state));
         } else if (!mustLoad() && receivesSnapshot()) {
             long unapplied = machine.applied() < replayUntil ? replayBytes() : unappliedBytes();
-            // Those counts miss entries that it has adopted earlier, and never applied.
-            boolean hasRoom = compaction.hasRoomForState(unapplied) && isUnappliedLogShort();
-            if (!hasRoom && !hasDamagedSnapshot(state)) {
+            if (!compaction.hasRoomForState(unapplied) && !hasDamagedSnapshot(state)) {
                 LOG.info("{}: dropped its state, to make room for the log of its leader", self);
                 machine.drop();
             }
