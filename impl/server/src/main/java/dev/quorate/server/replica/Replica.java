@@ -563,6 +563,13 @@ public final class Replica<S, E, M> implements Turns {
         if (receivesLog() || (isCatchingUp && index < driver.status().lastIndex())) {
             limitReceivedLog();
         } else if (!isCatchingUp) {
+            long last = driver.status().lastIndex();
+            if (receivedLog.entries(last) > 0 && !isLogReplaced() && !isUnappliedLogShort()) {
+                // It has adopted a long log, which counts like one from its disk until it is applied.
+                long bytes = receivedLog.bytes(last, disk.recordedBytes());
+                replayUntil = last;
+                recordedBeforeReplay = disk.recordedBytes() + overhead(true) - bytes;
+            }
             receivedLog.ended();
         }
     }
