@@ -224,19 +224,29 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
 
     @Override
     public Stream<Consumer<Encoder>> checkpoint(ServerState s) {
+        History own = s.zab().history();
         History initial = s.zab().initialHistory();
-        Stream<DiskRecord> own =
-                Stream.concat(Stream.of(epochs(s.zab())), records(s.zab().history()));
+        Stream<DiskRecord> first = Stream.concat(Stream.of(epochs(s.zab())), records(own));
         Stream<DiskRecord> received = initial.length() == 0 ? Stream.empty() : records(initial);
+        if (initial.snapshot().equals(own.snapshot())
+                && initial.length() > own.snapshot().lastIndex()) {
+            // Otherwise a start would have the common part in memory twice. The last record also cuts off the rest.
+            first = Stream.concat(first, Stream.of(new DiskRecord.InitialBegun()));
+            received = transactions(initial, Math.min(kept(own, initial) + 1, initial.length()));
+        }
         return Stream.concat(
-                own.map(record -> out -> RECORDS.write(out, record)),
+                first.map(record -> out -> RECORDS.write(out, record)),
                 received.map(record -> out -> writeInitial(out, record)));
     }
 
     private static Stream<DiskRecord> records(History history) {
         return Stream.concat(
                 Stream.of(new DiskRecord.Adopted(new History(history.snapshot(), List.of()))),
-                LongStream.rangeClosed(history.snapshot().lastIndex() + 1, history.length())
-                        .mapToObj(i -> new DiskRecord.Transactions(i - 1, List.of(history.at(i)))));
+                transactions(history, history.snapshot().lastIndex() + 1));
+    }
+
+    private static Stream<DiskRecord> transactions(History history, long firstIndex) {
+        return LongStream.rangeClosed(firstIndex, history.length())
+                .mapToObj(i -> new DiskRecord.Transactions(i - 1, List.of(history.at(i))));
     }
 }

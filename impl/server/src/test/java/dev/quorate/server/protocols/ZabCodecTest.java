@@ -2,6 +2,7 @@ package dev.quorate.server.protocols;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.Command;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ZabCodecTest {
     private static final NodeId LEADER = new NodeId("1");
@@ -63,6 +66,32 @@ class ZabCodecTest {
         receive(new Message.NewLeader(LEADER, FOLLOWER, 4));
         assertEquals(2, state.history().length());
         assertEquals(state.history(), onDisk.zab().history());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, 0", "9, 2", "6, 0", "6, 2", "8, 1"})
+    void aCheckpointHasTheCommonPartOfBothHistoriesOnce(int kept, int added) {
+        receive(new Message.NewEpoch(LEADER, FOLLOWER, 2));
+        receiveTransactions(1, 9);
+        receive(new Message.NewLeader(LEADER, FOLLOWER, 2));
+        assertFalse(restartAbandonsRecords());
+        receive(new Message.NewEpoch(LEADER, FOLLOWER, 3));
+        receive(new Message.Trunc(LEADER, FOLLOWER, new Zxid(1, kept)));
+        receiveTransactions(2, added);
+        checkpoint();
+        assertEquals(state.history(), onDisk.zab().history());
+        assertSame(
+                onDisk.zab().history().at(kept - 1),
+                onDisk.zab().initialHistory().at(kept - 1));
+        receive(new Message.NewLeader(LEADER, FOLLOWER, 3));
+        assertEquals(kept + added, state.history().length());
+        assertEquals(state.history(), onDisk.zab().history());
+    }
+
+    private void receiveTransactions(int epoch, int count) {
+        for (int i = 1; i <= count; i++) {
+            receive(new Message.Diff(LEADER, FOLLOWER, List.of(new Transaction(new Zxid(epoch, i), COMMAND))));
+        }
     }
 
     private boolean restartAbandonsRecords() {
