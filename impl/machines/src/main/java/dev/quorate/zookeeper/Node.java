@@ -43,7 +43,7 @@ public record Node(
 
     Node withContent(Content changed) {
         long digest = Summary.digest(changed);
-        Summary sum = summary.minus(Summary.of(content, contentDigest)).plus(Summary.of(changed, digest));
+        Summary sum = summary.plus(Summary.ofChange(content, changed, digest - contentDigest));
         return new Node(changed, digest, created, pzxid, children, sum);
     }
 

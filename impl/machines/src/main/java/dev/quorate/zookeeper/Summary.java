@@ -41,6 +41,12 @@ record Summary(int znodes, long names, long data, long acls, int indexed, long p
         return new Summary(1, 0, content.length(), bytes(content.acl()), indexed, 0, digest);
     }
 
+    /** The difference between two contents of one znode. A multi may change the data 30,000 times, beside a long list. */
+    static Summary ofChange(Content before, Content after, long digests) {
+        long acls = after.acl().equals(before.acl()) ? 0 : bytes(after.acl()) - bytes(before.acl());
+        return new Summary(0, 0, after.length() - before.length(), acls, 0, 0, digests);
+    }
+
     /** All znodes with the usual ACL share one list. */
     private static long bytes(List<Acl> acl) {
         return acl.equals(Acl.OPEN)
