@@ -52,13 +52,14 @@ public record TlcResult(
      * A violated property, with the shortest trace to it.
      *
      * @param loop the index of the state that follows the last one, if the trace ends in a loop
+     * @param isInvariant whether the property is about each single state. TLC's exit status counts all others as liveness
      */
-    public record Violation(String property, List<Map<String, Value>> trace, OptionalInt loop) {
+    public record Violation(String property, List<Map<String, Value>> trace, OptionalInt loop, boolean isInvariant) {
         private int exitStatus() {
-            if (loop.isPresent()) {
-                return LIVENESS;
+            if (property.equals("deadlock")) {
+                return DEADLOCK;
             }
-            return property.equals("deadlock") ? DEADLOCK : SAFETY;
+            return isInvariant ? SAFETY : LIVENESS;
         }
     }
 

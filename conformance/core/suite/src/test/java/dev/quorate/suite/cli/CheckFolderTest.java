@@ -16,6 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code quorate check DIR} on specs that were written for plain TLC. */
 class CheckFolderTest {
@@ -196,6 +198,17 @@ class CheckFolderTest {
         write("MCClockSmall.tla", "---- MODULE MCClockSmall ----\nEXTENDS Clock\n====\n");
         write("MCClock.cfg", read("Clock.cfg"));
         check(specs.resolve("MCClock.cfg")).assertEnds(2, "@module NAME");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"[][x' > x]_x, 13", "[](x < 1), 12", "x = 1, 13", "[](x > 0), 12"})
+    void aViolatedPropertyHasTheExitStatusOfTlc(String property, int status) throws IOException {
+        write(
+                "Bit.tla",
+                "---- MODULE Bit ----\nEXTENDS Naturals\nVARIABLE x\nSpec == x = 0 /\\ [][x' = 1 - x]_x\nP == "
+                        + property + "\n====");
+        write("Bit.cfg", "SPECIFICATION Spec PROPERTY P\n");
+        assertEquals(status, check(specs.resolve("Bit.cfg"), "--tlc-exit").status());
     }
 
     @Test

@@ -210,7 +210,10 @@ final class StateSearch {
 
     private Violation violation(Liveness.Lasso lasso) {
         return new Violation(
-                TEMPORAL, values(lasso.states().stream().map(live::state).toList()), OptionalInt.of(lasso.loop()));
+                TEMPORAL,
+                values(lasso.states().stream().map(live::state).toList()),
+                OptionalInt.of(lasso.loop()),
+                false);
     }
 
     private void expandLevel(Crew crew, LivenessSchedule schedule) {
@@ -304,9 +307,12 @@ final class StateSearch {
         if (isIn && live != null && step.from() != 0) {
             live.addStep(step.from(), step.to());
         }
-        String violated = isNew && step.invariant() != null ? step.invariant() : step.property();
+        boolean isOfState = isNew && step.invariant() != null;
+        String violated = isOfState ? step.invariant() : step.property();
         if (violated != null) {
-            throw stop(violated, step.from(), step.state());
+            // An initial state may also violate the initial predicate of a property.
+            boolean isInvariant = isOfState && List.of(tool.getInvNames()).contains(violated);
+            throw stop(violated, isInvariant, step.from(), step.state());
         }
     }
 
@@ -316,13 +322,13 @@ final class StateSearch {
      * @param from the fingerprint of a state that was found; 0 if the trace has only its last state
      * @param last the state after that one; null if there is none
      */
-    private Stop stop(String property, long from, int[] last) {
+    private Stop stop(String property, boolean isInvariant, long from, int[] last) {
         return new Stop(() -> {
             List<int[]> path = pathTo(from);
             if (last != null) {
                 path.add(last);
             }
-            return new Violation(property, values(path), OptionalInt.empty());
+            return new Violation(property, values(path), OptionalInt.empty(), isInvariant);
         });
     }
 
