@@ -21,7 +21,7 @@ import tlc2.value.impl.StringValue;
 import tlc2.value.impl.Value;
 
 /**
- * The CommunityModules' operators on graphs whose definitions range over all sequences, which TLC cannot list.
+ * The CommunityModules' operators on graphs whose definitions range over all sequences, which TLC cannot list. A second fingerprint is that of the releases before 18 July 2026.
  *
  * <p>All are pure functions, and notice the engine's hidden values.
  */
@@ -29,7 +29,9 @@ public final class GraphOperators {
     private GraphOperators() {}
 
     /** The paths of a directed graph that visit no node twice. */
-    @Replaces(operator = "Graphs!SimplePath", definition = "ddd1adce")
+    @Replaces(
+            operator = "Graphs!SimplePath",
+            definition = {"ddd1adce", "1dd2f770"})
     public static Value directedPaths(Applicable graph) {
         return Graph.of(graph, CollectionOperators::tuple).simplePaths();
     }
@@ -41,7 +43,9 @@ public final class GraphOperators {
     }
 
     /** Whether a directed graph has a path from one node to another. */
-    @Replaces(operator = "Graphs!AreConnectedIn", definition = "b6e81b8a")
+    @Replaces(
+            operator = "Graphs!AreConnectedIn",
+            definition = {"b6e81b8a", "993454d1"})
     public static Value hasDirectedPath(Value from, Value to, Applicable graph) {
         return Graph.of(graph, CollectionOperators::tuple).hasPath(from, to);
     }
@@ -53,7 +57,9 @@ public final class GraphOperators {
     }
 
     /** As a guard of an action, the definition would take a stack frame for each pair of nodes. */
-    @Replaces(operator = "Graphs!IsStronglyConnected", definition = "c53be2a5")
+    @Replaces(
+            operator = "Graphs!IsStronglyConnected",
+            definition = {"c53be2a5", "db5810fe"})
     public static Value isStronglyConnected(Applicable record) {
         Graph forward = Graph.of(record, CollectionOperators::tuple);
         Graph backward = Graph.of(record, ends -> tuple(List.of(ends.get(1), ends.get(0))));

@@ -57,7 +57,7 @@ public final class KeptValues {
         Stream.of(root.getOpDefs()).forEach(definition -> refuseUnnoticedSample(tool, root, definition));
     }
 
-    /** TLC would draw it at each use. A newer one may not, if it has Java code in place of the operator with that parameter. */
+    /** TLC would draw it at each use, and so could report a false violation. */
     private static void refuseUnnoticedSample(Tool tool, ModuleNode root, OpDefNode definition) {
         if (definition.getArity() == 0
                 && definition.getLevel() == LevelConstants.ConstantLevel

@@ -1,6 +1,7 @@
 package tlc2.additions;
 
 import dev.quorate.checker.isolated.SpecResolver;
+import dev.quorate.checker.isolated.engine.Definitions;
 import dev.quorate.checker.model.ModuleFiles;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tla2sany.semantic.ExprOrOpArgNode;
@@ -18,10 +20,12 @@ import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
 import tla2sany.st.TreeNode;
 import tlc2.tool.Defns;
 import tlc2.tool.TLCState;
 import tlc2.tool.coverage.CostModel;
+import tlc2.tool.impl.SymbolNodeValueLookupProvider;
 import tlc2.tool.impl.TLAClass;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
@@ -79,6 +83,9 @@ public final class Overrides {
             Map.entry("TLCExt!TLCModelValue", ""),
             Map.entry("TLCExt!ToTrace", "TRUE"));
 
+    /** The bodies of the operators for which the spec comes with the CommunityModules' Java code. */
+    private static final Set<SemanticNode> COMMUNITY_BODIES = ConcurrentHashMap.newKeySet();
+
     private final ExternalModuleTable modules;
     private final int toolId;
 
@@ -106,9 +113,27 @@ public final class Overrides {
         return found == tlc2.module.TransitiveClosure.class ? null : found;
     }
 
+    /**
+     * Corrects TLC's estimate of a level, which takes a parameter for the variable of the same name. A newer TLC does not look into
+     * an operator that is written in Java. So it evaluates a constant that uses {@code FoldSeq} once, even beside a variable {@code seq}.
+     */
+    public static int level(
+            int estimate, SymbolNodeValueLookupProvider spec, SemanticNode expression, Context context) {
+        boolean isMistaken = estimate == LevelConstants.VariableLevel
+                && COMMUNITY_BODIES.contains(expression)
+                && !Definitions.namesState((Tool) spec, expression, context);
+        return isMistaken ? LevelConstants.ConstantLevel : estimate;
+    }
+
     private record Replacement(OpDefNode definition, Value meaning) {}
 
     private void install(Defns names, List<String> communityOperators) {
+        COMMUNITY_BODIES.clear();
+        for (String operator : communityOperators) {
+            module(operator)
+                    .flatMap(module -> defined(module, name(operator)))
+                    .ifPresent(definition -> COMMUNITY_BODIES.add(definition.getBody()));
+        }
         // Find all before changing any, because a fingerprint leaves out operators that are written in Java.
         List<Replacement> found = new ArrayList<>();
         for (Class<?> type :
@@ -143,17 +168,22 @@ public final class Overrides {
     }
 
     /** The definition of an operator, if the spec uses its module and has left it as it was published. */
-    private Optional<OpDefNode> published(String operator, String fingerprint) {
-        String[] parts = operator.split("!", 2);
-        for (ModuleNode module : modules.getModuleNodes()) {
-            if (module.getName().equals(parts[0])) {
-                return defined(module, parts[1])
-                        .filter(definition -> parts[0].equals("TLC") || !isInJava(definition))
+    private Optional<OpDefNode> published(String operator, String... fingerprints) {
+        return module(operator)
+                .flatMap(module -> defined(module, name(operator))
+                        .filter(definition -> module.getName().equals("TLC") || !isInJava(definition))
                         .filter(definition -> isUnboundedChoice(definition)
-                                || fingerprint(module, definition).equals(fingerprint));
-            }
-        }
-        return Optional.empty();
+                                || List.of(fingerprints).contains(fingerprint(module, definition))));
+    }
+
+    private Optional<ModuleNode> module(String operator) {
+        return Stream.of(modules.getModuleNodes())
+                .filter(module -> operator.startsWith(module.getName() + "!"))
+                .findFirst();
+    }
+
+    private static String name(String operator) {
+        return operator.substring(operator.indexOf('!') + 1);
     }
 
     /** Compares texts, because a new {@link UniqueString} would change the order in which TLC sorts strings. */

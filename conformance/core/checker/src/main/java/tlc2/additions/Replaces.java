@@ -12,8 +12,8 @@ import java.lang.annotation.Target;
     /** The module and the operator, such as {@code SequencesExt!SetToSeq}. */
     String operator();
 
-    /** The fingerprint of the published definition. Not needed if its body is an unbounded CHOOSE. */
-    String definition() default "";
+    /** The fingerprints of the published definitions. Not needed if the body is an unbounded CHOOSE. */
+    String[] definition() default {};
 
     /** Whether TLC may evaluate it once, before the search, if its arguments are constant. */
     boolean isConstant() default true;

@@ -111,6 +111,13 @@ public final class TlcPatches {
                     "tlc2/additions/KeptValues.evaluate",
                     "this.rootModule",
                     "this.opDefEvaluator"),
+            // A constant that uses one of the CommunityModules is evaluated at each use.
+            result(
+                    "tlc2/tool/impl/SymbolNodeValueLookupProvider.getLevelBound(",
+                    "tlc2/additions/Overrides.level",
+                    "this",
+                    "expr",
+                    "c"),
             // An instance sees constants of the spec.
             before(
                     PROCESSOR + "processConstantDefns()",

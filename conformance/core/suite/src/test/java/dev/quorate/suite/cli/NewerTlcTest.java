@@ -143,6 +143,18 @@ class NewerTlcTest {
                 .assertEnds(2, "the random value Drawn");
     }
 
+    @Tag("long")
+    @Test
+    void theParametersOfAnOverriddenOperatorDoNotCountAsVariables() throws IOException {
+        placeholders("SequencesExt", "Suffixes(n)");
+        module("SequencesExt", "EXTENDS Naturals\nSuffixes(n) == 1..n");
+        check(
+                        "TLC, SequencesExt",
+                        "Drawn == RandomElement(Suffixes(999)) Same == Drawn + n = Drawn + n",
+                        "INVARIANT Same")
+                .assertEnds(0, "tested");
+    }
+
     @Test
     void aCachedGuardIsEvaluatedAsAWhole() throws IOException {
         check(

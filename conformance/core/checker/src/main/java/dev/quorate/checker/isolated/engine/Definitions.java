@@ -185,9 +185,12 @@ public final class Definitions {
      * that has the name of one.
      */
     public static boolean dependsOnState(Tool tool, SemanticNode expression, Context context) {
-        if (tool.getLevelBound(expression, context, tool.getId()) == LevelConstants.ConstantLevel) {
-            return false;
-        }
+        return tool.getLevelBound(expression, context, tool.getId()) != LevelConstants.ConstantLevel
+                && namesState(tool, expression, context);
+    }
+
+    /** Like {@link #dependsOnState}, but it does not ask for the estimate first. */
+    public static boolean namesState(Tool tool, SemanticNode expression, Context context) {
         return usedBy(tool, List.of(expression)).stream()
                 .anyMatch(symbol -> context.lookup(symbol) instanceof OpDefNode
                         || readsState(tool, tool.lookup(symbol, context, false)));
