@@ -1,5 +1,6 @@
 package dev.quorate.server.replica;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.quorate.core.NodeId;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongConsumer;
 import java.util.function.ObjIntConsumer;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -45,6 +45,14 @@ class MemoryProperties {
             .withApplied(REAL.applied() / SCALE)
             .withQuota(HEAP / 3)
             .withMemory(HEAP - HEAP / 5);
+
+    private static final String LONG_VALUE = "v".repeat(1 << 18);
+
+    /** For a follower that chases its leader. That keeps more entries than the follower lags behind. */
+    private static final Replica.Options CHASE = new Replica.Options(
+                    REAL.turn(), REAL.turnBytes(), REAL.waiting(), 100_000, 49_000, REAL.pieceBytes())
+            .withQuota(50 << 20)
+            .withMemory(150 << 20);
 
     enum Step {
         /** New keys, up to the quota. */
@@ -165,39 +173,60 @@ class MemoryProperties {
         });
     }
 
+    /** Once, it counted as empty, so the state stayed beside it and the next log. */
+    @Tag("long")
+    @Example
+    void aLogThatWasAdoptedButNotAppliedCountsToo() {
+        try (Replicas cluster = new Replicas(TestAdapters.ZAB, CHASE, 1)) {
+            Run run = new Run(cluster);
+            for (int key = 0; key < CHASE.quota() / LONG_VALUE.length(); key++) {
+                cluster.apply(cluster.put("k" + key, LONG_VALUE));
+            }
+            cluster.pass(Replicas.SECOND);
+            cluster.isolate(run.sick);
+            run.lengthenLog(10 << 20);
+            cluster.pass(6 * Replicas.SECOND);
+            cluster.heal();
+            Replica<?, ?, ?> slow = cluster.at(run.sick).replica;
+            long ownIndex = slow.status().lastIndex();
+            for (int burst = 0; burst < 11; burst++) {
+                run.burst();
+            }
+            assertEquals(ownIndex, slow.status().lastIndex());
+            assertTrue(cluster.until(() -> slow.status().lastIndex() > ownIndex, Replicas.SECOND));
+            cluster.isolate(run.sick);
+            while (cluster.leader().replica.status().snapshotIndex()
+                    <= slow.status().lastIndex()) {
+                run.lengthenLog(1 << 20);
+            }
+            cluster.pass(6 * Replicas.SECOND);
+            assertTrue(slow.status().commitIndex() <= ownIndex, slow.status()::toString);
+            cluster.heal();
+            // Clients that write during the transfer would make its snapshot too old.
+            long before = cluster.sentBytes();
+            cluster.until(() -> cluster.sentBytes() > before + CHASE.quota() + (6 << 20), 20 * Replicas.SECOND);
+            for (int burst = 0; burst < 16; burst++) {
+                long used = run.burst();
+                assertTrue(used <= CHASE.memory(), used + " bytes after burst " + burst);
+            }
+        }
+    }
+
     /** The follower's log must leave room for a full state. */
     private static void chase(TestAdapters protocol, long ownBytes, int bursts, ObjIntConsumer<Run> beforeBurst) {
-        long memory = 150 << 20;
-        String value = "v".repeat(1 << 18);
-        // The leader keeps more than the follower lags behind.
-        Replica.Options options = new Replica.Options(
-                        REAL.turn(), REAL.turnBytes(), REAL.waiting(), 100_000, 49_000, REAL.pieceBytes())
-                .withQuota(memory / 3)
-                .withMemory(memory);
-        try (Replicas cluster = new Replicas(protocol, options, 1)) {
+        try (Replicas cluster = new Replicas(protocol, CHASE, 1)) {
             Run run = new Run(cluster);
             NodeId slow = run.sick;
-            LongConsumer write = bytes -> {
-                for (long left = bytes; left > value.length() / 2; left -= value.length()) {
-                    cluster.apply(cluster.command(new Request.DeleteRange(KeyRange.of(value), false)));
-                }
-                cluster.all().forEach(one -> one.applied.clear());
-            };
             cluster.at(slow).background = task -> {};
-            write.accept(ownBytes);
+            run.lengthenLog(ownBytes);
             cluster.stop(slow);
-            write.accept(10 << 20);
+            run.lengthenLog(10 << 20);
             cluster.start(slow);
             cluster.at(slow).background = run::begin;
             for (int burst = 0; burst < bursts; burst++) {
                 beforeBurst.accept(run, burst);
-                long before = cluster.sentBytes();
-                cluster.until(() -> cluster.sentBytes() > before + value.length(), 3 * Replicas.SECOND);
-                cluster.pause(slow);
-                write.accept(cluster.sentBytes() - before);
-                cluster.resume(slow);
-                long used = HeapSize.withoutBuffers(List.of(cluster.at(slow).replica, run.stalled), HARNESS);
-                assertTrue(used + options.quota() <= memory, used + " bytes after burst " + burst);
+                long used = run.burst();
+                assertTrue(used + CHASE.quota() <= CHASE.memory(), used + " bytes after burst " + burst);
             }
             cluster.apply(cluster.put("last", "v"));
             assertTrue(cluster.until(() -> cluster.at(slow).value("last").isPresent(), 20 * Replicas.SECOND));
@@ -292,6 +321,23 @@ class MemoryProperties {
                                 + cluster.at(sick).replica.status());
                 take(Step.WAIT);
             }
+        }
+
+        private void lengthenLog(long bytes) {
+            for (long left = bytes; left > LONG_VALUE.length() / 2; left -= LONG_VALUE.length()) {
+                cluster.apply(cluster.command(new Request.DeleteRange(KeyRange.of(LONG_VALUE), false)));
+            }
+            cluster.all().forEach(one -> one.applied.clear());
+        }
+
+        /** The sick replica gets some entries, and the clients write as much. Returns its memory, in bytes. */
+        private long burst() {
+            long before = cluster.sentBytes();
+            cluster.until(() -> cluster.sentBytes() > before + LONG_VALUE.length(), 3 * Replicas.SECOND);
+            cluster.pause(sick);
+            lengthenLog(cluster.sentBytes() - before);
+            cluster.resume(sick);
+            return HeapSize.withoutBuffers(List.of(cluster.at(sick).replica, stalled), HARNESS);
         }
 
         /** Lets the sick replica get one burst of entries, and then lose its leader. */
