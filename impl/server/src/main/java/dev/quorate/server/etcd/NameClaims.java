@@ -12,7 +12,6 @@ import dev.quorate.server.grpc.Receiver;
 import dev.quorate.server.grpc.StatusException;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.Status.Code;
-import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,8 +32,8 @@ final class NameClaims implements FrontEnd.Listener {
     private final FrontEnd frontEnd;
     private final Set<Claim> waiting = new LinkedHashSet<>();
 
-    /** The claims whose withdrawal has failed. Their keys would block the other clients as long as the lease lasts. */
-    private final List<Claim> abandoned = new ArrayList<>();
+    private final FailedWithdrawals failed =
+            new FailedWithdrawals(Runtime.getRuntime().maxMemory() / 64);
 
     NameClaims(FrontEnd frontEnd) {
         this.frontEnd = frontEnd;
@@ -108,15 +107,15 @@ final class NameClaims implements FrontEnd.Listener {
 
         private void close() {
             if (waiting.remove(this)) {
-                withdraw();
+                withdraw(recipe, written);
             }
         }
+    }
 
-        private void withdraw() {
-            Call own = new CleanUp(() -> abandoned.add(this));
-            own.attempt(() -> recipe.withdrawal(frontEnd.state(), written)
-                    .ifPresent(request -> frontEnd.submit(request, own, answer -> {})));
-        }
+    private void withdraw(LockRecipe recipe, long written) {
+        Call own = new CleanUp(() -> failed.add(recipe, written));
+        own.attempt(() -> recipe.withdrawal(frontEnd.state(), written)
+                .ifPresent(request -> frontEnd.submit(request, own, answer -> {})));
     }
 
     /** A call of the server itself. */
@@ -209,8 +208,6 @@ final class NameClaims implements FrontEnd.Listener {
 
     @Override
     public void secondPassed() {
-        List<Claim> all = List.copyOf(abandoned);
-        abandoned.clear();
-        all.forEach(Claim::withdraw);
+        failed.retry(frontEnd::nanos, this::withdraw);
     }
 }
