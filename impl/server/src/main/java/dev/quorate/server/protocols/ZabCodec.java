@@ -228,11 +228,13 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
         History initial = s.zab().initialHistory();
         Stream<DiskRecord> first = Stream.concat(Stream.of(epochs(s.zab())), records(own));
         Stream<DiskRecord> received = initial.length() == 0 ? Stream.empty() : records(initial);
-        if (initial.snapshot().equals(own.snapshot())
-                && initial.length() > own.snapshot().lastIndex()) {
-            // Otherwise a start would have the common part in memory twice. The last record also cuts off the rest.
+        if (!isSame(initial, History.EMPTY) && initial.snapshot().equals(own.snapshot())) {
+            // Otherwise a start would have the common part in memory twice. Salvage needs the cut; see lastToStay.
+            long kept = kept(own, initial);
             first = Stream.concat(first, Stream.of(new DiskRecord.InitialBegun()));
-            received = transactions(initial, Math.min(kept(own, initial) + 1, initial.length()));
+            received = Stream.concat(
+                    kept < own.length() ? Stream.of(new DiskRecord.Transactions(kept, List.of())) : Stream.empty(),
+                    transactions(initial, kept + 1));
         }
         return Stream.concat(
                 first.map(record -> out -> RECORDS.write(out, record)),

@@ -69,20 +69,21 @@ class ZabCodecTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9, 0", "9, 2", "6, 0", "6, 2", "8, 1"})
-    void aCheckpointHasTheCommonPartOfBothHistoriesOnce(int kept, int added) {
+    @CsvSource({"9, 0", "9, 2", "6, 0", "6, 2", "8, 1", "0, 0", "0, 2"})
+    void aCheckpointSaysWhichPartBothHistoriesShare(int kept, int added) {
         receive(new Message.NewEpoch(LEADER, FOLLOWER, 2));
         receiveTransactions(1, 9);
         receive(new Message.NewLeader(LEADER, FOLLOWER, 2));
         assertFalse(restartAbandonsRecords());
         receive(new Message.NewEpoch(LEADER, FOLLOWER, 3));
-        receive(new Message.Trunc(LEADER, FOLLOWER, new Zxid(1, kept)));
+        receive(new Message.Trunc(LEADER, FOLLOWER, new Zxid(Math.min(1, kept), kept)));
         receiveTransactions(2, added);
-        checkpoint();
+        assertEquals(kept < 9 ? kept : Long.MAX_VALUE, codec.lastToStay(Long.MAX_VALUE, checkpoint()));
         assertEquals(state.history(), onDisk.zab().history());
-        assertSame(
-                onDisk.zab().history().at(kept - 1),
-                onDisk.zab().initialHistory().at(kept - 1));
+        for (int i = 1; i <= kept; i++) {
+            assertSame(
+                    onDisk.zab().history().at(i), onDisk.zab().initialHistory().at(i));
+        }
         receive(new Message.NewLeader(LEADER, FOLLOWER, 3));
         assertEquals(kept + added, state.history().length());
         assertEquals(state.history(), onDisk.zab().history());
@@ -116,10 +117,11 @@ class ZabCodecTest {
         onDisk = codec.replayAll(onDisk, new Decoder(record.view()));
     }
 
-    private void checkpoint() {
+    private Decoder checkpoint() {
         Encoder records = new Encoder();
         codec.checkpoint(server(state)).forEach(record -> record.accept(records));
         onDisk = codec.replayAll(server(zab.initial(FOLLOWER)), new Decoder(records.view()));
+        return new Decoder(records.view());
     }
 
     private static ServerState server(Node node) {
