@@ -9,7 +9,6 @@ import dev.quorate.server.peers.TlsContext;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.HttpServerCodec;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -90,7 +89,7 @@ public final class GrpcPort implements AutoCloseable {
         JsonConnection json = new JsonConnection(methods, grpc, channel);
         pipeline.addLast(
                 new ProtocolDetection(found -> adopt(found, HELD_LOOKS)),
-                new HttpServerCodec(),
+                JsonConnection.codec(),
                 json.aggregator(),
                 json);
         Runnable closeIfSilent = () -> {

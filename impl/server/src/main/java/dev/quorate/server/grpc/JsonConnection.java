@@ -20,18 +20,22 @@ import io.netty.channel.ChannelPromise;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.FullHttpMessage;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpHeadersFactory;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -63,6 +67,35 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         this.methods = methods;
         this.server = server;
         incomplete = server.requests.open(connection);
+    }
+
+    /** Reads and writes HTTP. A request with too many headers is malformed. */
+    static HttpServerCodec codec() {
+        return new HttpServerCodec(new HttpDecoderConfig()
+                .setHeadersFactory(new FewHeaders(DefaultHttpHeadersFactory.headersFactory()))
+                .setTrailersFactory(new FewHeaders(DefaultHttpHeadersFactory.trailersFactory())));
+    }
+
+    /** The library limits only their length. But a header of two characters takes a hundred bytes. */
+    private record FewHeaders(DefaultHttpHeadersFactory usual) implements HttpHeadersFactory {
+        private static final int MAX = 64;
+
+        @Override
+        public HttpHeaders newHeaders() {
+            int[] count = {0};
+            return usual.withNameValidator(name -> {
+                        usual.getNameValidator().validateName(name);
+                        if (++count[0] > MAX) {
+                            throw new IllegalArgumentException("too many headers");
+                        }
+                    })
+                    .newHeaders();
+        }
+
+        @Override
+        public HttpHeaders newEmptyHeaders() {
+            return newHeaders();
+        }
     }
 
     /** Gathers the parts of each request for this handler. It disconnects a client whose request finds no memory. */
@@ -248,6 +281,8 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         void closed() {
             hasEnded = true;
             memory.clear();
+            // A request that waits for the cluster still refers to its call.
+            headers.clear();
             current = Optional.empty();
             // Later, as with gRPC: a call can fail while its receiver is sending.
             receiver.ifPresent(one -> context.executor().execute(one::closed));
