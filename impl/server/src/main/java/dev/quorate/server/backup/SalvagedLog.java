@@ -1,10 +1,13 @@
 package dev.quorate.server.backup;
 
+import dev.quorate.core.Command;
 import dev.quorate.core.NodeId;
 import dev.quorate.core.ReplicatedLog.Status;
 import dev.quorate.server.replica.ProtocolAdapter;
+import dev.quorate.server.replica.SnapshotReference;
 import dev.quorate.server.wire.Decoder;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -50,18 +53,27 @@ final class SalvagedLog<N, E> {
         N later = withLaterRecords.map(this::restarted).orElse(node);
         Status own = adapter.log().status(id, node);
         Status last = adapter.log().status(id, later);
+        // Of the entries in a later snapshot, only the number of commands is known. A no-op may have overwritten one.
+        long commandsLeft = commandsInSnapshot(later) - commandsInSnapshot(node);
         for (long index = own.snapshotIndex() + 1; index <= own.lastIndex(); index++) {
-            if (adapter.features().isHole(node, index)
-                    || (isDamaged && index > lastToStay)
-                    || (index > last.snapshotIndex()
-                            && index <= last.lastIndex()
-                            && !adapter.log()
-                                    .command(node, index)
-                                    .equals(adapter.log().command(later, index)))) {
+            if (adapter.features().isHole(node, index) || (isDamaged && index > lastToStay)) {
+                return index - 1;
+            }
+            Optional<Command> command = adapter.log().command(node, index);
+            commandsLeft -= command.isPresent() ? 1 : 0;
+            boolean stays = index <= last.snapshotIndex()
+                    ? commandsLeft >= 0
+                    : index <= last.lastIndex() && command.equals(adapter.log().command(later, index));
+            if (!stays) {
                 return index - 1;
             }
         }
         return own.lastIndex();
+    }
+
+    private long commandsInSnapshot(N state) {
+        List<Command> reference = adapter.log().snapshot(state);
+        return reference.isEmpty() ? 0 : SnapshotReference.parse(reference).applied();
     }
 
     private N restarted(N state) {

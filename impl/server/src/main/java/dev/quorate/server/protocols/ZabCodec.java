@@ -175,6 +175,7 @@ public final class ZabCodec implements ProtocolCodec<ServerState, ServerEvent, S
         } else if (record instanceof DiskRecord.OfInitial) {
             return server(epochs(s.zab()), history, replay(initial, RECORDS.read(in), in));
         } else if (record instanceof DiskRecord.InitialAdopted) {
+            in.check(initial.length() > 0, "an initial history to adopt");
             return server(epochs(s.zab()), initial, History.EMPTY);
         }
         return server(epochs(s.zab()), replay(history, record, in), initial);
