@@ -1,8 +1,11 @@
 package dev.quorate.server.etcd;
 
 import dev.quorate.etcd.LockRecipe;
-import java.util.LinkedHashMap;
+import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 
@@ -18,7 +21,11 @@ final class FailedWithdrawals {
     static final int OVERHEAD_BYTES = 160;
 
     /** For each key, the revision of the last put. The withdrawal of an earlier one would do nothing. */
-    private final Map<LockRecipe, Long> written = new LinkedHashMap<>();
+    private final Map<LockRecipe, Long> written =
+            new TreeMap<>(Comparator.comparingLong(LockRecipe::lease).thenComparing(LockRecipe::name));
+
+    /** The same keys, oldest first. In a linked hash map, a client could make them all collide. */
+    private final Queue<LockRecipe> order = new ArrayDeque<>();
 
     private long freeBytes;
 
@@ -28,7 +35,10 @@ final class FailedWithdrawals {
 
     /** Gives up the oldest ones if there is no room. Their keys stay, as after a crash of this server. */
     void add(LockRecipe recipe, long revision) {
-        freeBytes -= written.containsKey(recipe) ? 0 : bytes(recipe);
+        if (!written.containsKey(recipe)) {
+            order.add(recipe);
+            freeBytes -= bytes(recipe);
+        }
         written.merge(recipe, revision, Math::max);
         while (freeBytes < 0) {
             takeOldest((givenUp, itsRevision) -> {});
@@ -44,7 +54,7 @@ final class FailedWithdrawals {
     }
 
     private void takeOldest(ObjLongConsumer<LockRecipe> then) {
-        LockRecipe oldest = written.keySet().iterator().next();
+        LockRecipe oldest = order.remove();
         freeBytes += bytes(oldest);
         then.accept(oldest, written.remove(oldest));
     }

@@ -77,7 +77,7 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         private boolean isFinished;
 
         /** Suppose that the call failed for too many renewals. Its client would send them all again, until the leases end. */
-        private final Set<Long> queued = new LinkedHashSet<>();
+        private Set<Long> queued = new LinkedHashSet<>();
 
         KeepAlive(Call call) {
             this.call = call;
@@ -129,6 +129,12 @@ record LeaseService(FrontEnd frontEnd, Renewals renewals) {
         public void finished() {
             isFinished = true;
             endIfDone();
+        }
+
+        /** An open renewal outlives the call, and nothing counts the queue any more. */
+        @Override
+        public void closed() {
+            queued = new LinkedHashSet<>();
         }
 
         private void endIfDone() {

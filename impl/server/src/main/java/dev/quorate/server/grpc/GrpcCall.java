@@ -41,9 +41,11 @@ final class GrpcCall implements Call {
     private final long since = System.nanoTime();
 
     /** Null until the call begins, and so for ever if the library serves it. */
+    private Method<?> method;
+
+    /** Null again when the call is complete. It has some of the headers, and the whole connection. */
     private ServerCall<?, MessageLite> call;
 
-    private Method<?> method;
     private Events<?> listener;
     private Channel connection;
 
@@ -91,7 +93,7 @@ final class GrpcCall implements Call {
             server.hold(memory, bytes(headers));
             events.receiver = called.begin().apply(this);
         });
-        call.request(Integer.MAX_VALUE);
+        begun.request(Integer.MAX_VALUE);
         return events;
     }
 
@@ -102,15 +104,15 @@ final class GrpcCall implements Call {
 
     /** A part of a request has arrived. */
     void arrived(long bytes) {
-        long counted = requestBytes == 0 ? bytes : Math.max(bytes, call == null ? LIBRARY_BYTES / 4 : PIECE_BYTES);
+        long counted = requestBytes == 0 ? bytes : Math.max(bytes, method == null ? LIBRARY_BYTES / 4 : PIECE_BYTES);
         // The end of a call may wait behind unread answers, while the library goes on gathering a request.
-        if ((call == null || (hasEnded && queued > 0)) && counted > LIBRARY_BYTES - requestBytes) {
+        if ((method == null || (hasEnded && queued > 0)) && counted > LIBRARY_BYTES - requestBytes) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription("the request is too large")
                     .asRuntimeException();
         }
         requestBytes += counted;
-        if (call != null) {
+        if (method != null) {
             attempt(() -> hold(counted));
         }
     }
@@ -212,6 +214,7 @@ final class GrpcCall implements Call {
             releaseIfIdle();
             // A request that waits for the cluster still refers to its call.
             headers = new Metadata();
+            call = null;
             server.unread.release(GrpcCall.this);
             receiver.closed();
             receiver = late -> {};

@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -97,7 +98,9 @@ public final class GrpcPort implements AutoCloseable {
                 NettyChannels.close(channel);
             }
         };
-        var unused = thread().schedule(closeIfSilent, HANDSHAKE.toSeconds(), TimeUnit.SECONDS);
+        Future<?> timer = thread().schedule(closeIfSilent, HANDSHAKE.toSeconds(), TimeUnit.SECONDS);
+        // It would keep a closed connection in memory.
+        var unused = channel.closeFuture().addListener(closed -> timer.cancel(false));
     }
 
     private void adopt(Channel channel, int looks) {

@@ -256,9 +256,10 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             }
             hold(body.length());
             List<Q> requests = messages.requests(body, method.parser());
-            receiver = Optional.of(method.begin().apply(this));
-            requests.forEach(receiver.get()::received);
-            receiver.get().finished();
+            Receiver<Q> begun = method.begin().apply(this);
+            receiver = Optional.of(begun);
+            requests.forEach(begun::received);
+            begun.finished();
         }
 
         void ready() {
@@ -286,6 +287,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             current = Optional.empty();
             // Later, as with gRPC: a call can fail while its receiver is sending.
             receiver.ifPresent(one -> context.executor().execute(one::closed));
+            receiver = Optional.empty();
         }
 
         @Override
