@@ -271,7 +271,7 @@ final class SparkSearch {
         }
         List<Map<String, Value>> trace =
                 Engines.use(source, engine -> engine.trace(level.facts(), List.copyOf(path), ending));
-        Violation violation = new Violation(ending.what(), trace, OptionalInt.empty());
+        Violation violation = new Violation(ending.what(), trace, OptionalInt.empty(), ending.isOfInvariant());
         int depth = level.number() + (states > 0 ? 1 : 0);
         return TlcResult.of(task.model(), Optional.of(violation), generated, level.distinct() + states, depth, time());
     }

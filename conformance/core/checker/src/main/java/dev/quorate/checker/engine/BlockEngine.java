@@ -83,7 +83,7 @@ public interface BlockEngine extends AutoCloseable {
      * @param last the last state of the counterexample; empty if that is the state before
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Ending(long position, boolean isViolation, String what, long generated, byte[] last)
+    record Ending(long position, boolean isViolation, boolean isOfInvariant, String what, long generated, byte[] last)
             implements Serializable {}
 
     /** The model must be checked on one machine. The message says why. */

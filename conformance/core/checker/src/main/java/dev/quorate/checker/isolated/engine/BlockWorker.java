@@ -27,12 +27,14 @@ final class BlockWorker {
 
     private static final int REFUSAL = 2;
     private static final int NO_STATE = 4;
+    private static final int OF_INVARIANT = 8;
 
     /** A chunk ends early if its candidates are larger than this on average. */
     private static final long CANDIDATE_BYTES = 256;
 
     final Expander expander;
     private final StateCodec codec;
+    private final List<String> invariants;
 
     /** Only the candidates of this chunk. If it had more, a repeated call would leave out states. */
     private final FingerprintTable written = new FingerprintTable(0);
@@ -50,6 +52,7 @@ final class BlockWorker {
 
     BlockWorker(Worker worker, Expander.Graph graph, StateCodec codec) {
         this.codec = codec;
+        invariants = List.of(worker.expressions.tool().getInvNames());
         expander = new Expander(worker, graph, written::has);
     }
 
@@ -102,7 +105,7 @@ final class BlockWorker {
             alone.state(reader.state());
             last = alone.bytes();
         }
-        return new Ending(parent, (mark & VIOLATION) != 0, what, steps, last);
+        return new Ending(parent, (mark & VIOLATION) != 0, (mark & OF_INVARIANT) != 0, what, steps, last);
     }
 
     private void evaluate(Runnable evaluation, int most, Consumer<Chunk> chunks) {
@@ -133,7 +136,8 @@ final class BlockWorker {
         generated += step.generated();
         String violated = step.invariant() != null ? step.invariant() : step.property();
         if (violated != null || (step.to() != 0 && step.state() != null)) {
-            write(step.to(), step.second(), violated == null ? 0 : VIOLATION, violated, step.state());
+            int kind = step.invariant() != null && invariants.contains(violated) ? OF_INVARIANT : 0;
+            write(step.to(), step.second(), violated == null ? 0 : VIOLATION | kind, violated, step.state());
         }
     }
 
