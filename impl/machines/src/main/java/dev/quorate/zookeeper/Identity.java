@@ -8,9 +8,15 @@ import java.util.Optional;
  * @param scheme how the client proves it, such as {@code digest} or {@code ip}
  * @param id the name within the scheme, such as {@code user:hash} or {@code 10.0.0.0/8}
  */
-public record Identity(String scheme, String id) {
+public record Identity(String scheme, String id) implements Comparable<Identity> {
     /** Everybody. */
     public static final Identity ANYONE = new Identity("world", "anyone");
+
+    /** With an order, hash tables stay fast even if a client chooses identities with one hash code. */
+    @Override
+    public int compareTo(Identity other) {
+        return scheme.equals(other.scheme) ? id.compareTo(other.id) : scheme.compareTo(other.scheme);
+    }
 
     /** Whether the client has proved something that nobody else can. An address is no proof. */
     boolean isAuthenticated() {

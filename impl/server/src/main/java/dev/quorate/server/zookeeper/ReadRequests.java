@@ -7,6 +7,7 @@ import dev.quorate.zookeeper.Reads;
 import dev.quorate.zookeeper.State;
 import dev.quorate.zookeeper.Watches;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -124,7 +125,9 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
     }
 
     private static long bytes(List<String> names) {
-        return names.stream().mapToLong(name -> NAME_BYTES + name.length()).sum();
+        return names.stream()
+                .mapToLong(name -> NAME_BYTES + ByteBufUtil.utf8Bytes(name))
+                .sum();
     }
 
     /** A list is a copy, while the data of a znode is shared until it is sent. */
@@ -133,7 +136,9 @@ record ReadRequests(FrontEnd frontEnd, SessionClient client, ClientConnection co
             return bytes(children.names());
         } else if (answer instanceof Answer.Acls acls) {
             return acls.acl().stream()
-                    .mapToLong(entry -> PART_BYTES + entry.identity().length())
+                    .mapToLong(entry -> PART_BYTES
+                            + entry.identity().scheme().length()
+                            + ByteBufUtil.utf8Bytes(entry.identity().id()))
                     .sum();
         }
         return answer instanceof Answer.Paths found ? bytes(found.paths()) : 0;
