@@ -59,7 +59,7 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private final Methods methods;
     private final GrpcServer server;
     private Optional<JsonCall<?>> current = Optional.empty();
-    private boolean isMakingPage;
+    private Optional<CompletableFuture<Page>> awaitedPage = Optional.empty();
 
     private final SharedMemory.Account incomplete;
 
@@ -101,10 +101,10 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     /** Gathers the parts of each request for this handler. It disconnects a client whose request finds no memory. */
     HttpObjectAggregator aggregator() {
         return new HttpObjectAggregator(2 * server.maxBytes) {
-            /** The library answers some requests itself, and these answers must not pile up, either. */
+            /** The library answers some requests itself, and these answers must neither pile up nor overtake others. */
             @Override
             public void channelRead(ChannelHandlerContext context, Object part) throws Exception {
-                if (part instanceof HttpRequest && !context.channel().isWritable()) {
+                if (part instanceof HttpRequest && isAnswering(context)) {
                     ReferenceCountUtil.release(part);
                     NettyChannels.abort(context.channel());
                 } else {
@@ -122,6 +122,12 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         };
     }
 
+    private boolean isAnswering(ChannelHandlerContext context) {
+        return current.isPresent()
+                || awaitedPage.isPresent()
+                || !context.channel().isWritable();
+    }
+
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
         incomplete.clear();
@@ -129,10 +135,8 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         boolean keepAlive = HttpUtil.isKeepAlive(request);
         Optional<Methods.PageSource> page = methods.page(uri.rawPath());
         Optional<MethodDescriptor> method = methods.json(uri.rawPath());
-        if (current.isPresent()
+        if (isAnswering(context)
                 || !context.channel().isActive()
-                || isMakingPage
-                || !context.channel().isWritable()
                 || request.decoderResult().isFailure()) {
             NettyChannels.close(context);
         } else if (request.headers().contains(HttpHeaderNames.ORIGIN)) {
@@ -140,10 +144,10 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             respond(context, error(Code.PERMISSION_DENIED, "browsers are refused"), false);
         } else if (page.isPresent()) {
             CompletableFuture<Page> making = page.get().get(uri.parameters());
-            isMakingPage = true;
+            awaitedPage = Optional.of(making);
             var unused = making.whenCompleteAsync(
                     (made, failure) -> {
-                        isMakingPage = false;
+                        awaitedPage = Optional.empty();
                         respond(context, failure == null ? made : error(Code.INTERNAL, failure.toString()), keepAlive);
                     },
                     context.executor());
@@ -220,6 +224,8 @@ final class JsonConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     public void channelInactive(ChannelHandlerContext context) {
         incomplete.clear();
         current.ifPresent(JsonCall::closed);
+        // A client can ask and hang up faster than pages are made.
+        awaitedPage.ifPresent(page -> page.cancel(false));
         context.fireChannelInactive();
     }
 

@@ -26,7 +26,7 @@ public final class Methods {
         void check(String path, boolean isStream, Call call);
     }
 
-    /** Makes a page, on the port's thread. */
+    /** Makes a page, on the port's thread. The future is cancelled if the client leaves. */
     public interface PageSource {
         CompletableFuture<Page> get(Map<String, List<String>> query);
     }

@@ -20,6 +20,8 @@ import io.grpc.Status.Code;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -42,6 +44,7 @@ class GrpcPortTest {
     private final Methods methods = new Methods();
     private final AtomicInteger sent = new AtomicInteger();
     private final CompletableFuture<Call> waiting = new CompletableFuture<>();
+    private final CompletableFuture<Page> slowPage = new CompletableFuture<>();
     private GrpcServer server;
     private GrpcPort port;
     private ManagedChannel channel;
@@ -51,6 +54,7 @@ class GrpcPortTest {
     void open() throws IOException {
         methods.add("test/Echo", PART, (request, call) -> call.reply(request))
                 .add("test/Wait", PART, (request, call) -> waiting.complete(call))
+                .addPage("/slow", query -> slowPage)
                 .addStream("test/Flood", PART, Flood::new);
         server = new GrpcServer(methods, 1 << 17, Optional.empty(), (method, succeeded, nanos) -> {}, List.of());
         port = new GrpcPort(methods, server);
@@ -157,6 +161,26 @@ class GrpcPortTest {
         assertTrue(sent.get() > 0 && sent.get() < 150, sent + " parts");
         slow.request(PARTS);
         assertEquals(Code.OK, end.join());
+    }
+
+    @Test
+    void aPageIsNotMadeForAClientThatHasLeft() throws IOException {
+        try (Socket client =
+                new Socket(port.address().getAddress(), port.address().getPort())) {
+            client.getOutputStream().write("GET /slow HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        }
+        Await.until("the page is cancelled", slowPage::isCancelled);
+    }
+
+    @Test
+    void theLibrarysRefusalOfARequestIsNotTakenForTheAnswerToAnEarlierOne() throws IOException {
+        try (Socket client =
+                new Socket(port.address().getAddress(), port.address().getPort())) {
+            client.getOutputStream()
+                    .write("GET /slow HTTP/1.1\r\n\r\nGET / HTTP/1.1\r\nExpect: x\r\n\r\n"
+                            .getBytes(StandardCharsets.US_ASCII));
+            assertEquals(-1, client.getInputStream().read());
+        }
     }
 
     @Test
